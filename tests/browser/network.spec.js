@@ -1,6 +1,5 @@
-// A network of peers that crash: the reader opens it, plays, seeks, follows an item, selects an
-// offline peer, and changes the layout. There are no errors, and on a phone nothing is wider than
-// the screen.
+// A network of peers that crash: the reader opens it, plays, seeks, follows an item, and selects an
+// offline peer. There are no errors, and on a phone nothing is wider than the screen.
 
 import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
@@ -41,7 +40,7 @@ function computed() {
 }
 
 // Seed row 39.
-test('a network plays, and an item, a node and a layout can be chosen', async ({ page }) => {
+test('a network plays, and an item and a node can be chosen', async ({ page }) => {
   const wrong = troubles(page);
   const { report, trace, net } = computed();
   const third = net.wave(net.list[2].id);
@@ -58,12 +57,9 @@ test('a network plays, and an item, a node and a layout can be chosen', async ({
   await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 nodes`);
 
   const canvas = page.locator('canvas.stage-canvas');
-  for (const layout of /** @type {const} */ (['race', 'hops', 'place'])) {
-    await page.locator(`[data-layout=${layout}]`).click();
-    await expect(page.locator(`[data-layout=${layout}]`)).toHaveAttribute('aria-pressed', 'true');
     const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
     const plan = layOut(
-      sceneAt({ trace, index: indexTrace(trace) }, { layout, followedItem: net.list[2].id }),
+      sceneAt({ trace, index: indexTrace(trace) }, { followedItem: net.list[2].id }),
       { width, height },
     );
     const holder = third?.order[0].node ?? 0;
@@ -73,7 +69,6 @@ test('a network plays, and an item, a node and a layout can be chosen', async ({
     ).toBeVisible();
     await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
     await page.keyboard.press('Escape');
-  }
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(t);
@@ -90,9 +85,8 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
   await page.goto(`./#${CRASHES}&at=${Math.round((from + to) / 2)}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const canvas = page.locator('canvas.stage-canvas');
-  await expect(page.locator('[data-layout=place]')).toHaveAttribute('aria-pressed', 'true');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-  const plan = layOut(sceneAt({ trace, index: indexTrace(trace) }, { layout: 'place' }), {
+  const plan = layOut(sceneAt({ trace, index: indexTrace(trace) }), {
     width,
     height,
   });
@@ -114,11 +108,8 @@ test('on a phone nothing of a network is wider than the screen', async ({ page }
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`./#${CRASHES}&at=2000000`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
-  for (const layout of ['place', 'force', 'hops', 'race']) {
-    await page.locator(`[data-layout=${layout}]`).click();
     const beside = await page.evaluate(
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
     expect(beside).toBe(0);
-  }
 });

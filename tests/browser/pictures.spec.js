@@ -53,11 +53,10 @@ test('keys change a value and add an edge, and the link opens the same run', asy
 });
 
 test('a lottery opens as its block tree, and the network is one click away', async ({ page }) => {
-  const { blocks, chain } = placeTree(await open(page, LOTTERY, load(LOTTERY).trace.header.ticks));
-  await stageOf(page).click({ position: blocks.get(2) });
-  await expect(page.locator('[data-detail] h3').first()).toHaveText(`Block ${chain.heightOf(2)}`);
+  await open(page, LOTTERY, 0);
+  await expect(page.locator('[data-layout=blocks]')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Network', exact: true }).click();
-  await expect(page.locator('[data-layout=force]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('[data-layout=network]')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Blocks', exact: true }).click();
   await expect(page.locator('[data-layout=blocks]')).toHaveAttribute('aria-pressed', 'true');
 });

@@ -1,6 +1,5 @@
-// The table of peers and items and the chain of blocks: they follow the moment shown, their sums
-// agree with the rows, two stores are side by side, heads move, and the ways to decide between
-// versions are compared.
+// The table of peers and items: it follows the moment shown, its sums agree with the rows, two
+// stores are side by side, and the ways to decide between versions are compared.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,13 +10,11 @@ import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
-/** @import { Chain } from '../../www/trace/chain.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
 const GOSSIP =
   'v=1&alg=gossip&n=25&validate=off&overdraft=original&loc=course&bandwidth=free' +
   `&downtime=random&names=${NAMES}`;
-const LOTTERY = 'v=1&alg=lottery&n=12&clients=1&loc=course&mine_mean=200000&until=6000000';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -137,23 +134,6 @@ test('after the vote each item has its verdict', async ({ page }) => {
   await expect.poll(() => summed(page)).toEqual(counted(text, 5_200_000));
 });
 
-// Seed row 51.
-test('heads are shown at their blocks, at two moments', async ({ page }) => {
-  await open(page, LOTTERY, 'chain');
-  const trace = decode(run(LOTTERY).buffer);
-  const chain = /** @type {Chain} */ (indexTrace(trace).chain);
-  for (const share of [0.35, 0.9]) {
-    const t = await seek(page, share);
-    const heads = chain.heads(t);
-    const [words, best] = [page.locator('p[data-chain]'), chain.best(t)];
-    await expect(words).toHaveAttribute('data-chain', String(chain.heightOf(best)));
-    await expect(words).toHaveAttribute('data-heads', String(heads.size));
-  }
-  await page.getByText('All blocks as a list').click();
-  await page.locator('details [data-block]').first().click();
-  await expect(page.locator('[data-detail] h3').first()).toHaveText(/^Block \d+$/);
-});
-
 // Seed rows 44, 47.
 test('the ways to decide are compared, with their requirements', async ({ page }) => {
   const text = 'v=1&alg=gossip&n=9&t=3&adv=silent&loc=course&until=3000000';
@@ -170,22 +150,16 @@ test('the ways to decide are compared, with their requirements', async ({ page }
   await expect(page).toHaveURL(/then=neighbours/);
 });
 
-for (const [text, tab] of [
-  [`${GOSSIP}&then=majority`, 'table'],
-  [LOTTERY, 'chain'],
-]) {
-  const name = `the ${tab} scrolls in itself alone, and axe finds nothing`;
-  test(name, async ({ page, browserName }) => {
+test('the table scrolls in itself alone, and axe finds nothing', async ({ page, browserName }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await open(page, text, tab);
+    await open(page, `${GOSSIP}&then=majority`, 'table');
     await seek(page, 0.9);
     const wide = () =>
       page.evaluate(
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
       );
-    const shows = tab === 'table' ? ['versions', 'delays', 'balances', 'order', 'stores'] : [''];
-    for (const show of shows) {
-      if (show) await page.locator(`[data-choice="${show}"]`).click();
+    for (const show of ['versions', 'balances', 'stores']) {
+      await page.locator(`[data-choice="${show}"]`).click();
       expect(await wide(), show).toBe(0);
       if (browserName !== 'chromium') continue;
       await page.evaluate(AXE);
@@ -200,4 +174,3 @@ for (const [text, tab] of [
       ).toEqual([]);
     }
   });
-}

@@ -62,10 +62,8 @@ for (const [name, text] of Object.entries(RUNS)) {
         assert.ok(x + r <= size.width);
         assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
       }
-      for (const [position, { x, y }] of [...shown].filter(([position]) => position >= 0)) {
+      for (const position of [...shown.keys()].filter((one) => one >= 0)) {
         assert.ok(blocks[position].tick <= t, 'no block of the future');
-        const top = y - grid.block.height / 2 + 1;
-        assert.deepEqual(hitTest(frame, x, top), { kind: 'block', id: blocks[position].id });
       }
     }
   });
@@ -161,7 +159,7 @@ test('a payment that is reversed at several nodes counts once', () => {
 test('after gossip the tree is shown when the nodes begin to mine', () => {
   const run = load(gallery().get('then-lottery') ?? '');
   const t = run.trace.header.network?.phase ?? 0;
-  const states = [{ t: t - 1 }, { t }, { t, layout: 'force' }];
-  const shown = states.map((state) => sceneAt(run, state).arrangement);
-  assert.deepEqual(shown, ['place', 'blocks', 'force']);
+  const states = [{ t: t - 1 }, { t }, { t, layout: 'network' }];
+  const shown = states.map((state) => sceneAt(run, state).isBlockTree);
+  assert.deepEqual(shown, [false, true, false]);
 });

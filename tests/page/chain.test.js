@@ -6,8 +6,6 @@ import { test } from 'node:test';
 import { GENESIS, GENESIS_ID } from '../../www/trace/chain.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { plainText } from '../../www/ui/values.js';
-import { blockStatus, paymentResult } from '../../www/views/chain/view.js';
 import { run } from './support/core.js';
 import { encode, kind } from './support/trace-buffer.js';
 
@@ -113,19 +111,13 @@ function fork() {
   };
 }
 
+// Seed row 51.
 test('heads follow growth and reorganisation; the chain of most heads is the main one', () => {
   const { chain } = fork();
   const idAt = (/** @type {number} */ position) => chain.blocks[position]?.id ?? GENESIS;
   assert.equal(chain.head(9, 0), GENESIS);
   assert.equal(idAt(chain.head(20, 0)), 11);
   assert.equal(idAt(chain.head(32, 0)), 13);
-  assert.deepEqual(
-    [...chain.heads(20)].map(([position, nodes]) => [idAt(position), nodes]),
-    [
-      [11, [0, 2]],
-      [12, [1]],
-    ],
-  );
   assert.equal(idAt(chain.best(20)), 11);
   assert.equal(idAt(chain.best(99)), 13);
   assert.deepEqual(
@@ -135,18 +127,6 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
       [35, 2, 1],
     ],
   );
-});
-
-test('a block beside the main chain is orphaned, a block on top of it is not', () => {
-  const { chain } = fork();
-  const position = (/** @type {number} */ id) => /** @type {number} */ (chain.positionOf(id));
-  assert.deepEqual(chain.forks(11), []);
-  assert.deepEqual(chain.forks(12), [GENESIS]);
-  assert.equal(blockStatus(chain, 99, position(11)), 'orphan');
-  assert.equal(blockStatus(chain, 99, position(13)), 'main');
-  assert.equal(blockStatus(chain, 99, position(14)), 'ahead');
-  assert.equal(blockStatus(chain, 20, position(12)), 'orphan');
-  assert.ok(!chain.orphaned(9, position(11)), 'it is not mined yet');
 });
 
 test('both versions of a payment conflict only in the same chain', () => {
@@ -166,20 +146,12 @@ test('both versions of a payment conflict only in the same chain', () => {
 
 test('the merchant loses what it shipped if its chain does not hold the payment', () => {
   const { ledger } = fork();
-  const became = (/** @type {number} */ t) => {
-    const [entry] = ledger.entries(t);
-    return plainText(paymentResult(entry, ledger.ship));
-  };
+  const entryAt = (/** @type {number} */ t) => ledger.entries(t)[0];
   assert.equal(ledger.entries(1).length, 0);
-  assert.equal(became(3), 'not received yet');
-  assert.equal(became(6), 'not in a block yet');
-  assert.equal(became(20), 'delivered and paid');
-  assert.equal(became(40), 'delivered for version A, but the chain contains version B: loses 4');
-  const [entry] = ledger.entries(99);
-  assert.deepEqual(
-    [entry.seen?.t, entry.inBlock, entry.shipped?.t, entry.reversed?.t, entry.depth],
-    [5, { t: 15, value: 0 }, 15, 32, 2],
-  );
+  assert.deepEqual([entryAt(3).seen, entryAt(6).seen?.t, entryAt(6).depth], [null, 5, 0]);
+  assert.deepEqual([entryAt(20).unpaid, entryAt(40).unpaid], [false, true]);
+  const { shipped, reversed, depth } = entryAt(99);
+  assert.deepEqual([shipped?.t, reversed?.t, depth], [15, 32, 2]);
   assert.deepEqual([ledger.lost(20), ledger.lost(99)], [0, 4]);
 });
 

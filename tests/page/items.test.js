@@ -10,7 +10,6 @@ import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
-/** @import { Traffic } from '../../www/trace/message-types.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
 const CRASHES =
@@ -192,20 +191,11 @@ test('coverage, false versions and money follow from what nodes hold', () => {
   assert.equal(items.spent(99, 0, 2), 0, 'somebody who made nothing');
 });
 
-test('traffic is counted by message type and by period', () => {
-  const traffic = /** @type {Traffic} */ (small().index.traffic);
-  assert.deepEqual(traffic.types, ['item', 'ping']);
-  assert.deepEqual(traffic.sent(10), { messages: 2, bytes: 510 });
-  assert.deepEqual(traffic.sent(99, 'ping'), { messages: 1, bytes: 20 });
-  assert.deepEqual(traffic.sent(99, 'news'), { messages: 0, bytes: 0 });
-  assert.deepEqual(traffic.rate(25, 10, 'ping'), { messages: 100_000, bytes: 2_000_000 });
-});
-
 test('a run without items gives no items, and a truncated buffer is refused', () => {
   const plain = indexTrace(decode(encode({ rows: [], messages: [], hops: [] })));
   assert.deepEqual(
-    [plain.items, plain.chain, plain.ledger, plain.traffic],
-    [null, null, null, null],
+    [plain.items, plain.chain, plain.ledger],
+    [null, null, null],
   );
   const cut = { ...SMALL, carried: { ...SMALL.carried, contents: [{ item: 70, value: 0 }] } };
   assert.throws(() => decode(encode(cut)), TraceError);

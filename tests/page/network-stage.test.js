@@ -10,7 +10,6 @@ import { contentOf } from '../../www/views/stage/dots/nodes.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from './support/stage.js';
 
-const SIZE = { width: 900, height: 640 };
 const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=on';
 
 test('every message of any type is drawn once while it is in transit', () => {
@@ -43,20 +42,13 @@ test('in a small frame the network is drawn, and the parts below it are left out
   const run = realIndex(GOSSIP);
   const item = run.net.list[3].id;
   const t = run.trace.header.ticks / 2;
-  for (const layout of /** @type {const} */ (['place', 'force', 'hops', 'race'])) {
-    for (const width of [1, 200, 320, 720]) {
-      for (const height of [1, 60, 120, 190, 240, 320]) {
-        const scene = sceneAt(run, { t, followedItem: item, layout });
-        const { text } = draw(scene, { width, height });
-        const where = `${layout} in ${width} x ${height}`;
-        assert.doesNotMatch(text, /NaN|undefined|Infinity/, where);
-        const { rings = [], regions = [], r, charts } = layOut(scene, { width, height });
-        assert.ok(
-          [...rings, ...regions].every(({ rx, ry }) => rx > 0 && ry > 0),
-          where,
-        );
-        assert.ok(r > 0 && height - charts.top < Math.max(60, height * 0.55), where);
-      }
+  const scene = sceneAt(run, { t, followedItem: item });
+  for (const width of [1, 200, 320, 720]) {
+    for (const height of [1, 60, 120, 190, 240, 320]) {
+      const where = `${width} x ${height}`;
+      assert.doesNotMatch(draw(scene, { width, height }).text, /NaN|undefined|Infinity/, where);
+      const { r, tally } = layOut(scene, { width, height });
+      assert.ok(r > 0 && height - tally.top < Math.max(60, height * 0.55), where);
     }
   }
   const texts = [120, 180, 300, 600].map(
@@ -65,7 +57,6 @@ test('in a small frame the network is drawn, and the parts below it are left out
   const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
   assert.deepEqual(shown('data-tally'), [false, true, true, true]);
   assert.deepEqual(shown('how many payments it has'), [false, false, true, true]);
-  assert.deepEqual(shown('kB/s'), [false, false, false, true]);
 });
 
 test('a node and a message are found where they are drawn', () => {
@@ -146,23 +137,6 @@ test('an item has a flag; pings and items that are not followed are drawn faintl
   assert.deepEqual([first.id, later.id].map(hasFlags), [true, false]);
 });
 
-test('the curves end at the values at the end of the run', () => {
-  const run = realIndex(GOSSIP);
-  const scene = sceneAt(run);
-  const { ticks } = run.trace.header;
-  const held = run.net.loyal.reduce((sum, id) => sum + run.net.holds(ticks, id).count, 0);
-  const { history } = layOut(scene, SIZE).charts;
-  assert.ok(history);
-  const { steps: counts, max: all } = history.spread;
-  assert.equal(
-    counts.at(-1)?.reduce((sum, count) => sum + count, 0),
-    held,
-  );
-  assert.equal(all, run.net.loyal.length * run.net.list.length);
-  const sent = history.traffic.steps.flat().reduce((sum, count) => sum + count, 0);
-  assert.equal(sent, run.trace.messages.length);
-});
-
 test('in a lottery every node shows how high its chain is', () => {
   const run = realIndex('v=1&alg=lottery&n=6&mine_mean=60000&produce_count=2&blocks=12');
   const t = run.trace.header.ticks;
@@ -173,7 +147,7 @@ test('in a lottery every node shows how high its chain is', () => {
     assert.equal(content.height, chain?.heightOf(chain.head(t, id)));
   }
   assert.match(
-    draw(sceneAt(run, { t: Math.floor(t / 2), layout: 'force' })).text,
+    draw(sceneAt(run, { t: Math.floor(t / 2), layout: 'network' })).text,
     /last block of \d+ chains/,
   );
 });

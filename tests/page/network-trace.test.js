@@ -5,11 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   carriedBy,
-  messageClassOf,
+  isControlMessage,
   itemsIn,
   messageTypeOf,
 } from '../../www/trace/message-types.js';
-import { tallyWave } from '../../www/trace/items.js';
 import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 
@@ -71,20 +70,6 @@ test('for each item it is known who got it from whom, and over how many hops', (
   assert.equal(wave.by[3], null);
   assert.equal(wave.by[4]?.value, 1);
   assert.equal(wave.last, 4500);
-  assert.deepEqual(
-    [...tallyWave(wave, 4499, [0, 1, 2, 3])],
-    [
-      [0, 1],
-      [1, 1],
-    ],
-  );
-  assert.deepEqual(
-    [...tallyWave(wave, 4500, [0, 1, 2, 3])],
-    [
-      [0, 1],
-      [1, 2],
-    ],
-  );
   assert.equal(net.wave(7), null);
 });
 
@@ -110,8 +95,8 @@ test('every type of message belongs to a class, and its contents are known', () 
   assert.deepEqual([carriedBy(trace, 4), itemsIn(trace, 4)], [[], []]);
   assert.equal(messageTypeOf(trace, 4), 'ping');
   assert.deepEqual(
-    ['item', 'request', 'ping', 'block'].map((type) => messageClassOf(trace, type)),
-    ['carry', 'ask', 'upkeep', 'carry'],
+    Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
+    Array.from(trace.messages.kind, (_, id) => ['ping', 'request'].includes(messageTypeOf(trace, id))),
   );
 });
 

@@ -117,13 +117,12 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
   assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
 });
 
-test('tens of thousands of votes are a matrix of senders and receivers, and the picture says so', () => {
+test('tens of thousands of votes are only counted', () => {
   const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
   const { text } = draw({ ...scene, t: 5000 });
-  assert.match(text, /25,440 messages on the way: one row for each sender/);
+  assert.match(text, /25,440 messages on the way, too many to draw/);
   assert.doesNotMatch(text, /NaN|undefined/);
-  // All cells of one colour and shade are one stroke, so there are few strokes.
-  assert.ok(text.length < 1_500_000 && text.split('<path').length < 2000, String(text.length));
+  assert.ok(text.split('<path').length < 2000, String(text.length));
 });
 
 test('every value that can be voted about has a letter, a hue and a shape of its own', () => {

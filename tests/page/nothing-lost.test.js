@@ -70,15 +70,15 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     ...INITIAL_STATE,
     view: /** @type {const} */ ('graph'),
     followedItem: 3,
-    layout: /** @type {const} */ ('race'),
+    layout: /** @type {const} */ ('network'),
   };
   const link = addressOf(
     'https://host.example/?theme=dark&s=x&view=log',
     LINK,
     viewOptionsOf(state),
   );
-  assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=race&follow=3#${LINK}`);
-  assert.deepEqual(readViewOptions(link ?? ''), { view: 'graph', layout: 'race', followedItem: 3 });
+  assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=network&follow=3#${LINK}`);
+  assert.deepEqual(readViewOptions(link ?? ''), { view: 'graph', layout: 'network', followedItem: 3 });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   for (const query of ['view=__proto__&layout=x', 'view=graph&beside=graph&follow=-1']) {
     const { view = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);
@@ -87,7 +87,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
   assert.deepEqual(viewOptionsOf(INITIAL_STATE), {});
 });
 
-test('a name written from the right does not turn its sentence, and its braces are text', () => {
+test('a name written from the right does not turn its sentence, and its bnetworks are text', () => {
   assert.equal(isolateName('Ada'), 'Ada');
   assert.equal(isolateName('שלום'), '\u2068שלום\u2069');
   const told = plainText(`${isolateName('{a:surrender}')} says {a}.`);

@@ -43,7 +43,7 @@ for (const [name, text] of gallery()) {
 
 test('in the lottery no flag covers a node or another flag while the payments spread', () => {
   for (const share of [0.055, 0.06, 0.065, 0.07, 0.08]) {
-    const store = storeAt(gallery().get('blockchain') ?? '', share, { layout: 'place' });
+    const store = storeAt(gallery().get('blockchain') ?? '', share, { layout: 'network' });
     const drawn = picture(store, { width: 920, height: 640 });
     assert.ok(drawn);
     const found = troublesOf(drawn).filter((one) => one.includes('the flag'));

@@ -105,14 +105,13 @@ test('only what is in the window is drawn', () => {
   assert.ok(seen.size > 0 && seen.size < 60);
 });
 
-test('100,000 messages are drawn as bars, and as arrows after zooming in', () => {
+test('100,000 messages are counted, and drawn as arrows after zooming in', () => {
   const scene = sceneOf('v=1&alg=om&n=13&t=4&rule=flat');
   assert.ok(scene.trace.messages.length > 100_000);
   const layout = whole(scene, 'events');
   assert.equal(messagesIn(scene, layout), null);
   const text = draw(scene, layout);
-  assert.match(text, /Bars show/);
-  assert.ok(text.length < 1_500_000);
+  assert.match(text, /About [\d,]{7} messages, too many to draw/);
   const close = messagesIn(scene, whole(scene, 'events', 0));
   assert.ok(close && close.length < 100);
 });
@@ -165,25 +164,6 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
   const last = walk[155];
   const back = nextMessage({ ...scene, selection: { kind: 'message', id: last } }, -1);
   assert.equal(back, walk[154]);
-});
-
-test('the bars, too, count only what led to a decision while the reader asks about it', () => {
-  const scene = sceneOf('v=1&alg=om&n=11&t=3');
-  const { header } = scene.trace;
-  const layout = whole(scene, 'events');
-  assert.equal(messagesIn(scene, layout), null);
-  const past = causalPastOf(scene, decisionRow(scene, 2, header.ticks));
-  assert.ok(past && past.count < scene.trace.messages.length / 2);
-  const bars = (/** @type {string} */ text) =>
-    Array.from(
-      text.matchAll(
-        new RegExp(`<path d="([^"]*)" fill="(?:${LIGHT.attack}|${LIGHT.retreat})"`, 'g'),
-      ),
-      ([, path]) => path.split('M').length - 1,
-    ).reduce((sum, count) => sum + count, 0);
-  const all = bars(draw(scene, layout));
-  const led = bars(draw({ ...scene, past }, layout));
-  assert.ok(led > 0 && led < all, `${led} of ${all}`);
 });
 
 test('a message with a kind has a label once it is sent, and equal labels do not crowd', () => {

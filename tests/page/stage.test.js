@@ -123,8 +123,7 @@ test('the number of messages in transit decides how they are drawn, and the stag
   assert.equal(form(40, 7), 'figures');
   assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
   assert.equal(form(20_000, 7), 'dots');
-  assert.equal(form(20_001, 13), 'ribbons');
-  assert.equal(form(20_001, 100), 'matrix');
+  assert.equal(form(20_001, 13), 'counted');
   const scene = sceneOf('v=1&alg=om&n=10&m=3&bad=9&order=a&messengers=each');
   const busiest = moments(scene, 60)
     .map((moment) => draw(moment))

@@ -332,20 +332,13 @@ test('only the messages to the followed node are drawn, whatever the algorithm',
   }
 });
 
-test('a step hides charts and ids unless it names them', () => {
+test('a step hides ids unless it names them', () => {
   const run = load('v=1&alg=gossip&n=25&loc=course&until=1000000');
   const has = (/** @type {string[]} */ parts) => {
     const { text } = draw(sceneAt(run, showing({ parts })));
-    return [text.includes('over time'), text.includes('>24<')];
+    return text.includes('>24<');
   };
-  assert.deepEqual(
-    [has([]), has(['charts']), has(['ids'])],
-    [
-      [false, false],
-      [true, false],
-      [false, true],
-    ],
-  );
+  assert.deepEqual([has([]), has(['ids'])], [false, true]);
 });
 
 test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
@@ -429,7 +422,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::show{view="chain"}', /does not have the view “chain”/],
     ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
     ['::show{hide="ids"}', /“hide”. Allowed: view, follow, table, parts/],
-    ['::show{parts="ids all"}', /“all”. Allowed: charts, /],
+    ['::show{parts="ids all"}', /“all”. Allowed: ids, /],
     ['::world[A]{with="n=2000"}', /2000/],
     ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],

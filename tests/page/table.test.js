@@ -68,19 +68,11 @@ test('at every moment cells and sums agree with the rows', () => {
   assert.ok(tableModel(run, trace.header.ticks, settings()).falses > 0);
 });
 
-// Seed rows 43, 44.
-test('delays, balances and the order of arrival agree with the stores', () => {
+// Seed row 43.
+test('balances agree with the stores', () => {
   const { run, items, trace } = open(BASE);
   const t = trace.header.ticks;
-  const cells = (/** @type {TableSettings['show']} */ show) =>
-    tableModel(run, t, settings({ show }));
-  for (const { node, cells: delays } of cells('delays').rows) {
-    delays.forEach(({ number }, i) => {
-      const held = items.held(t, node, i);
-      assert.equal(number, held && held.since - items.list[i].tick);
-    });
-  }
-  const balances = cells('balances');
+  const balances = tableModel(run, t, settings({ show: 'balances' }));
   for (const row of balances.rows) {
     const left = row.cells.map(({ number }) => number).filter((number) => number !== null);
     assert.equal(left.at(-1) ?? 100, row.balance, 'the last one is what is left');
@@ -89,20 +81,24 @@ test('delays, balances and the order of arrival agree with the stores', () => {
   const last = items.list.at(-1);
   const recorded = last?.versions[last.record].balance;
   assert.equal(balances.record.at(-1)?.number, recorded, 'the client reckons as the core does');
-  for (const row of cells('order').rows) {
-    const ranks = row.cells.map(({ number }) => number).filter((number) => number !== null);
+});
+
+// Seed row 44.
+test('a store is in the order of arrival, which is not always the order of the client', () => {
+  const { items, trace } = open(BASE);
+  const { rows, header } = trace;
+  const stores = Array.from({ length: items.peers }, (_, node) => {
+    const store = storeOf(items, header.ticks, node, rows.value, rows.time);
+    const stored = [...rows.kind.keys()].filter(
+      (row) => header.kinds[rows.kind[row]] === 'store' && rows.node[row] === node,
+    );
     assert.deepEqual(
-      ranks.toSorted((a, b) => Number(a) - Number(b)),
-      ranks.map((_, i) => i + 1),
+      store.map(({ item }) => item.id),
+      stored.map((row) => rows.about[row]),
     );
-    row.cells.forEach(({ number, late }, i) =>
-      assert.equal(
-        late,
-        number !== null &&
-          row.cells.slice(i + 1).some((other) => other.number !== null && other.number < number),
-      ),
-    );
-  }
+    return store.map(({ item }) => item.counter);
+  });
+  assert.ok(stores.some((counters) => counters.some((counter, i) => counter < counters[i - 1])));
 });
 
 // Seed row 42.
@@ -203,7 +199,7 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
 });
 
 test('a new run shows its table from the start, in the chosen form', () => {
-  const chosen = reduce(INITIAL_STATE, { type: 'table', change: { show: 'delays', column: 60 } });
+  const chosen = reduce(INITIAL_STATE, { type: 'table', change: { show: 'balances', column: 60 } });
   const preview = parse(BASE);
   const { table } = reduce(chosen, {
     type: 'parsed',
@@ -212,7 +208,7 @@ test('a new run shows its table from the start, in the chosen form', () => {
     notices: [],
     matchesLink: true,
   });
-  assert.deepEqual([table.show, table.column], ['delays', 0]);
+  assert.deepEqual([table.show, table.column], ['balances', 0]);
 });
 
 // Seed row 44.

@@ -43,7 +43,7 @@ test('every run has five tabs, and Diagram and Code begin with what fits the alg
     ['om', 'graph', 'algorithm'],
     ['majority', 'votes', 'algorithm'],
     ['gossip', 'table', 'algorithm'],
-    ['lottery', 'chain', 'algorithm'],
+    ['lottery', 'table', 'algorithm'],
     ['program', 'votes', 'editor'],
   ]) {
     assert.deepEqual(firstViews(`v=1&alg=${algorithm}&n=5`), [
@@ -57,7 +57,7 @@ test('every run has five tabs, and Diagram and Code begin with what fits the alg
 });
 
 test('a link opens the view that it names, and Share writes the same name', () => {
-  const names = 'graph votes table chain spacetime tree editor algorithm log map';
+  const names = 'graph votes table spacetime tree editor algorithm log map';
   for (const name of names.split(' ')) {
     const states = RUNS.map((text) => stateOf(text, `view=${name}&beside=log`));
     assert.ok(

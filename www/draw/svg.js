@@ -12,7 +12,7 @@ import { styleOf } from './styles.js';
  *   children: (Tree | string)[]}} Tree
  */
 
-export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** @param {number} number @returns {string} */
 const short = (number) => String(Math.round(number * 100) / 100);

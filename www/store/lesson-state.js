@@ -54,7 +54,7 @@ import { current } from './history.js';
  * @typedef {{ node: number, text: string, quorums: Quorums | null }} Unplaced */
 
 /** What a step hides unless it asks for it. */
-export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
+export const STEP_PARTS = ['ids', 'program', 'tools', 'actions'];
 
 /** The tables that may stand beside a vote. */
 export const STEP_TABLES = ['inboxes', 'rounds', 'worst-case'];

@@ -4,7 +4,7 @@
 import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';
 
-/** @import { State, Layout } from './state.js' */
+/** @import { State } from './state.js' */
 /** @import { LessonState } from './lesson-state.js' */
 
 /** The longest fragment of a link. It is the longest text that the core reads. */
@@ -23,7 +23,7 @@ export function readLink(href) {
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
-/** How the page shows a run: the open view, the layout of a network, and the item that the stage
+/** How the page shows a run: the open view, the layout of a lottery, and the item that the stage
  * follows. They are in the query, and do not change the run. */
 const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow']);
 /** Keys of the query that do not belong to a scenario. */
@@ -106,11 +106,6 @@ export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
 /** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
 
-/** @type {readonly Layout[]} */
-const LAYOUTS = ['blocks', 'place', 'force', 'hops', 'race'];
-/** @param {string} name @returns {name is Layout} */
-const isLayout = (name) => LAYOUTS.includes(/** @type {Layout} */ (name));
-
 /** @param {State} state @returns {ViewOptions} the options that differ from the default */
 export function viewOptionsOf({ view, layout, followedItem }) {
   return {
@@ -126,7 +121,7 @@ export function readViewOptions(href) {
   const [view, layout, follow] = VIEW_OPTIONS.map((key) => asked.get(key) ?? '');
   return {
     ...(/^[a-z-]{1,40}$/.test(view) ? { view } : {}),
-    ...(isLayout(layout) ? { layout } : {}),
+    ...(layout === 'network' ? { layout } : {}),
     ...(/^\d{1,9}$/.test(follow) ? { followedItem: Number(follow) } : {}),
   };
 }

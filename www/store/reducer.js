@@ -33,7 +33,7 @@ function followingItem(target) {
 
 /** @param {Target | null} target @param {number} n @param {number} messages */
 function ifInRun(target, n, messages) {
-  const counts = { node: n, message: messages, item: 0, block: 0 };
+  const counts = { node: n, message: messages, item: 0 };
   return target !== null && target.id < counts[target.kind] ? target : null;
 }
 

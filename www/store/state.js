@@ -13,7 +13,7 @@ import { decodeValue } from '../trace/scenario.js';
 
 /** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
  *   | 'failed'} Phase */
-/** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Target what is selected or
+/** @typedef {{ kind: 'node' | 'message' | 'item', id: number }} Target what is selected or
  *   hovered */
 /** @typedef {import('../trace/time-scale.js').TimeScaleKind} TimeScaleKind */
 /** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time
@@ -21,8 +21,7 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
-/** @typedef {'blocks' | 'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has
- *   it; `blocks` is the block tree */
+/** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
 /** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
 /** @typedef {{ answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
  *   programCall?: ProgramCall | null, lineMoments?: LineMoments }} Details see commands/queries.js */
@@ -63,7 +62,7 @@ import { decodeValue } from '../trace/scenario.js';
 /**
  * What the table of peers and items shows.
  * @typedef {object} TableSettings
- * @property {'versions' | 'delays' | 'balances' | 'order' | 'stores'} show
+ * @property {'versions' | 'balances' | 'stores'} show
  * @property {'before' | 'after' | null} stage before or after versions were settled; null: by time
  * @property {[number, number] | null} stores the two peers whose stores are compared
  * @property {number} column @property {number} row where a table begins that is too large to show

@@ -1,5 +1,5 @@
-// The blocks of a run as a tree: in which block the chain of each node ends at a tick, which blocks
-// were abandoned, how deep a payment is. A block is named by its position in the order of mining.
+// The blocks of a run as a tree: in which block the chain of each node ends at a tick, and how
+// deep a payment is. A block is named by its position in the order of mining.
 // The genesis block is in no table and has the position -1.
 
 import { upperBound, groupItems, groupBy, lastUpTo } from './binary-search.js';
@@ -40,27 +40,20 @@ export const GENESIS_ID = 2 ** 32 - 2;
 /**
  * @typedef {Object} Chain
  * @property {Block[]} blocks     in the order of mining
- * @property {number[]} roots     the blocks on the genesis block
  * @property {(t: number) => number} minedBy  the number of blocks mined up to t
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(t: number, node: number) => number} head  the last block of the chain of a node
  * @property {(node: number) => Uint32Array} headRows  the rows that changed it
- * @property {(t: number) => Map<number, number[]>} heads  the peers by the last block of their
- *   chain
  * @property {(t: number) => number} best  the last block of the chain that most peers have; among
  *   equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
- * @property {(t: number, position: number) => boolean} orphaned  whether the chain of most peers
- *   does not contain the block
- * @property {(t: number) => number[]} forks  the blocks with more than one child
  * @property {(item: number) => Placement[]} placements  of any version, in the order of mining
  * @property {(item: number, head: number) => Depth | null} depthIn  how deep the first payment of
  *   an item is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
  * @property {Clash[]} clashes  by the position of the block
- * @property {(head: number) => Set<number>} twice  items that a chain pays in both versions
  */
 
 /**
@@ -91,27 +84,15 @@ export function chainOf(trace, kinds) {
   const minedBy = (/** @type {number} */ t) => upperBound(ticks, t);
   const placements = placementsOf(blocks);
   const paid = (/** @type {number} */ item) => placements.get(item) ?? [];
-  const clashes = clashesOf(placements, blocks, within);
   return {
     blocks,
-    roots,
     head,
-    heads,
     best,
     heightOf,
     within,
     minedBy,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     headRows: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
-    orphaned: (t, position) =>
-      position !== GENESIS &&
-      blocks[position].tick <= t &&
-      !within(position, best(t)) &&
-      !within(best(t), position),
-    forks: (t) =>
-      [GENESIS, ...blocks.map(({ position }) => position)].filter(
-        (position) => childrenAt(position < 0 ? roots : blocks[position].children, blocks, t) > 1,
-      ),
     placements: paid,
     depthIn: (item, end) => {
       const found = paid(item).find(({ block }) => within(block, end));
@@ -123,9 +104,7 @@ export function chainOf(trace, kinds) {
       left: rows.round[row],
       row,
     })),
-    clashes,
-    twice: (end) =>
-      new Set(clashes.filter(({ block }) => within(block, end)).map(({ item }) => item)),
+    clashes: clashesOf(placements, blocks, within),
   };
 }
 
@@ -198,11 +177,6 @@ function mostOf(heads, heightOf) {
     if (length > most || higher) [best, most] = [position, length];
   }
   return best;
-}
-
-/** @param {number[]} children @param {Block[]} blocks @param {number} t */
-function childrenAt(children, blocks, t) {
-  return children.filter((position) => blocks[position].tick <= t).length;
 }
 
 /** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by item */

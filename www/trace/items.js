@@ -267,20 +267,3 @@ function waveOf({ header, rows }, item, stores, peers) {
   }
   return { ...item, by, order, last: order.at(-1)?.t ?? item.tick };
 }
-
-/**
- * How many of the given nodes hold each version of an item at a tick.
- * @param {Wave} wave
- * @param {number} t
- * @param {number[]} nodes
- * @returns {Map<number, number>}  by version; nodes without the item are not counted
- */
-export function tallyWave(wave, t, nodes) {
-  /** @type {Map<number, number>} */
-  const counts = new Map();
-  for (const node of nodes) {
-    const receipt = wave.by[node];
-    if (receipt && receipt.t <= t) counts.set(receipt.value, (counts.get(receipt.value) ?? 0) + 1);
-  }
-  return new Map([...counts].sort(([one], [other]) => one - other));
-}

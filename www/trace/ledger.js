@@ -1,7 +1,6 @@
-// The merchant's ledger: for every payment, when the merchant first saw it, when a block contained
-// it, how many blocks deep it is, and whether goods were shipped or the payment was reversed. The
-// core reports confirmation, shipping and reversal; the depth follows from the merchant's own
-// chain.
+// The merchant's ledger: for every payment, when the merchant first saw it, how many blocks deep it
+// is, and whether goods were shipped or the payment was reversed. The core reports shipping and
+// reversal; the depth follows from the merchant's own chain.
 
 import { GENESIS } from './chain.js';
 import { groupBy } from './binary-search.js';
@@ -16,10 +15,7 @@ import { groupBy } from './binary-search.js';
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Item} item
  * @property {Moment | null} seen the first version that it received
- * @property {Moment | null} inBlock when the merchant's chain first contained the payment
  * @property {number} depth its confirmations now, 0 if the chain does not contain it
- * @property {number | null} holds the version in the merchant's chain now
- * @property {Moment | null} confirmed when it had enough confirmations
  * @property {Moment | null} shipped
  * @property {Moment | null} reversed when a payment that was final, or for which goods were
  *   shipped, left the chain. The core reports this for final payments; for the others it follows
@@ -46,10 +42,10 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { network } = header;
   if (network?.shop == null || !chain || !items?.list.length) return null;
   const { shop, ship } = network;
-  const [confirmed, shipped, reversed] = /** @type {const} */ (['confirm', 'ship', 'reverse']).map(
+  const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map(
     (kind) => momentsByItem(rows, kinds.rows(kind), shop),
   );
-  const { inBlock, gone } = history(rows, shop, chain);
+  const gone = departures(rows, shop, chain);
   /** @type {(t: number, item: Item) => Entry} */
   const entry = (t, item) => {
     const held = items.held(t, shop, item.position);
@@ -59,10 +55,7 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
     return {
       item,
       seen: held && { t: held.since, value: held.value },
-      inBlock: inBlock(t, item.id),
       depth: now?.depth ?? 0,
-      holds: now?.value ?? null,
-      confirmed: confirmed(t, item).at(0) ?? null,
       shipped: sent,
       reversed: reversed(t, item).at(-1) ?? (sent && gone(t, item.id, sent)),
       unpaid: sent !== null && !paid,
@@ -88,41 +81,25 @@ function momentsByItem(rows, list, shop) {
 }
 
 /**
- * Finds in the merchant's chain when it first contained a payment, and when a payment left it after
- * the goods were shipped. Each result is cached.
+ * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
  * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
+ * @returns {(t: number, item: number, sent: Moment) => Moment | null} null if it has not by t
  */
-function history(rows, shop, chain) {
+function departures(rows, shop, chain) {
   const heads = Array.from(chain.headRows(shop), (row) => ({
     t: rows.time[row],
     head: chain.positionOf(rows.about[row]) ?? GENESIS,
   }));
-  /** @param {(item: number, sent: Moment | null) => Moment | null} find */
-  const cached = (find) => {
-    /** @type {Map<number, Moment | null>} */
-    const known = new Map();
-    return (
-      /** @type {number} */ t,
-      /** @type {number} */ item,
-      sent = /** @type {Moment | null} */ (null),
-    ) => {
-      if (!known.has(item)) known.set(item, find(item, sent));
-      const found = known.get(item) ?? null;
-      return found && found.t <= t ? found : null;
-    };
-  };
-  const valueIn = (/** @type {number} */ item, /** @type {number} */ head) =>
-    chain.depthIn(item, head)?.value ?? null;
-  return {
-    inBlock: cached((item) => {
-      const found = heads.find(({ head }) => valueIn(item, head) !== null);
-      return found ? { t: found.t, value: valueIn(item, found.head) ?? 0 } : null;
-    }),
-    gone: cached((item, sent) => {
+  /** @type {Map<number, number | undefined>} */
+  const known = new Map();
+  return (t, item, sent) => {
+    if (!known.has(item)) {
       const found = heads.find(
-        ({ t, head }) => sent && t > sent.t && valueIn(item, head) !== sent.value,
+        (one) => one.t > sent.t && chain.depthIn(item, one.head)?.value !== sent.value,
       );
-      return found && sent ? { t: found.t, value: sent.value } : null;
-    }),
+      known.set(item, found?.t);
+    }
+    const left = known.get(item) ?? Infinity;
+    return left <= t ? { t: left, value: sent.value } : null;
   };
 }

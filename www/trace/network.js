@@ -10,7 +10,6 @@ import { intervals, upperBoundBy, groupBy } from './binary-search.js';
 
 /** One tick is a microsecond of simulated time. */
 export const MS = 1000;
-export const SECOND = 1000 * MS;
 
 /** @typedef {{from: number, to: number}} OfflinePeriod */
 /**

@@ -11,7 +11,6 @@ import { indexMessages } from './messages.js';
 import { network } from './network.js';
 import { byKind } from './rows-by-kind.js';
 import { timeline } from './timeline.js';
-import { trafficOf } from './message-types.js';
 import { voteHistory } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
@@ -24,13 +23,12 @@ import { voteHistory } from './votes.js';
 /** @import { Items } from './items.js' */
 /** @import { Chain } from './chain.js' */
 /** @import { Ledger } from './ledger.js' */
-/** @import { Traffic } from './message-types.js' */
 
 /**
  * The parts that only some runs have: votes of peers, items that are passed on, blocks, a
- * merchant's ledger, several types of messages, and who is online and listens to whom.
+ * merchant's ledger, and who is online and listens to whom.
  * @typedef {{votes: VoteHistory | null, items: Items | null, chain: Chain | null,
- *   ledger: Ledger | null, traffic: Traffic | null, network: Network | null}} Parts
+ *   ledger: Ledger | null, network: Network | null}} Parts
  */
 /** @typedef {InTransit & Knowledge & Timeline & Provenance & Parts
  *   & {faults: Faults}} Index */
@@ -95,7 +93,6 @@ function* build(trace) {
     chain,
     network: net,
     ledger: ledgerOf(trace, kinds, items, chain),
-    traffic: trafficOf(trace),
     faults: faultsOf(trace, kinds),
   };
 }

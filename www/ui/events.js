@@ -209,7 +209,7 @@ export function eventWithOutput(run, row) {
 
 /** The shape of an event's value, its time and its sentence.
  * @param {Run} run @param {number} row */
-export function eventSentence(run, row) {
+function eventSentence(run, row) {
   const { letter, tick } = eventOf(run, row);
   const text = coloredText(eventWithOutput(run, row));
   return html`<span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>

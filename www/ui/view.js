@@ -131,10 +131,10 @@ export function paintCanvas(canvas, { size, draw }, zoom = 1) {
   draw(canvasPen(context, readPalette(getComputedStyle(canvas))));
 }
 
-/** Reads `data-node`, `data-message`, `data-item` or `data-block` under the pointer.
+/** Reads `data-node`, `data-message` or `data-item` under the pointer.
  * @param {Pick<Event, 'target'>} event @returns {Target | null} */
 export function selectionAt({ target }) {
-  for (const kind of /** @type {const} */ (['node', 'message', 'item', 'block'])) {
+  for (const kind of /** @type {const} */ (['node', 'message', 'item'])) {
     const id = /** @type {Element} */ (target)
       .closest(`[data-${kind}]`)
       ?.getAttribute(`data-${kind}`);

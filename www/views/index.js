@@ -45,12 +45,6 @@ export const VIEWS = [
     ({ votes }, { problem }) => votes && problem !== 'custom',
   ),
   view(
-    'chain',
-    'diagram',
-    () => import('./chain/view.js'),
-    ({ blocks }) => blocks,
-  ),
-  view(
     'table',
     'diagram',
     () => import('./table/view.js'),

@@ -62,7 +62,7 @@ export const KEPT = [
     share: 0.42,
   },
   {
-    name: 'stage-places',
+    name: 'stage-network',
     scenario: 'then-majority',
     view: stage.picture,
     size: [1000, 660],
@@ -74,7 +74,7 @@ export const KEPT = [
     view: stage.picture,
     size: [1000, 660],
     share: 0.42,
-    change: { layout: 'force' },
+    change: { layout: 'network' },
   },
   {
     name: 'graph-notebook',
@@ -104,13 +104,6 @@ export const KEPT = [
     size: [1000, 620],
     share: 1,
     change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } },
-  },
-  {
-    name: 'tree-icicle',
-    scenario: 'notebook-9-3',
-    view: treePicture,
-    size: [1000, 620],
-    share: 0.7,
   },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },

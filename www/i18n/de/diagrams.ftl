@@ -29,17 +29,16 @@ spacetime-each =
         [one] Nachricht
        *[other] Nachrichten
     } gezeigt
-spacetime-dense =
+spacetime-too-many =
     Etwa { $seen } { $seen ->
         [one] Nachricht
        *[other] Nachrichten
-    }. Balken zeigen, wie viele Nachrichten jeder Knoten bekommt, rot zeigt Lügen. Vergrößere, um
-    Pfeile zu sehen.
+    }, zu viele zum Zeichnen. Vergrößere, um Pfeile zu sehen.
 spacetime-lanes =
     Etwa { $seen } { $seen ->
         [one] Nachricht
        *[other] Nachrichten
-    }, zu viele Knoten für einzelne Linien. Balken zeigen, wie viele Nachrichten ankommen.
+    }, nicht gezeichnet: Es sind zu viele Knoten.
 spacetime-failures =
     .lost = verloren
     .cut = zu spät
@@ -74,11 +73,11 @@ tree-commander = B
 tree-legend =
     Fahne: was die Nachricht sagte. Kreis: die Mehrheit der Nachrichten darunter. Zahlen: die
     Stimmen.
-tree-icicle =
+tree-too-many =
     { $count } { $count ->
         [one] Nachricht
        *[other] Nachrichten
-    } in { $levels } Stufen. Die Farbe eines Feldes ist die Mehrheit der Felder darunter.
+    } in { $levels } Stufen, zu viele zum Zeichnen.
 tree-pivotal =
     { $count ->
         [0] Wenn sich eine einzige Nachricht änderte, bliebe diese Entscheidung gleich.
@@ -108,117 +107,6 @@ votes-chart-proposal = davor: sein Vorschlag, ? für keinen
 votes-chart-peers-thinned = jeder { $every }. Knoten
 votes-chart-rounds-thinned = jede { $every }. Runde
 
-## The chain and the merchant.
-
-chain-heading = Die Kette
-chain-none = In diesem Lauf werden keine Blöcke geschürft.
-chain-summary =
-    Die Kette der meisten Knoten hat { $height } { $height ->
-        [one] Block
-       *[other] Blöcke
-    }. { $heads ->
-        [one] Alle { $peers } Knoten haben diese Kette.
-       *[other] Die { $peers } Knoten haben { $heads } verschiedene Ketten.
-    }
-chain-forks =
-    Es gibt { $forks } { $forks ->
-        [one] Fork
-       *[other] Forks
-    } und { $orphans } { $orphans ->
-        [one] verwaisten Block
-       *[other] verwaiste Blöcke
-    }.
-chain-reorganised =
-    { $count ->
-        [0] Es gab keine Reorganisation.
-       *[other] Es gab { $count } { $count ->
-            [one] Reorganisation
-           *[other] Reorganisationen
-        }. In der größten hat Knoten { $who } bei { $time } { $deepest } { $deepest ->
-            [one] Block
-           *[other] Blöcke
-        } ersetzt.
-    }
-chain-double-spends =
-    Diese Kette enthält beide Versionen von { $count } { $count ->
-        [one] Zahlung
-       *[other] Zahlungen
-    }.
-chain-block = Block { $height }
-chain-genesis-name = Der erste Block, vor dem Lauf
-chain-miner = Geschürft von Knoten
-chain-mined-at = Geschürft bei
-chain-parent = Block davor
-chain-heads = Letzter Block von
-chain-payments = Zahlungen
-chain-nobody = niemandem
-chain-no-payments = Er enthält keine Zahlungen.
-chain-both = die andere Version ist in Block { $height } derselben Kette
-chain-list = Alle Blöcke als Liste
-chain-columns =
-    .height = Block
-    .miner = Knoten
-    .time = Geschürft bei
-    .payments = Zahlungen
-    .heads = Letzter Block von
-    .state = Zustand
-chain-block-status =
-    .main = in der Kette
-    .orphan = verwaist
-    .ahead = neu
-chain-merchant =
-    Der Händler ist Knoten { $who }. Er liefert die Ware { $ship ->
-        [0] sobald er eine Zahlung bekommt
-       *[other] nach { $ship } { $ship ->
-            [one] Bestätigung
-           *[other] Bestätigungen
-        }
-    }
-chain-ledger = Die Zahlungen des Händlers
-chain-ledger-columns =
-    .item = Zahlung
-    .seen = Bekommen
-    .block = In einem Block
-    .depth = Bestätigungen
-    .shipped = Geliefert
-    .reversed = Rückgängig
-    .word = Ergebnis
-chain-payment-result =
-    .unseen = noch nicht bekommen
-    .seen = noch in keinem Block
-    .waiting =
-        { $depth } von { $ship } { $ship ->
-            [one] Bestätigung
-           *[other] Bestätigungen
-        }
-    .other = die Kette enthält Version { $version }
-    .shipped = geliefert und bezahlt
-    .lost =
-        geliefert für Version { $version }, aber die Kette enthält { $inChain ->
-            [true] Version { $other }
-           *[false] keine Version
-        }: verliert { $lost }
-    .undone = sein Block ist jetzt verwaist
-chain-latest = Die letzten { $shown } von { $all }.
-chain-block-state =
-    .main =
-        Dieser Block ist in der Kette der meisten Knoten, mit { $depth } { $depth ->
-            [one] Bestätigung
-           *[other] Bestätigungen
-        }.
-    .orphan = Dieser Block ist verwaist: Die meisten Knoten haben eine andere Kette.
-    .ahead = Dieser Block ist neu: Die meisten Knoten haben ihn noch nicht.
-chain-nothing-delivered = Der Händler hat noch nichts geliefert.
-chain-delivered =
-    Der Händler hat Ware für { $count } { $count ->
-        [one] Zahlung
-       *[other] Zahlungen
-    } geliefert ({ $worth }). { $reversed ->
-        [0] Alle sind in seiner Kette.
-        [one] 1 Zahlung ist nicht in seiner Kette. Er verliert { $loss }.
-       *[other] { $reversed } Zahlungen sind nicht in seiner Kette. Er verliert { $loss }.
-    }
-
 ## The table of payments.
 
 table-title = Welcher Knoten hat welche Version?
@@ -226,9 +114,7 @@ table-none = In diesem Lauf gibt es keine Zahlungen.
 table-show-legend = Was die Tabelle zeigt
 table-show =
     .versions = Versionen
-    .delays = Laufzeiten
     .balances = Guthaben
-    .order = Reihenfolge
     .stores = Zwei Knoten
 table-stage-legend = Vor oder nach der Entscheidung
 table-stage =
@@ -238,15 +124,9 @@ table-legend =
     .versions =
         Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
         Leer: Er hat die Zahlung nicht.
-    .delays =
-        Millisekunden, bis die Zahlung den Knoten erreichte. Ein dunkleres Feld bedeutet eine längere
-        Zeit.
     .balances =
         Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
         stimmen.
-    .order =
-        Die Reihenfolge, in der die Zahlungen beim Knoten ankamen. Mit Zeichen: Sie kam nach einer
-        späteren Zahlung desselben Clients an.
     .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
 table-after = Die Version, für die sich jeder Knoten entschieden hat.
 table-caption = Knoten und Zahlungen: { $what }
@@ -263,7 +143,6 @@ table-tampered = Falsch, gefälscht
 table-empty = Keine
 table-empty-key = noch keine
 table-faulty = fehlerhaft
-table-late-mark = nicht in der Reihenfolge
 table-overdraft-mark = überzogen
 table-totals =
     Von { $cells } Feldern { $falses ->

@@ -168,8 +168,7 @@ stage-bricks = 1 Block = { stage-messages }
     .deep = Blöcke: Nachrichten, dann Stimmen
 stage-many =
     .dots = { stage-messages } unterwegs, jede ist ein Punkt
-    .ribbons = { stage-messages } unterwegs: Ein breiteres Band bedeutet mehr Nachrichten
-    .matrix = { stage-messages } unterwegs: eine Zeile je Absender, eine Spalte je Empfänger
+    .counted = { stage-messages } unterwegs, zu viele zum Zeichnen
 stage-many-links = { stage-links }: Wähle einen Knoten aus, um seine zu sehen
 stage-squares = { $count } Knoten, jeder ist ein Quadrat
 stage-hidden =
@@ -178,20 +177,7 @@ stage-hidden =
     .both = nicht gezeichnet: { stage-links }, { stage-messages }
 stage-complete = alle Knoten sind mit allen verbunden
 
-## Behind the nodes
-
-stage-hops =
-    { $count ->
-        [one] { $count } Hop
-       *[other] { $count } Hops
-    }
-stage-ms = { $ms } ms
-stage-region = Ort { $name }
-    .latency = { $name } · innen { $ms } ms
-stage-race = Zeit, bis Zahlung { $item } jeden Knoten erreichte
-    .never = nie
-
-## Charts
+## The tally
 
 stage-peers =
     { $count ->
@@ -215,31 +201,14 @@ stage-tally =
         }
     .head = Block { $height }: { stage-peers }
     .none = keine { $count }
-stage-chart =
-    .item = { $item } im Lauf der Zeit
-    .items = alle Zahlungen im Lauf der Zeit
-    .chains = Ketten mit gleichem letzten Block
-    .chains-short = gleiche Ketten
-stage-traffic = { stage-messages }/s · { $size }/s
-    .carry = Daten
-    .ask = Anfragen
-    .upkeep = Verbindungen
 
 ## The toolbar
 
-stage-arrange = Die Knoten anordnen
-stage-arrange-blocks = Blöcke
+stage-layout = Blöcke oder Netz
+stage-layout-blocks = Blöcke
     .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
-stage-arrange-network = Netz
+stage-layout-network = Netz
     .title = Die Knoten und ihre Nachrichten
-stage-arrange-place = Orte
-    .title = Nach Orten: Wie weit sind die Knoten voneinander entfernt?
-stage-arrange-force = Verbindungen
-    .title = Nach Verbindungen: Welche Knoten sind verbunden?
-stage-arrange-hops = Hops
-    .title = Nach Hops: Wie viele Hops ist jeder Knoten vom Client entfernt?
-stage-arrange-race = Ankunft
-    .title = Nach Ankunft: Welcher Knoten hat die Zahlung zuerst bekommen?
 stage-follow = Zeigen
     .all = alle Zahlungen
     .previous = Vorige Zahlung

@@ -15,7 +15,6 @@ view-inspector = Details
 view-graph = Ausführungsgraph
 view-votes = Stimmen
 view-table = Tabelle
-view-chain = Kette
 view-editor = Programm
 view-spacetime = Raum-Zeit
 view-tree = Wer sagte wem

@@ -1,5 +1,6 @@
 ## The block tree on the stage. Texts inside a block have room for about ten letters.
 
+blocks-title = Block { $height }
 blocks-genesis = genesis
 blocks-stale = stale
 blocks-premined = head start

@@ -28,16 +28,16 @@ spacetime-each =
         [one] message
        *[other] messages
     } shown
-spacetime-dense =
+spacetime-too-many =
     About { $seen } { $seen ->
         [one] message
        *[other] messages
-    }. Bars show how many messages each node receives, red shows lies. Zoom in to see arrows.
+    }, too many to draw. Zoom in to see arrows.
 spacetime-lanes =
     About { $seen } { $seen ->
         [one] message
        *[other] messages
-    }, too many nodes for single lines. Bars show how many messages are received.
+    }, not drawn: there are too many nodes.
 spacetime-failures =
     .lost = lost
     .cut = too late
@@ -70,11 +70,11 @@ tree-lie = heard { $held }, says { $value }
 tree-commander = C
 tree-legend =
     Flag: what the message said. Circle: the majority of the messages below it. Numbers: the votes.
-tree-icicle =
+tree-too-many =
     { $count } { $count ->
         [one] message
        *[other] messages
-    } in { $levels } levels. The colour of a cell is the majority of the cells below it.
+    } in { $levels } levels, too many to draw.
 tree-pivotal =
     { $count ->
         [0] A change of one message would not change this decision.
@@ -103,120 +103,6 @@ votes-chart-proposal = before it: its proposal, ? for none
 votes-chart-peers-thinned = every { $every }th node
 votes-chart-rounds-thinned = every { $every }th round
 
-## The chain and the merchant.
-
-chain-heading = The chain
-chain-none = No blocks are mined in this run.
-chain-summary =
-    The chain of most nodes has { $height } { $height ->
-        [one] block
-       *[other] blocks
-    }. { $heads ->
-        [one] All { $peers } nodes have this chain.
-       *[other] The { $peers } nodes have { $heads } different chains.
-    }
-chain-forks =
-    There are { $forks } { $forks ->
-        [one] fork
-       *[other] forks
-    } and { $orphans } { $orphans ->
-        [one] stale block
-       *[other] stale blocks
-    }.
-chain-reorganised =
-    { $count ->
-        [0] There was no reorganisation.
-       *[other] There { $count ->
-            [one] was
-           *[other] were
-        } { $count } { $count ->
-            [one] reorganisation
-           *[other] reorganisations
-        }. In the largest one, node { $who } replaced { $deepest } { $deepest ->
-            [one] block
-           *[other] blocks
-        } at { $time }.
-    }
-chain-double-spends =
-    This chain contains both versions of { $count } { $count ->
-        [one] payment
-       *[other] payments
-    }.
-chain-block = Block { $height }
-chain-genesis-name = The first block, before the run
-chain-miner = Mined by node
-chain-mined-at = Mined at
-chain-parent = Block before it
-chain-heads = Last block of
-chain-payments = Payments
-chain-nobody = nobody
-chain-no-payments = It contains no payments.
-chain-both = the other version is in block { $height } of the same chain
-chain-list = All blocks as a list
-chain-columns =
-    .height = Block
-    .miner = Node
-    .time = Mined at
-    .payments = Payments
-    .heads = Last block of
-    .state = State
-chain-block-status =
-    .main = in the chain
-    .orphan = stale
-    .ahead = new
-chain-merchant =
-    The merchant is node { $who }. It delivers the goods { $ship ->
-        [0] when it receives a payment
-       *[other] after { $ship } { $ship ->
-            [one] confirmation
-           *[other] confirmations
-        }
-    }
-chain-ledger = The merchant’s payments
-chain-ledger-columns =
-    .item = Payment
-    .seen = Received
-    .block = In a block
-    .depth = Confirmations
-    .shipped = Delivered
-    .reversed = Reversed
-    .word = Result
-chain-payment-result =
-    .unseen = not received yet
-    .seen = not in a block yet
-    .waiting =
-        { $depth } of { $ship } { $ship ->
-            [one] confirmation
-           *[other] confirmations
-        }
-    .other = the chain contains version { $version }
-    .shipped = delivered and paid
-    .lost =
-        delivered for version { $version }, but the chain contains { $inChain ->
-            [true] version { $other }
-           *[false] no version
-        }: loses { $lost }
-    .undone = its block is stale now
-chain-latest = The latest { $shown } of { $all }.
-chain-block-state =
-    .main =
-        This block is in the chain of most nodes, with { $depth } { $depth ->
-            [one] confirmation
-           *[other] confirmations
-        }.
-    .orphan = This block is stale: most nodes have another chain.
-    .ahead = This block is new: most nodes do not have it yet.
-chain-nothing-delivered = The merchant has not delivered anything yet.
-chain-delivered =
-    The merchant delivered goods for { $count } { $count ->
-        [one] payment
-       *[other] payments
-    } ({ $worth }). { $reversed ->
-        [0] All of them are in its chain.
-        [one] 1 payment is not in its chain. It loses { $loss }.
-       *[other] { $reversed } payments are not in its chain. It loses { $loss }.
-    }
-
 ## The table of payments.
 
 table-title = Which node has which version?
@@ -224,9 +110,7 @@ table-none = There are no payments in this run.
 table-show-legend = What the table shows
 table-show =
     .versions = Versions
-    .delays = Delays
     .balances = Balances
-    .order = Order
     .stores = Two nodes
 table-stage-legend = Before or after the decision
 table-stage =
@@ -236,13 +120,9 @@ table-legend =
     .versions =
         True: the node has the same version as the client. False: it has another version. Empty: it
         does not have the payment.
-    .delays = Milliseconds until the payment reached the node. A darker cell means a longer time.
     .balances =
         How much money the client has left after each payment, if the versions of this node are
         true.
-    .order =
-        The order in which the payments arrived at the node. With a mark: it arrived after a later
-        payment of the same client.
     .stores = The payments of two nodes in the order in which they arrived.
 table-after = The version that each node decided.
 table-caption = Nodes and payments: { $what }
@@ -259,7 +139,6 @@ table-tampered = False, forged
 table-empty = None
 table-empty-key = none yet
 table-faulty = faulty
-table-late-mark = out of order
 table-overdraft-mark = overdraft
 table-totals =
     Of { $cells } cells, { $falses } { $falses ->

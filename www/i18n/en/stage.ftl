@@ -164,8 +164,7 @@ stage-bricks = 1 block = { stage-messages }
     .deep = blocks: messages heard, then votes
 stage-many =
     .dots = { stage-messages } on the way, one dot each
-    .ribbons = { stage-messages } on the way: a wider band means more messages
-    .matrix = { stage-messages } on the way: one row for each sender, one column for each receiver
+    .counted = { stage-messages } on the way, too many to draw
 stage-many-links = { stage-links }: select a node to see its own
 stage-squares = { $count } nodes, one square each
 stage-hidden =
@@ -174,20 +173,7 @@ stage-hidden =
     .both = not drawn: { stage-links }, { stage-messages }
 stage-complete = all nodes are connected to all
 
-## Behind the nodes
-
-stage-hops =
-    { $count ->
-        [one] { $count } hop
-       *[other] { $count } hops
-    }
-stage-ms = { $ms } ms
-stage-region = place { $name }
-    .latency = { $name } · { $ms } ms inside
-stage-race = time until payment { $item } reached each node
-    .never = never
-
-## Charts
+## The tally
 
 stage-peers =
     { $count ->
@@ -211,31 +197,14 @@ stage-tally =
         }
     .head = block { $height }: { stage-peers }
     .none = none { $count }
-stage-chart =
-    .item = { $item } over time
-    .items = all payments over time
-    .chains = chains with the same last block, over time
-    .chains-short = equal chains
-stage-traffic = { stage-messages }/s · { $size }/s
-    .carry = data
-    .ask = requests
-    .upkeep = connections
 
 ## The toolbar
 
-stage-arrange = Arrange the nodes
-stage-arrange-blocks = Blocks
+stage-layout = Blocks or network
+stage-layout-blocks = Blocks
     .title = The block tree: which chain is the longest, and who mines where?
-stage-arrange-network = Network
+stage-layout-network = Network
     .title = The nodes and their messages
-stage-arrange-place = Places
-    .title = By place: how far are the nodes from each other?
-stage-arrange-force = Connections
-    .title = By connection: which nodes are connected?
-stage-arrange-hops = Hops
-    .title = By hops: how many hops is each node from the client?
-stage-arrange-race = Arrival
-    .title = By arrival: which node received the payment first?
 stage-follow = Show
     .all = all payments
     .previous = Previous payment

@@ -15,7 +15,6 @@ view-inspector = Details
 view-graph = Execution graph
 view-votes = Votes
 view-table = Table
-view-chain = Chain
 view-editor = Program
 view-spacetime = Space-time
 view-tree = Who told whom

@@ -1,4 +1,4 @@
-// What gossip and blockchains add to the inspector: the traffic, the store and the chain of a peer,
+// What gossip and blockchains add to the inspector: the store and the chain of a peer,
 // the payments in a message, and the card of a payment.
 
 import { html } from 'lit';
@@ -6,7 +6,6 @@ import { formatNumber, formatPercent, t, formatBytes } from '../../i18n/index.js
 import { present } from '../../trace/decode.js';
 import { carriedBy, itemsIn, messageTypeOf } from '../../trace/message-types.js';
 import { heldAt, madeBy, offlineAt } from '../../trace/network-counts.js';
-import { SECOND } from '../../trace/network.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { blockText } from '../../ui/events.js';
 import { itemName, nodeNamesOf, timeText } from '../../ui/names.js';
@@ -22,8 +21,6 @@ import {
   section,
   seek,
   select,
-  table,
-  tableRow,
   timeLink,
 } from './parts.js';
 
@@ -38,27 +35,6 @@ const networkOf = ({ run }) => /** @type {Network} */ (run.index.network);
 
 /** @param {number} count @param {number} all */
 const partOf = (count, all) => t('inspector-part-of', { count, all });
-
-/** The messages sent so far, by type. @param {Context} context */
-function trafficTable({ state, run }) {
-  const { traffic } = run.index;
-  if (!traffic) return null;
-  /** @param {string} [type] */
-  const cells = (type) => {
-    const { messages, bytes } = traffic.sent(state.t, type);
-    const rate = Math.round(traffic.rate(state.t, SECOND, type).messages);
-    return [formatNumber(messages), formatBytes(bytes), formatNumber(rate)];
-  };
-  const heads = ['type', 'messages', 'bytes', 'rate'].map((name) => t(`inspector-traffic.${name}`));
-  const rows = traffic.types.map((type) =>
-    tableRow(t(`inspector-type-${type}.plural`), cells(type)),
-  );
-  return section(
-    t('inspector-traffic'),
-    table(heads, rows, cells(), 'tally meter'),
-    note(t('inspector-so-far')),
-  );
-}
 
 /** Whether a node is online, and how long it was not.
  * @param {Context} context @param {number} node */
@@ -168,12 +144,12 @@ export const network = {
     return {
       facts: [
         fact(t('inspector-network.online'), partOf(n - offlineAt(run, now), n)),
+        fact(t('inspector-network.sent'), formatNumber(run.index.counts(now).departed)),
         fact(t('inspector-network.made'), partOf(madeBy(run, now).length, list.length)),
         all > 0 && fact(t('inspector-network.coverage'), formatPercent(cells / all)),
         chain && fact(t('inspector-network.mined'), chain.minedBy(now)),
         chain && fact(t('inspector-network.height'), chain.heightOf(chain.best(now))),
       ],
-      sections: trafficTable(context),
       columns,
     };
   },

@@ -108,7 +108,7 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
 }
 
 /** @param {unknown} head @param {unknown[]} cells */
-export const tableRow = (head, cells) =>
+const tableRow = (head, cells) =>
   html`<tr><th scope="row">${head}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`;
 
 /** @param {unknown[]} heads @param {unknown[]} rows @param {unknown[]} totals

@@ -8,7 +8,6 @@ import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
 import { has, t } from '../../i18n/index.js';
 import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
-import { drawDensity } from './density.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { NumberedStep } from '../../store/fault-model.js' */
@@ -50,7 +49,6 @@ export function drawSpacetime(pen, scene, layout) {
   drawBands(pen, scene, layout);
   drawLanes(pen, scene, layout);
   if (layout.lane >= LANE_MIN) drawLifelines(pen, scene, layout);
-  if (ids === null) drawDensity(pen, scene, layout);
   const shown = ids ?? focused(scene);
   const many = shown.length > MANY;
   drawMessages(pen, { ...scene, many }, layout, shown);
@@ -283,7 +281,7 @@ function drawFoot(pen, scene, layout, ids) {
     ? t('spacetime-each', { seen: ids.length, all: trace.messages.length })
     : layout.lane < LANE_MIN
       ? t('spacetime-lanes', { seen: about })
-      : t('spacetime-dense', { seen: about });
+      : t('spacetime-too-many', { seen: about });
   wrapText(text, width - 16, 12).forEach((line, i, lines) =>
     pen.text(
       line,

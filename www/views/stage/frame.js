@@ -12,7 +12,7 @@ import { dots } from './dots/skin.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
 import { drawLinks, drawUndelivered } from './links.js';
-import { drawAggregate, drawDots, locateMessages } from './messages.js';
+import { drawDots, locateMessages } from './messages.js';
 import { neighbours } from './neighbours/skin.js';
 import { drawRemarks } from './remarks.js';
 import { faultOf, hasRoundTable, isCrashed } from './scene.js';
@@ -26,7 +26,7 @@ const REACH = { message: 9, node: 20 };
 
 /** @param {Scene} scene @returns {Skin<any>} */
 function skinOf(scene) {
-  if (scene.arrangement === 'blocks') return blocks;
+  if (scene.isBlockTree) return blocks;
   if (hasRoundTable(scene.run)) return neighbours;
   return scene.generals ? camps : dots;
 }
@@ -46,7 +46,6 @@ export function drawFrame(pen, frame) {
   const { skin, layout } = frame;
   skin.drawBackground(pen, frame);
   if (!layout.nodesOnly) (skin.drawLinks ?? drawLinks)(pen, frame);
-  drawAggregate(pen, frame);
   drawFollowed(pen, frame);
   // Dots would hide small nodes, and large nodes would hide dots.
   if (!skin.detailed) (skin.drawDots ?? drawDots)(pen, frame);

@@ -1,14 +1,13 @@
 // The messages in flight: where they are, and in which form they are drawn. A few are figures of
-// the skin, thousands are dots, and still more are summed up as ribbons or as a matrix.
+// the skin, thousands are dots, and still more are only counted.
 
 import { glyph } from '../../draw/figures.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { carriedBy, itemsIn, messageClassOf, messageTypeOf } from '../../trace/message-types.js';
+import { carriedBy, itemsIn, isControlMessage, messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
-import { along } from './route.js';
-import { highlightOf, isFiltered, isMessageShown, sum } from './scene.js';
+import { highlightOf, isFiltered, isMessageShown } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
@@ -33,13 +32,12 @@ import { highlightOf, isFiltered, isMessageShown, sum } from './scene.js';
 /**
  * @typedef {object} Messages
  * @property {number[]} inFlight ids
- * @property {'figures' | 'dots' | 'ribbons' | 'matrix' | 'hidden'} form
+ * @property {'figures' | 'dots' | 'counted' | 'hidden'} form
  * @property {Message[]} messages those in flight, if they are drawn one by one
  * @property {Message[]} withheld those that a faulty node has just not sent
  */
 
 const DOTS_MAX = 20_000;
-const RIBBON_NODES_MAX = 24;
 const WITHHELD_MAX = 120;
 /** With more messages in flight, the faint ones are specks without a route. */
 export const FAINT_MAX = 600;
@@ -47,15 +45,12 @@ export const FAINT_MAX = 600;
 const DIMMED = 0.16;
 /** How many messages travel side by side at most, and how far apart, in px. */
 const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
-/** With more nodes, a cell of the matrix stands for a group of nodes. */
-const CELLS_MAX = 150;
-const SHADES = 5;
 
 /** @param {number} count of messages @param {Layout} layout @returns {Messages['form']} */
-export function formFor(count, { nodes, nodesOnly, figuresMax }) {
+export function formFor(count, { nodesOnly, figuresMax }) {
   if (nodesOnly) return 'hidden';
   if (count <= DOTS_MAX) return count <= figuresMax ? 'figures' : 'dots';
-  return nodes.length <= RIBBON_NODES_MAX ? 'ribbons' : 'matrix';
+  return 'counted';
 }
 
 /** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
@@ -124,7 +119,7 @@ function locate(scene, layout, id, share) {
 function contentOf({ trace, followed }, id) {
   if (!trace.header.network) return 'value';
   const type = messageTypeOf(trace, id);
-  if (messageClassOf(trace, type) !== 'carry') return 'other';
+  if (isControlMessage(trace, id)) return 'other';
   if (followed) return itemsIn(trace, id).includes(followed.id) ? 'value' : 'other';
   if (type === 'block') return 'block';
   return type === 'vote' || carriedBy(trace, id).length === 1 ? 'value' : 'items';
@@ -226,78 +221,4 @@ function paintDots(pen, alike, style, r) {
     else pen.ellipse(x, y, isRelated ? 3.4 : 2.3);
   }
   pen.paint(`${style}.${value}`, isLie ? { width: r * 0.32 } : undefined);
-}
-
-/**
- * Draws ribbons or the matrix, if the messages have this form.
- * @param {Pen} pen @param {Frame} frame
- */
-export function drawAggregate(pen, frame) {
-  if (frame.form === 'ribbons') drawRibbons(pen, frame);
-  if (frame.form === 'matrix') drawMatrix(pen, frame);
-}
-
-/**
- * Counts the messages by value, for each pair of nodes or of groups of nodes. The last count is of
- * messages without a value.
- * @param {Frame} frame
- */
-function countByPair({ trace: { header, messages }, inFlight, past }) {
-  const groupSize = Math.ceil(header.n / CELLS_MAX);
-  const groups = Math.ceil(header.n / groupSize);
-  const { length } = header.values;
-  /** @type {Map<number, {from: number, to: number, counts: number[], total: number}>} */
-  const pairs = new Map();
-  let most = 1;
-  for (const id of inFlight) {
-    if (past && !past.messages[id]) continue;
-    const from = Math.floor(messages.from[id] / groupSize);
-    const to = Math.floor(messages.to[id] / groupSize);
-    const key = from * groups + to;
-    let pair = pairs.get(key);
-    if (!pair) pairs.set(key, (pair = { from, to, counts: Array(length + 1).fill(0), total: 0 }));
-    pair.counts[Math.min(messages.value[id], length)]++;
-    most = Math.max(most, ++pair.total);
-  }
-  return { pairs: pairs.values(), groups, most };
-}
-
-/** On each route, the values lie side by side. @param {Pen} pen @param {Frame} frame */
-function drawRibbons(pen, frame) {
-  const { layout, trace } = frame;
-  const { pairs, most } = countByPair(frame);
-  const widest = Math.min(6, Math.max(3.3, layout.outline.rx / 9));
-  for (const { from, to, counts } of pairs) {
-    const route = layout.route(from, to);
-    const { angle } = route.at(0.5);
-    const widths = counts.map((count) => count && 0.5 + (widest * count) / most);
-    widths.forEach((width, value) => {
-      if (width === 0) return;
-      const offset = sum(widths.slice(0, value)) + (width - sum(widths)) / 2;
-      pen.group({ x: -Math.sin(angle) * offset, y: Math.cos(angle) * offset }, () =>
-        along(pen, route).paint(`ribbon.${valueName(trace.header, value) ?? 'u'}`, { width }),
-      );
-    });
-  }
-}
-
-/**
- * A row for each sender and a column for each receiver. The colour is the most frequent value; more
- * messages make it darker.
- * @param {Pen} pen @param {Frame} frame
- */
-function drawMatrix(pen, frame) {
-  const { x, y, side } = frame.layout.matrix;
-  const { pairs, groups, most } = countByPair(frame);
-  const [left, top, cell] = [x - side / 2, y - side / 2, side / groups];
-  for (const [shade, row] of groupBy(pairs, ({ total }) => Math.ceil((SHADES * total) / most))) {
-    const byValue = groupBy(row, ({ counts }) => counts.indexOf(Math.max(...counts)));
-    pen.group({ opacity: 0.25 + (0.75 * shade) / SHADES }, () => {
-      for (const [value, alike] of byValue) {
-        for (const { from, to } of alike) pen.rect(left + to * cell, top + from * cell, cell, cell);
-        pen.paint(`cell.${valueName(frame.trace.header, value) ?? 'u'}`);
-      }
-    });
-  }
-  pen.rect(left, top, side, side).paint('grid');
 }

@@ -22,7 +22,6 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
  * @property {number} figuresMax more messages than this are drawn as dots
- * @property {Point & {side: number}} matrix a free square, by its centre
  * @property {{captionY: number, rows?: number} | null} legend null if there is no space for one. The
  *   caption moves to `captionY` if it does not fit beside the entries.
  */
@@ -67,11 +66,9 @@ export const hasRoundTable = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' && header.n <= COLUMNS_MAX;
 
 /** The block tree is shown once the peers mine, unless the reader has chosen the network.
- * @param {Run} run @param {Pick<State, 'layout' | 't'>} state @returns {State['layout']} */
-export function arrangementAt({ trace, index }, { layout, t }) {
-  const isMining = index.chain !== null && t >= (trace.header.network?.phase ?? 0);
-  return layout === 'blocks' && !isMining ? 'place' : layout;
-}
+ * @param {Run} run @param {Pick<State, 'layout' | 't'>} state */
+export const showsBlockTree = ({ trace, index }, { layout, t }) =>
+  layout === 'blocks' && index.chain !== null && t >= (trace.header.network?.phase ?? 0);
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
@@ -85,7 +82,7 @@ export function sceneOf(run, state) {
     hover,
     names,
     paused: !state.playing,
-    arrangement: arrangementAt(run, state),
+    isBlockTree: showsBlockTree(run, state),
     /** The item that the reader follows, and how it spreads. */
     followed: followedItem === null ? null : (run.index.items?.wave(followedItem) ?? null),
     /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
@@ -94,12 +91,11 @@ export function sceneOf(run, state) {
     generals: run.trace.header.commander !== null,
     followedNode: followedNode(state, run),
     remarks: remarksOn(state, run),
-    hasCharts: stepShows(state, 'charts'),
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
-    /** A thumbnail has neither legend nor charts. */
+    /** A thumbnail has neither legend nor tally. */
     isThumbnail: false,
   };
 }
@@ -117,7 +113,7 @@ export const isMessageShown = (scene, id) =>
   !isFiltered(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
- * @param {Scene} scene @param {'node' | 'message' | 'block'} kind @param {number} id
+ * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id
  * @returns {'selected' | 'hovered' | null} also the name of a style
  */
 export function highlightOf({ selection, hover }, kind, id) {
@@ -140,13 +136,6 @@ export const isCrashed = ({ index, t }, id) => index.faults.crashed(t, id);
 /** @param {Scene} scene @param {number} id */
 export const nodeOpacity = (scene, id) =>
   (scene.past && !scene.past.nodes[id] ? 0.3 : 1) * (isCrashed(scene, id) ? 0.4 : 1);
-
-/** @param {number} least @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller */
-export function niceStep(least) {
-  let step = 1;
-  for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
-  return step;
-}
 
 /** @param {number[]} numbers */
 export const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);

@@ -1,4 +1,4 @@
-// The toolbar over a network: buttons for its arrangement, the item to follow, and the tools of a
+// The toolbar over a network: the choice of blocks or network, the item to follow, and the tools of a
 // majority among neighbours.
 
 import { html, nothing } from 'lit';
@@ -8,9 +8,8 @@ import { hasPart } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
-import { arrangementsOf } from './dots/layout.js';
 import { createTools } from './neighbours/tools.js';
-import { arrangementAt, hasRoundTable } from './scene.js';
+import { hasRoundTable, showsBlockTree } from './scene.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
@@ -22,14 +21,14 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
   const { store } = host;
   const tools = createTools(host, commands);
   /** @param {State} state */
-  const arrangement = (state) => {
+  const isTree = (state) => {
     const run = store.run();
-    return run && arrangementAt(run, state);
+    return run !== null && showsBlockTree(run, state);
   };
   return {
     reads: [
       'phase',
-      arrangement,
+      isTree,
       'followedItem',
       'names',
       'scenario',
@@ -42,34 +41,30 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
       if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
       if (hasRoundTable(run)) return hasPart(state, 'undo') ? tools(run) : nothing;
       if (!run.index.items) return nothing;
-      const isTree = arrangement(state) === 'blocks';
-      return html`${arrangementButtons(store, run, isTree)}${itemMenu(store, isTree ? [] : run.index.items.list)}`;
+      const items = isTree(state) ? [] : run.index.items.list;
+      return html`${layoutButtons(store, run, isTree(state))}${itemMenu(store, items)}`;
     },
   };
 });
 
-/** Over the block tree, one button stands for all arrangements of the network.
+/** A lottery is shown as its block tree or as its network.
  * @param {Store} store @param {Run} run @param {boolean} isTree */
-function arrangementButtons(store, run, isTree) {
-  const { offered, shown } = arrangementsOf(run, store.state().layout);
-  /** @type {State['layout'][]} */
-  const all = run.index.chain ? ['blocks', ...(isTree ? [shown] : offered)] : offered;
-  if (all.length < 2) return nothing;
+function layoutButtons(store, run, isTree) {
+  if (!run.index.chain) return nothing;
   /** After gossip, the tree begins later. @param {State['layout']} layout */
   const choose = (layout) => {
     store.dispatch({ type: 'layout', layout });
     const start = run.trace.header.network?.phase ?? 0;
     if (layout === 'blocks' && store.state().t < start) store.dispatch({ type: 'seek', t: start });
   };
-  const buttons = all.map((layout) => {
-    const name = isTree && layout !== 'blocks' ? 'network' : layout;
-    return html`<button class="layout-choice" data-layout=${layout}
-      aria-pressed=${layout === (isTree ? 'blocks' : shown)}
-      title=${t(`stage-arrange-${name}.title`)} @click=${() => choose(layout)}
-      >${t(`stage-arrange-${name}`)}</button>`;
-  });
+  const buttons = /** @type {const} */ (['blocks', 'network']).map(
+    (layout) => html`<button class="layout-choice" data-layout=${layout}
+      aria-pressed=${isTree === (layout === 'blocks')}
+      title=${t(`stage-layout-${layout}.title`)} @click=${() => choose(layout)}
+      >${t(`stage-layout-${layout}`)}</button>`,
+  );
   return html`<div class="layouts ${isTree ? 'layouts-over' : ''}" role="group"
-    aria-label=${t('stage-arrange')}>${buttons}</div>`;
+    aria-label=${t('stage-layout')}>${buttons}</div>`;
 }
 
 /** @param {Store} store @param {Item | undefined} item */

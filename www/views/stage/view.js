@@ -110,9 +110,9 @@ function layoutCache() {
   /** @type {{inputs: unknown[], layout: Frame['layout']} | undefined} */
   let last;
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
-    const { run, arrangement, followed, names } = scene;
-    const step = [scene.hasCharts, scene.hasIds, scene.followedNode].join();
-    const inputs = [step, run, arrangement, followed, names.join('\n'), size.width, size.height];
+    const { run, isBlockTree, names } = scene;
+    const step = [scene.hasIds, scene.followedNode].join();
+    const inputs = [step, run, isBlockTree, names.join('\n'), size.width, size.height];
     if (!last?.inputs.every((input, i) => input === inputs[i])) {
       const top = size.width >= NARRATION.from ? NARRATION.height : 0;
       last = { inputs, layout: layOut(scene, size, top) };
@@ -133,10 +133,7 @@ function listBox(store, targetAt) {
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
-  const select = (target) => {
-    store.dispatch({ type: 'select', target });
-    if (target?.kind === 'block') store.dispatch({ type: 'view', view: 'chain' });
-  };
+  const select = (target) => store.dispatch({ type: 'select', target });
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     const next = selectionAfter(event.key, n, store.state().selection);
@@ -173,7 +170,7 @@ export function selectionAfter(key, n, selection) {
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
- * The stage for an export, or as a thumbnail without labels, legend and charts.
+ * The stage for an export, or as a thumbnail without labels, legend and tally.
  * @param {Pick<Store, 'run' | 'state'>} store @param {Size} size @returns {Picture | null}
  */
 export function picture(store, size, { isThumbnail = false } = {}) {

@@ -18,9 +18,7 @@ export const ROWS_MAX = 120;
  * @typedef {object} Cell
  * @property {Truth} truth
  * @property {string | null} letter  of the version
- * @property {number | null} number  what the cell says instead, where it does not say a version
- * @property {number} heat    0 to 5, for delays
- * @property {boolean} late   it came out of order
+ * @property {number | null} number  the balance, where the cell does not say a version
  * @property {boolean} short  below 0
  */
 /** @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
@@ -167,38 +165,18 @@ function truthOf(value, item) {
 
 /** @param {Scene} scene @param {number} node @returns {Cell[]} */
 function cellsOf(scene, node) {
-  const numbers =
-    scene.show === 'balances'
-      ? balancesOf(scene, node)
-      : scene.show === 'order'
-        ? orderOf(scene, node)
-        : null;
+  const balances = scene.show === 'balances' ? balancesOf(scene, node) : null;
   return scene.shown.map((item) => {
     const found = scene.held(scene.t, node, item.position);
     const truth = item.position < scene.made ? truthOf(found?.value, item) : 'unmade';
-    const delay = found && scene.show === 'delays' ? found.since - item.tick : null;
-    const [count, late] = numbers?.get(item.position) ?? [null, false];
-    return {
-      truth,
-      letter: versionLetter(found?.value),
-      number: delay ?? count,
-      late,
-      heat: delay === null ? 0 : heatOf(delay),
-      short: scene.show === 'balances' && (count ?? 0) < 0,
-    };
+    const number = balances?.get(item.position) ?? null;
+    return { truth, letter: versionLetter(found?.value), number, short: (number ?? 0) < 0 };
   });
 }
 
-/** The colour of a delay: each step doubles, from 50 ms on. @param {number} delay in ticks */
-const heatOf = (delay) =>
-  Math.max(0, Math.min(5, Math.floor(Math.log2(Math.max(1, delay / 25_000)))));
-
-/** @typedef {Map<number, [number, boolean]>} Numbers  by place of the item; whether it is late */
-
 /** The balance of each client after each item that the peer holds.
- * @param {Scene} scene @param {number} node @returns {Numbers} */
+ * @param {Scene} scene @param {number} node @returns {Map<number, number>} by position of the item */
 function balancesOf({ items, t, shown, balance }, node) {
-  /** @type {Numbers} */
   const numbers = new Map();
   const left = new Map(items.clients.map((client) => [client, balance]));
   for (const item of items.list.slice(0, (shown.at(-1)?.position ?? -1) + 1)) {
@@ -206,23 +184,9 @@ function balancesOf({ items, t, shown, balance }, node) {
     if (!found) continue;
     const now = (left.get(item.client) ?? balance) - (item.versions[found.value]?.diff ?? 0);
     left.set(item.client, now);
-    numbers.set(item.position, [now, false]);
+    numbers.set(item.position, now);
   }
   return numbers;
-}
-
-/** @param {Scene} scene @param {number} node @returns {Numbers} */
-function orderOf({ items, t }, node) {
-  /** @type {Map<number, number>} */
-  const latest = new Map();
-  return new Map(
-    Array.from(items.arrivals(t, node), (row, i) => {
-      const { position, client, counter } = items.list[items.positionAt(row)];
-      const before = latest.get(client) ?? -1;
-      latest.set(client, Math.max(before, counter));
-      return [position, [i + 1, counter < before]];
-    }),
-  );
 }
 
 /** @param {Scene} scene @returns {Cell[]} */
@@ -239,8 +203,6 @@ function recordOf({ items, shown, made, show, balance }) {
       truth: item.position < made ? 'true' : 'unmade',
       letter: versionLetter(item.record),
       number: hasBalance ? all[item.position] : null,
-      heat: 0,
-      late: false,
       short: hasBalance && all[item.position] < 0,
     };
   });

@@ -1,5 +1,5 @@
 // The table view: which peer holds which version of each item at the moment shown, and what was
-// decided. It can also show delays, balances, the order of arrival, or two stores side by side.
+// decided. It can also show balances, or two stores side by side in the order of arrival.
 
 import { html } from 'lit';
 import { valueStyle } from '../../draw/values.js';
@@ -10,7 +10,7 @@ import { itemName, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, shape, versionLabel, versionLetter } from '../../ui/values.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, selectClicked, selectionAt, trackHover } from '../../ui/view.js';
-import { formatAmount, formatTime, versionMarkup } from '../payment-text.js';
+import { formatAmount, formatTime, versionMarkup } from './payment-text.js';
 import { itemResults } from './item-results.js';
 import {
   balanceAt,
@@ -32,9 +32,7 @@ import {
 
 const SHOWS = /** @type {TableSettings['show'][]} */ ([
   'versions',
-  'delays',
   'balances',
-  'order',
   'stores',
 ]);
 
@@ -283,13 +281,11 @@ const TRUTH = {
 const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
 
 /** @param {Cell} cell @param {boolean} numbers whether cells say numbers */
-function inside({ truth, letter, number, late, short }, numbers) {
+function inside({ truth, letter, number, short }, numbers) {
   if (truth === 'unmade') return null;
   if (numbers && number === null) return unseen(t('table-empty'));
   if (numbers) {
-    return html`${formatAmount(number ?? 0)}${
-      late ? html`<b class="wrong" aria-hidden="true">↶</b>${unseen(t('table-late-mark'))}` : null
-    }${short ? unseen(t('table-overdraft-mark')) : null}`;
+    return html`${formatAmount(number ?? 0)}${short ? unseen(t('table-overdraft-mark')) : null}`;
   }
   return letter === null
     ? unseen(t('table-empty'))
@@ -299,16 +295,14 @@ function inside({ truth, letter, number, late, short }, numbers) {
 /** @param {State} state @param {Head} head @param {Cell} cell @param {number | null} node */
 function cellOf({ selection, table }, { item }, cell, node) {
   const numbers = table.show !== 'versions';
-  const number =
-    table.show === 'delays' && cell.number !== null ? Math.round(cell.number / 1000) : cell.number;
   const isFocused = table.cell?.node === node && table.cell.item === item.id;
   const chosen = selection?.kind === 'item' && selection.id === item.id;
   return html`<td class="cell cell-${cell.truth} ${
-    numbers ? `cell-number heat-${cell.heat}` : ''
+    numbers ? 'cell-number' : ''
   } ${!numbers && cell.letter ? `cell-${cell.letter}` : ''} ${
     cell.short ? 'cell-short' : ''
   } ${isFocused ? 'cell-looked' : ''} ${chosen ? 'cell-chosen' : ''}" data-truth=${cell.truth}
-    data-item=${item.id}>${inside({ ...cell, number }, numbers)}</td>`;
+    data-item=${item.id}>${inside(cell, numbers)}</td>`;
 }
 
 /** @param {State} state @param {TableModel} model @param {Row} row */
@@ -368,13 +362,9 @@ function grid(state, model) {
       ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
       ${heads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
-      ${
-        show === 'versions' || show === 'balances'
-          ? html`<tr class="record"><th scope="row">${t('table-record')}</th>${gap}${record.map(
-              (cell, i) => cellOf(state, heads[i], cell, null),
-            )}</tr>`
-          : null
-      }
+      <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${record.map((cell, i) =>
+        cellOf(state, heads[i], cell, null),
+      )}</tr>
       ${rows.map((row) => line(state, model, row))}</tbody>
     <tfoot>
       <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${heads.map(

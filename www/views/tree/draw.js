@@ -1,5 +1,5 @@
 // Draws the report tree: one node for each path of a report. The flag shows the reported value, and
-// the disc the majority of the subtree. A tree with hundreds of nodes is drawn as an icicle plot.
+// the disc the majority of the subtree. A tree with hundreds of nodes is only counted.
 
 import { flag, glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -93,13 +93,13 @@ const VOTES_WIDE = 104;
  * @param {TreeLayout} layout
  */
 export function drawTree(pen, scene, layout) {
-  if (layout.form === 'icicle') drawCells(pen, scene, layout);
+  if (layout.form === 'count') drawCount(pen, layout);
   else {
     eachNode(layout, (treeNode) => drawEdge(pen, scene, layout, treeNode));
     eachNode(layout, (treeNode) => drawNode(pen, scene, layout, treeNode));
     eachNode(layout, (treeNode) => drawLie(pen, scene, layout, treeNode));
   }
-  drawCounts(pen, scene, layout);
+  drawBars(pen, scene, layout);
 }
 
 /** @param {TreeLayout} layout @param {(treeNode: TreeNode) => void} act */
@@ -227,7 +227,7 @@ function drawLie(pen, scene, layout, treeNode) {
 
 /** Draws the results of both rules as two bars. @param {Pen} pen @param {TreeScene} scene
  * @param {TreeLayout} layout */
-function drawCounts(pen, scene, layout) {
+function drawBars(pen, scene, layout) {
   const { reportTree, folded } = scene;
   const root = reportTree.levels[0];
   pen
@@ -250,7 +250,6 @@ function drawCounts(pen, scene, layout) {
 
 /** @param {TreeScene} scene @param {TreeLayout} layout @returns {string} */
 function noteOf({ reportTree, why }, layout) {
-  const reports = layout.counts.reduce((sum, count) => sum + count, 0);
   if (why !== null) {
     const { levels } = reportTree;
     const count = levels.flatMap((level) => [...level[why]]).filter((bit) => bit === '1').length;
@@ -258,9 +257,7 @@ function noteOf({ reportTree, why }, layout) {
       why !== 'flat' && levels.slice(1).some(({ pivotal }) => pivotal.includes('1'));
     return t(hasSubtrees ? 'tree-pivotal-subtrees' : 'tree-pivotal', { count });
   }
-  return layout.form === 'icicle'
-    ? t('tree-icicle', { count: reports, levels: layout.counts.length })
-    : t('tree-legend');
+  return layout.form === 'count' ? '' : t('tree-legend');
 }
 
 /**
@@ -286,83 +283,9 @@ function drawBar(pen, { left, right: width }, y, name, { attack, retreat, answer
   if (answer !== '-') pen.text(valueStyle(answer).letter, width - 14, y + 13, `answer.${answer}`);
 }
 
-/** Narrower cells are drawn together. */
-const CELL_MIN = 2;
-const SIDE = 12;
-
-/** @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout */
-function drawCells(pen, scene, layout) {
-  const available = layout.size.width - 2 * SIDE;
-  layout.counts.forEach((count, depth) => {
-    const wide = available / count;
-    const top = layout.at(depth, 0).y - layout.r;
-    if (wide < CELL_MIN) drawShares(pen, scene, layout, { depth, top, available });
-    else
-      for (let position = 0; position < count; position++) {
-        drawCell(pen, scene, layout, { depth, position, top, wide });
-      }
-  });
-}
-
-/**
- * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout
- * @param {{depth: number, position: number, top: number, wide: number}} cell
- */
-function drawCell(pen, scene, layout, { depth, position, top, wide }) {
-  const level = scene.reportTree.levels[depth];
-  const [x, gap] = [SIDE + position * wide, wide > 6 ? 1 : 0];
-  const barHeight = 2 * layout.r - 2;
-  const { value, sure } = resolvedAt(scene, { depth, position });
-  const framed = isPivotal(scene, { depth, position });
-  const opacity = scene.why !== null && !framed && level.pivotal[position] !== '1' ? 0.3 : 1;
-  const message = level.message[position];
-  /** @type {Record<string, number>} */
-  const data = message === null ? {} : { message };
-  pen.group({ opacity, data }, () => {
-    pen.rect(x, top, wide - gap, barHeight);
-    if (value === null) pen.paint(level.heard[position] === 's' ? 'silence-disc' : 'empty-cell');
-    else pen.paint(sure ? `cell.${value}` : `cell-unsure.${value}`);
-    if (isVisibleLie(scene, { depth, position })) {
-      pen.rect(x, top, wide - gap, 3).paint('lie-bar');
-    }
-    if (framed) pen.rect(x, top + barHeight - 4, wide - gap, 4).paint('pivot-bar');
-    if (isFocused(scene, { depth, position })) {
-      pen.rect(x, top, wide - gap, barHeight).paint('selected', { width: 2 });
-    }
-    if (wide < 17) return;
-    const name = depth === 0 ? t('tree-commander') : String(level.from[position]);
-    const style = value !== null && sure ? 'cell-text' : 'cell-text-faulty';
-    pen.text(name, x + wide / 2, top + barHeight / 2 - (value === null ? -4 : 3), style);
-    if (value === null) return;
-    pen.text(valueStyle(value).letter, x + wide / 2, top + barHeight / 2 + 12, style);
-  });
-}
-
-/**
- * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout
- * @param {{depth: number, top: number, available: number}} row
- */
-function drawShares(pen, scene, layout, { depth, top, available }) {
-  const { answer } = scene.reportTree.levels[depth];
-  const shown = depth === layout.counts.length - 1 || depth >= scene.folded;
-  const columns = Math.floor(available / CELL_MIN);
-  const barHeight = 2 * layout.r - 2;
-  for (let column = 0; column < columns; column++) {
-    const from = Math.floor((column * answer.length) / columns);
-    const to = Math.max(from + 1, Math.floor(((column + 1) * answer.length) / columns));
-    const counts = { a: 0, r: 0, '-': 0 };
-    for (let position = from; position < to; position++) {
-      counts[shown ? /** @type {'a' | 'r' | '-'} */ (answer[position]) : '-']++;
-    }
-    let y = top;
-    for (const [value, style] of /** @type {const} */ ([
-      ['a', 'cell.a'],
-      ['r', 'cell.r'],
-      ['-', 'empty-cell'],
-    ])) {
-      const part = (barHeight * counts[value]) / (to - from);
-      if (part > 0) pen.rect(SIDE + column * CELL_MIN, y, CELL_MIN, part).paint(style);
-      y += part;
-    }
-  }
+/** Says how large the tree is. @param {Pen} pen @param {TreeLayout} layout */
+function drawCount(pen, { counts, size }) {
+  const count = counts.reduce((sum, one) => sum + one, 0);
+  const lines = wrapText(t('tree-too-many', { count, levels: counts.length }), size.width - 24, 13);
+  lines.forEach((line, i) => pen.text(line, 12, 26 + i * 18, 'heading'));
 }

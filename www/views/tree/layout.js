@@ -1,5 +1,5 @@
 // Places the report tree: with the root on top if the leaves fit side by side, else with the root
-// at the left. A very large tree becomes rows of cells.
+// at the left. Of a very large tree, only the number of reports is shown.
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -8,9 +8,9 @@
 /**
  * @typedef {Object} TreeLayout
  * @property {Size} size
- * @property {'down' | 'right' | 'icicle'} form
- * @property {(depth: number, position: number) => Point} at   the middle of a node or a cell
- * @property {number} r         of a node; half the height of a cell
+ * @property {'down' | 'right' | 'count'} form
+ * @property {(depth: number, position: number) => Point} at   the middle of a node
+ * @property {number} r         of a node
  * @property {number} step      from a leaf to the next
  * @property {number} foot      where the counts begin
  * @property {Counts} counts
@@ -23,6 +23,8 @@ const LEAF_RIGHT = 17;
 const FOOT = 104;
 const HEAD = 40;
 const SIDE = 30;
+/** The height of the words that stand for a large tree. */
+const COUNT = 52;
 
 /** @param {Pick<ReportTree, 'levels'>} reportTree @returns {Counts} */
 function countsOf({ levels }) {
@@ -40,7 +42,7 @@ export function layOutTree(reportTree, available) {
   const widest = Math.max(1, ...counts);
   const levels = Math.max(counts.length, 1);
   const shape = { counts, levels, widest };
-  if (nodes > NODES_MAX) return icicle(available, shape);
+  if (nodes > NODES_MAX) return countOnly(available, shape);
   if (widest * LEAF_DOWN <= available.width - 2 * SIDE) return down(available, shape);
   return right(available, shape);
 }
@@ -90,21 +92,9 @@ function right({ width, height }, { counts, levels, widest }) {
 }
 
 /** @param {Size} available @param {Shape} shape @returns {TreeLayout} */
-function icicle({ width, height }, { counts, levels, widest }) {
-  const foot = Math.max(height, HEAD + 34 * levels + FOOT) - FOOT;
-  const row = Math.min(150, (foot - HEAD - 8) / levels);
-  return {
-    size: { width, height: foot + FOOT },
-    form: 'icicle',
-    counts,
-    foot,
-    step: (width - 24) / widest,
-    r: row / 2,
-    at: (depth, position) => ({
-      x: 12 + share(counts, depth, position) * (width - 24),
-      y: HEAD + (depth + 0.5) * row,
-    }),
-  };
+function countOnly({ width }, { counts }) {
+  const size = { width, height: COUNT + FOOT };
+  return { size, form: 'count', counts, foot: COUNT, step: 0, r: 0, at: () => ({ x: 0, y: 0 }) };
 }
 
 /**
@@ -114,14 +104,9 @@ function icicle({ width, height }, { counts, levels, widest }) {
  * @param {number} y
  * @returns {{depth: number, position: number} | null}
  */
-export function nodeAt({ form, counts, at, r, size }, x, y) {
+export function nodeAt({ form, counts, at, r }, x, y) {
+  if (form === 'count') return null;
   for (const [depth, count] of counts.entries()) {
-    if (form === 'icicle') {
-      const position = Math.floor(((x - 12) / (size.width - 24)) * count);
-      const inside = position >= 0 && position < count && Math.abs(at(depth, 0).y - y) <= r;
-      if (inside) return { depth, position };
-      continue;
-    }
     for (let position = 0; position < count; position++) {
       const treeNode = at(depth, position);
       if (Math.hypot(treeNode.x - x, treeNode.y - y) <= Math.max(r + 3, 8))

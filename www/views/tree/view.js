@@ -153,7 +153,7 @@ export function selectedNode({ levels }, selection) {
 /**
  * @param {ReportTree} reportTree
  * @param {Target | null} selection
- * @param {'down' | 'right' | 'icicle'} form
+ * @param {TreeLayout['form']} form
  * @param {string} key
  * @returns {number | null | undefined}  a message, null if that node has none yet, undefined if the
  *   key has no meaning

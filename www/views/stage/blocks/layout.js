@@ -39,7 +39,6 @@ export const layOut = (_scene, size) => ({
   route: () => straightRoute({ x: 0, y: 0 }, { x: 1, y: 0 }, 0, { x: 0, y: 0 }),
   nodesOnly: true,
   figuresMax: 0,
-  matrix: { x: 0, y: 0, side: 0 },
   legend: null,
 });
 

@@ -42,16 +42,9 @@ export const blocks = {
   drawForeground: (pen, frame) => drawNotes(pen, placeTree(frame)),
   legend: () => ({ entries: [], captions: [] }),
   targetAt(frame, x, y) {
-    const { teams, blocks: shown, grid, chain } = placeTree(frame);
-    const discs = teams.flatMap((team) => team.discs);
+    const discs = placeTree(frame).teams.flatMap((team) => team.discs);
     const miner = discs.find((disc) => Math.hypot(disc.x - x, disc.y - y) <= disc.r + 2);
-    if (miner) return { kind: 'node', id: miner.node };
-    const [position = GENESIS] =
-      [...shown].find(
-        ([, at]) =>
-          Math.abs(at.x - x) <= grid.block.width / 2 && Math.abs(at.y - y) <= grid.block.height / 2,
-      ) ?? [];
-    return position === GENESIS ? null : { kind: 'block', id: chain.blocks[position].id };
+    return miner ? { kind: 'node', id: miner.node } : null;
   },
   describe(scene, id) {
     const { shares, tip, isSecret } = minersOf(scene.run);
@@ -119,14 +112,9 @@ function drawBlock(pen, tree, position, at) {
       const [x, y] = [0.44 * width, 0.44 * height];
       pen.move(-x, -y).line(x, y).move(x, -y).line(-x, y).paint('block-struck');
     }
-    const highlight = block && highlightOf(scene, 'block', block.id);
-    if (highlight)
-      roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2 + 3, height / 2 + 3), width / 7).paint(
-        highlight,
-      );
     if (height < NUMBER) return;
     const number = chain.heightOf(position);
-    const title = hasWords ? t('chain-block', { height: number }) : formatNumber(number);
+    const title = hasWords ? t('blocks-title', { height: number }) : formatNumber(number);
     const pays = Boolean(block?.payments.length) && height >= 2 * NUMBER;
     const size = Math.min(14, (1.45 * width) / title.length);
     const y = pays ? -height / 2 + (hasWords ? 18 : 13) : hasWords ? -2 : 4.5;

@@ -69,7 +69,6 @@ function layOut(scene, size, top) {
     outline: { x: 0, y: figure === 'disc' ? 0 : -26 * scale, rx: 50 * scale, ry: 56 * scale },
     nodesOnly: false,
     figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
-    matrix: { x: ring.x, y: ring.y, side: Math.min(ring.rx, ring.ry) * 1.25 },
     legend: hasLegend ? { captionY: size.height - 30 } : null,
   };
 }
@@ -155,12 +154,11 @@ function scaled({ x, y }, scale, shift, width, above, below = 12) {
 }
 
 /** @param {Pen} pen @param {CampFrame} frame */
-function drawBackground(pen, { layout, form }) {
+function drawBackground(pen, { layout }) {
   const { x, y, rx, ry } = layout.ring;
   pen.ellipse(x, y, rx, ry).paint('ring');
   for (const share of [0.7, 0.42]) pen.ellipse(x, y, rx * share, ry * share);
   pen.paint('ring-inner');
-  if (form === 'matrix') return;
   pen.group(layout.city, () => pen.cached('city', CITY_BOX, (pen) => city(pen, t('stage-city'))));
 }
 

@@ -5,7 +5,7 @@ import { glyph } from '../../../draw/figures.js';
 import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { valueStyle, shownOrder } from '../../../draw/values.js';
-import { highlightOf, niceStep } from '../scene.js';
+import { highlightOf } from '../scene.js';
 
 /** @import { Camp, Ring } from './layout.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -180,4 +180,11 @@ export function drawScrolls(pen, count) {
       .line(7, top)
       .paint('scroll-line');
   }
+}
+
+/** @param {number} least @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller */
+function niceStep(least) {
+  let step = 1;
+  for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
+  return step;
 }

@@ -216,7 +216,6 @@ export function layOut({ trace, generals, isThumbnail }, size) {
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
     nodesOnly: false,
     figuresMax: FIGURES_MAX,
-    matrix: { x: size.width / 2, y: size.height / 2, side: card.height },
     legend: rows > 0 ? { captionY: 14, rows } : null,
   };
 }

@@ -1,5 +1,5 @@
-// The layout of the dots: chooses an arrangement of the nodes, leaves space for the charts, and
-// finds a free position for each name.
+// The layout of the dots: places the nodes, leaves space for the tally, and finds
+// a free position for each name.
 
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
@@ -7,18 +7,8 @@ import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
-import {
-  asSquares,
-  byHops,
-  byLinks,
-  byRegion,
-  byRace,
-  centerOf,
-  hopsFrom,
-  LABEL_RADIUS_MIN,
-} from './arrangements.js';
-import { linesBetween } from './background.js';
-import { layOutCharts } from './charts.js';
+import { asSquares, byLinks, centerOf, LABEL_RADIUS_MIN } from './arrangements.js';
+import { layOutTally } from './tally.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -34,28 +24,13 @@ const FLAGS_MAX = 100;
 /** The area that each flag needs, in square pixels. */
 const FLAG_AREA = 3300;
 const CAPTION_HEIGHT = 20;
-/** The widths of a latency, of the name of a region, and of the merchant's loss. */
-const WIDTHS = { latency: 46, region: 170, loss: 60 };
+/** The width of the merchant's loss. */
+const LOSS_WIDTH = 60;
 /** Where a name may be: turns from the outer side in sixteenths, and distances in radii. */
 const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
 const DISTANCES = [1.5, 1.15];
 /** How many times as far from a name all other nodes should be, and must be. */
 const CLEARANCES = [1.35, 1.15];
-
-/**
- * The arrangements that answer a question about a run, and the one to show.
- * @param {Pick<Run, 'trace'>} run @param {Scene['arrangement']} requested
- */
-export function arrangementsOf({ trace: { header, items } }, requested) {
-  /** @type {Scene['arrangement'][]} */
-  const offered = ['force'];
-  if (header.network && header.n <= DISCS_MAX) {
-    if (header.network.places.length > 0) offered.unshift('place');
-    offered.push('hops');
-    if (items.length > 0) offered.push('race');
-  }
-  return { offered, shown: offered.includes(requested) ? requested : offered[0] };
-}
 
 /** @param {Scene} scene @param {Size} size */
 export const layOut = (scene, size) => layOutBelow(scene, size, CAPTION_HEIGHT);
@@ -63,52 +38,33 @@ export const layOut = (scene, size) => layOutBelow(scene, size, CAPTION_HEIGHT);
 /** @param {Scene} scene @param {Size} size @param {number} top the height of the captions */
 export function layOutBelow(scene, size, top) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
-  const charts = layOutCharts(scene, size);
+  const tally = layOutTally(scene, size);
   const margin = nodesOnly ? 18 : 0;
   const area = {
     x: margin,
     y: top + margin / 2,
     width: Math.max(40, size.width - 2 * margin),
-    height: Math.max(40, charts.top - top - margin),
+    height: Math.max(40, tally.top - top - margin),
   };
-  const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : arrange(scene, area);
+  const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : byLinksOf(scene.trace)(area);
   const { nodes, r } = arranged;
   const center = centerOf(area);
-  const free = Math.min(...nodes.map(({ x, y }) => Math.hypot(x - center.x, y - center.y)));
   return {
     ...arranged,
     size,
-    charts,
+    tally,
     nodesOnly,
     names: nodesOnly ? [] : layOutNames(scene, arranged, area),
     outline: { x: 0, y: 0, rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) => straightRoute(from, to, r, center)),
     figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
-    matrix: { ...center, side: Math.max(120, (free - r - 12) * Math.SQRT2) },
-    legend: charts.hasLegend ? { captionY: 14 } : null,
+    legend: tally.hasLegend ? { captionY: 14 } : null,
   };
 }
 
 const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
   byLinks(n, edges, settings.topo ?? 'complete'),
 );
-
-/** @param {Scene} scene @param {Box} area @returns {Arrangement} */
-function arrange({ trace, index, followed, arrangement }, area) {
-  const { n, edges, clients, network } = trace.header;
-  const { shown } = arrangementsOf({ trace }, arrangement);
-  if (!network || shown === 'force') return byLinksOf(trace)(area);
-  const inner = { x: area.x + 12, y: area.y + 6, width: area.width - 24, height: area.height - 22 };
-  if (shown === 'place') return byRegion(network.place, network.places.length, inner);
-  const wave = followed ?? index.items?.wave(trace.items.id[0]);
-  if (shown === 'race' && wave)
-    return byRace(
-      wave.by.map((receipt) => receipt?.t ?? null),
-      inner,
-    );
-  const sources = followed ? [followed.client] : [...Array(n).keys()].slice(n - clients);
-  return byHops(hopsFrom(n, edges, sources.length > 0 ? sources : [0]), inner);
-}
 
 /** @param {Point} baseline its middle @param {number} width @returns {Box} of a line of text */
 const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
@@ -118,27 +74,20 @@ const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
  * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
  */
 function layOutNames({ names, index, hasIds }, arranged, area) {
-  const { nodes, r, regions = [], race } = arranged;
+  const { nodes, r } = arranged;
   const size = Math.max(10, Math.min(12, r * 0.62));
-  const inbox = (/** @type {Point} */ { x, y }) =>
-    boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5);
   const taken = [
     { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
     ...nodes.map((node) => boxAround(node, r)),
-    ...linesBetween(regions).map((line) => textBox(line, WIDTHS.latency)),
-    ...regions.map(({ x, y, rx, ry }) =>
-      textBox({ x, y: y - ry - 5 }, Math.min(WIDTHS.region, 2 * rx)),
-    ),
-    ...(regions.length > 0 ? nodes.map(inbox) : []),
   ];
   return nodes.map((node, id) => {
     const name = nodeName(names, id);
     const below = { x: node.x, y: node.y + r + 12 };
     const isMerchant = index.ledger?.shop === id;
-    if (isMerchant) taken.push(textBox({ x: node.x, y: below.y + 2 }, WIDTHS.loss));
+    if (isMerchant) taken.push(textBox({ x: node.x, y: below.y + 2 }, LOSS_WIDTH));
     for (const text of isMerchant ? [`${name} · ${t('stage-merchant')}`, name] : [name]) {
       const width = textWidth(text, size);
-      const at = race ? below : freePosition(node, width, arranged, area, taken);
+      const at = freePosition(node, width, arranged, area, taken);
       if (!at) continue;
       const fits = hasIds && width <= Math.max(2.4 * r, 30);
       const isShown = r >= LABEL_RADIUS_MIN && (isMerchant || fits);

@@ -10,7 +10,7 @@ import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isCrashed, nodeOpacity, sum } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
-import { countVersions, valueOf } from './charts.js';
+import { countVersions, valueOf } from './tally.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
@@ -95,10 +95,6 @@ function drawMarks(pen, frame, id) {
         .ellipse(0, 0, r * (1.15 + 0.75 * age))
         .paint(`ripple.${valueName(trace.header, receipt.value)}`);
     if (age <= 1 && now < trace.header.ticks) pen.group({ opacity: 1 - 0.8 * age }, ripple);
-    if (receipt.hop > 0 && frame.hasCharts && r >= LABEL_RADIUS_MIN) {
-      pen.ellipse(-r * 0.86, r * 0.8, Math.max(6, r * 0.36)).paint('hop-badge');
-      pen.text(String(receipt.hop), -r * 0.86, r * 0.8 + 3.6, 'hop-text');
-    }
   }
   if (fault !== 'byzantine' && hasDecided(frame, id))
     drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
@@ -242,8 +238,8 @@ function squareStyle(scene, id) {
   if (isCrashed(scene, id)) return 'mark';
   const { value, parts = [], height, behind } = contentOf(scene, id);
   if (value) return `cell.${value}`;
-  if (height !== undefined) return behind ? 'peer-behind' : 'flow-ask';
+  if (height !== undefined) return behind ? 'peer-behind' : 'square-all';
   if (parts.length === 0) return 'mark';
   const hasAll = sum(parts.map(([, count]) => count)) === scene.index.items?.madeBy(scene.t);
-  return hasAll ? 'flow-ask' : 'flow-upkeep';
+  return hasAll ? 'square-all' : 'square-some';
 }

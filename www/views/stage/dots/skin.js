@@ -7,16 +7,15 @@ import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
-import { carriedBy } from '../../../trace/message-types.js';
+import { carriedBy, hasControlMessages } from '../../../trace/message-types.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
-import { drawBackground } from './background.js';
-import { drawCharts } from './charts.js';
 import { layOut } from './layout.js';
 import { drawAwning, drawCheck, drawDiscs, drawOffline, drawPie, drawSquares } from './nodes.js';
 import { drawPayments, paymentsOf } from './payments.js';
+import { drawTally } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -36,21 +35,22 @@ export const dots = {
     ...names.flatMap(({ box }) => box ?? []),
   ],
   occupied(frame) {
-    const { size, charts, nodes, r } = frame.layout;
+    const { size, tally, nodes, r } = frame.layout;
     return [
-      { x: 0, y: charts.top, ...size },
+      { x: 0, y: tally.top, ...size },
       ...frame.trace.header.bad.map((id) => boxAround(nodes[id], 1.5 * r)),
       ...paymentsOf(frame).map(({ box }) => box),
     ];
   },
   messageBox,
-  drawBackground: (pen, frame) => drawBackground(pen, frame, frame.layout),
+  drawBackground() {},
   drawNodes: (pen, frame) => (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame),
   drawMessage,
   drawForeground(pen, frame) {
     if (frame.trace.signatures.length > 0) drawSignatures(pen, frame);
     drawPayments(pen, frame);
-    drawCharts(pen, frame, frame.layout.charts);
+    const { bar } = frame.layout.tally;
+    if (bar) drawTally(pen, frame, bar);
   },
   legend,
 };
@@ -169,7 +169,7 @@ const SYMBOLS = {
 /** @param {DotFrame} frame */
 function legend(frame) {
   const { trace, index, followed, layout } = frame;
-  const { network, votes, chain, traffic } = index;
+  const { network, votes, chain } = index;
   const faults = trace.header.bad.map((id) => faultOf(frame, id));
   /** Which symbols occur, the most important first.
    * @type {Record<keyof typeof SYMBOLS, unknown>} */
@@ -188,7 +188,7 @@ function legend(frame) {
     'stage-decided': network
       ? followed && (chain || network.info.phase !== null)
       : votes?.loyal.some((id) => index.decidedAt(id) !== null),
-    'stage-request': traffic?.types.some((type) => traffic.classOf(type) !== 'carry'),
+    'stage-request': network && hasControlMessages(trace),
   };
   const variants = { generals: false, votes: votes !== null, chain: chain !== null };
   const isComplete = network !== null && trace.header.edges.length === 0 && !layout.nodesOnly;

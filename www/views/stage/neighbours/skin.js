@@ -89,7 +89,7 @@ function layOut(scene, size) {
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   const lines = hasBubble || scene.isThumbnail ? 0 : size.width < 640 ? 2 : 1;
   const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
-  // As in a thumbnail, there are no charts under the network: the table takes their place.
+  // As in a thumbnail, there is no tally under the network: the table takes its place.
   const network = layOutBelow({ ...scene, isThumbnail: true }, rest, top);
   const legend = hasLegend ? { captionY: LINE * (lines + 1) + 2 } : null;
   return { ...network, size, table, lines, legend };

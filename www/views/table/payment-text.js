@@ -1,6 +1,6 @@
-// Times, amounts and versions of payments, as the table and the chain write them.
+// Times, amounts and versions of payments, as the table writes them.
 
-import { formatNumber, t } from '../i18n/index.js';
+import { formatNumber, t } from '../../i18n/index.js';
 
 /** @param {number} ticks microseconds @returns {string} such as "250 ms" or "12.50 s" */
 export function formatTime(ticks) {
