@@ -38,10 +38,6 @@ async function write(page, text) {
   await page.keyboard.press('Control+Enter');
 }
 
-/** @param {import('@playwright/test').Page} page @param {number} line */
-const numberOf = (page, line) =>
-  page.locator('.cm-lineNumbers .cm-gutterElement').filter({ hasText: new RegExp(`^${line}$`) });
-
 test('a program is written, corrected, run, watched, broken and shared', async ({
   page,
   browser,
@@ -64,16 +60,8 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await expect(page.locator('.program-variables')).toContainText('me.heard');
   await expect(page.locator('.line-ran').first()).toContainText('me.heard');
 
-  // Without line 7 nobody decides. Another click restores the removed line.
-  await numberOf(page, 7).click();
-  await expect(page.locator('.line-struck')).toHaveText('    me.decide(message.value)');
-  await expect(page).toHaveURL(/py=.*pass/);
-  await hasRun(page);
-  await numberOf(page, 7).click();
-  await expect(page.locator('.line-struck')).toHaveCount(0);
-  await expect(page).not.toHaveURL(/py=.*pass/);
-  await hasRun(page);
-  await numberOf(page, 7).click();
+  // Now nobody decides.
+  await write(page, TRUSTING.replace('me.decide(message.value)', 'pass'));
   await expect(page).toHaveURL(/py=.*pass/);
   await hasRun(page);
   // The model is never guessed. The reader's choice becomes the first line.
@@ -99,16 +87,8 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await elsewhere.close();
 });
 
-test('three nodes show the ring of six, and Raft its logs', async ({ page }) => {
+test('Raft opens from the library, and shows its logs', async ({ page }) => {
   await page.goto('./?view=editor#v=1&alg=program&n=3&bad=2');
-  await page.locator('[data-action=ring]').click();
-  await expect(page.locator('.program-ring li')).toHaveCount(6);
-  await expect(page.locator('.program-ring .broken').first()).toContainText('is violated');
-  await openView(page, 'inspector');
-  await expect(page.locator('.tally')).toBeVisible();
-  await expect(page.locator('.replicated-logs')).toHaveCount(0);
-  await openView(page, 'editor');
-
   const digest = page.locator('[data-digest]').first();
   const before = (await digest.getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=program-library]').selectOption('raft');
@@ -221,21 +201,6 @@ test('the first run does not replace what was typed while it was computed', asyn
   await page.keyboard.insertText('# early');
   await hasRun(page);
   await expect(editor).toContainText('# early');
-});
-
-test('a line leads to the moments at which it ran', async ({ page }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
-  await page.locator('.cm-line').filter({ hasText: 'me.votes.append' }).click();
-  const tools = page.locator('.program-line');
-  await expect(tools).toContainText('Line 9');
-  await expect(tools).toContainText(/It ran at \d+ moments/);
-  for (const position of [1, 2, 3]) {
-    await page.locator('[data-action=moment-after]').click();
-    await expect(tools).toContainText(`Moment ${position} of`);
-    await expect(page.locator('.line-ran').first()).toContainText('me.votes');
-  }
-  await page.locator('[data-action=moment-before]').click();
-  await expect(tools).toContainText('Moment 2 of');
 });
 
 test('if the editor cannot be loaded, the page says so', async ({ page }) => {

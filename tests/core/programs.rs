@@ -2,7 +2,7 @@
 //! guarantees within its bound, and breaks them beyond it.
 
 use bivouac::properties::{Agreement, Termination, Validity};
-use bivouac::{Pair, Report, Run, Scenario, Source, describe, preview};
+use bivouac::{Report, Run, Scenario, Source, describe, preview};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -308,50 +308,6 @@ fn pbft_replaces_a_faulty_primary() {
     }
 }
 
-#[test]
-fn the_moments_of_a_line_are_those_at_which_it_ran() {
-    let run = Run::begin("v=1&alg=program&n=4&inputs=a.a.b.b").expect("the first program").finish();
-    let moments = |line| run.line_moments(line).expect("a program");
-    let at_start: Vec<_> = moments(5).into_iter().map(|moment| (moment.t, moment.node)).collect();
-    assert_eq!(at_start, [(0, 0), (0, 1), (0, 2), (0, 3)]);
-    // Each node gets four votes, the first one from itself.
-    let heard = moments(9);
-    assert!(heard.len() > 4 && heard.len() <= 16 && heard.is_sorted_by_key(|one| one.t));
-    assert_eq!(moments(1), []);
-    for moment in [heard[0], heard[heard.len() - 1]] {
-        let call = run.program_call(moment.t, Some(moment.node)).expect("a call");
-        assert_eq!(call.t, moment.t);
-        assert!(call.lines.contains(&9), "{call:?}");
-    }
-    let generals = Run::begin("v=1&alg=om&n=4").expect("generals").finish();
-    assert_eq!(generals.line_moments(5), None);
-}
-
-/// Fischer, Lynch and Merritt: whatever three nodes do without signatures, two neighbours in the
-/// ring of six disagree, or do not decide what they must.
-#[test]
-fn in_a_ring_of_six_every_program_for_three_breaks_a_guarantee() {
-    for file in ["leader", "phase-king", "reliable-broadcast", "randomized-consensus", "pbft"] {
-        let program = read(&format!("www/programs/{file}/program.py"));
-        for promise in ["unanimous", "sender"] {
-            let settings = "n=6&t=0&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b&rounds=50";
-            let text =
-                scenario(&program, &format!("{settings}&timeout=60000000&promise={promise}"));
-            let output = report(&text).output.expect("a program");
-            assert_eq!(output.fault, None, "{file}");
-            let kept = |pair: &&Pair| {
-                pair.verdict.agreement == Agreement::Held
-                    && pair.verdict.validity != Validity::Violated
-                    && pair.verdict.termination == Termination::Reached
-            };
-            assert_eq!(output.pairs.len(), 6);
-            assert!(output.pairs.iter().filter(kept).count() < 6, "{file} {promise}: {output:?}");
-        }
-    }
-    let errors = preview("v=1&alg=program&n=4&copies=2", Source::Link).errors;
-    assert_eq!((errors[0].code, &*errors[0].key), ("E_VALUE", "copies"));
-}
-
 /// A client spends twice, and then a program decides.
 fn after_gossip(program: &str, settings: &str) -> String {
     let gossip = "alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course&until=3000000";
@@ -382,7 +338,6 @@ fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
     assert_eq!(printed[13].text, format!("{} {held} 2 0.0", instances[1].id));
     assert_eq!(run.program_call(2_999_999, None), None);
     assert!(run.program_call(3_000_000, Some(3)).expect("a call").lines.contains(&2));
-    assert_eq!(run.line_moments(2).expect("a program").len(), 7);
 
     let wrong = report(&after_gossip("def start(me):\n    me.decide(7)\n", "seed=1"));
     assert_eq!(wrong.output.and_then(|output| output.fault).map(|it| it.t), Some(3_000_000));

@@ -8,8 +8,7 @@ import { t } from '../../www/i18n/index.js';
 import { withSettings } from '../../www/lessons/tasks.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
-import { ringOf } from '../../www/views/editor/tools.js';
-import { describe, parse, run, sample } from './support/core.js';
+import { describe, run, sample } from './support/core.js';
 import { storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
 
@@ -42,9 +41,4 @@ test('a lesson can ask for the missing line of an algorithm that it names', () =
   const solved = withSettings(exercise, { line: 'me.broadcast(message.value)' });
   assert.ok(sample(exercise, 50).seeds.disagreed);
   assert.ok(!sample(solved, 50).seeds.disagreed);
-});
-
-test('the ring of six runs the algorithm of the three', () => {
-  const { algorithm, n, values } = parse(ringOf('v=1&alg=leader&n=3')).valid;
-  assert.deepEqual([algorithm, n, values.promise], ['leader', 6, 'sender']);
 });

@@ -4,7 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
@@ -22,9 +22,8 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
-/** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
 /** @typedef {{ answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
- *   programCall?: ProgramCall | null, lineMoments?: LineMoments }} Details see commands/queries.js */
+ *   programCall?: ProgramCall | null }} Details see commands/queries.js */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
@@ -179,7 +178,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Reply | null} answers how the selected general would vote now
  * @property {EditedProgram} program what the editor for programs holds
  * @property {ProgramCall | null} programCall what a peer's program did last
- * @property {LineMoments | null} lineMoments when a line of the program ran
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
  * @property {Sweep} sweep
@@ -345,7 +343,6 @@ export const NO_RUN = Object.freeze({
   answers: null,
   reportTree: null,
   programCall: null,
-  lineMoments: null,
   explainedAlgorithm: null,
   progress: null,
   pathMessages: null,

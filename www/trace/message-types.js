@@ -15,7 +15,7 @@ const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
 
 /** @param {Trace} trace @param {number} id  a message */
 export const isControlMessage = ({ header, messages }, id) =>
-  (header.message_kinds[messages.kind[id]]?.class ?? 'carry') !== 'carry';
+  header.message_kinds[messages.kind[id]]?.class === 'control';
 
 /** Whether a run has any control message. */
 export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>

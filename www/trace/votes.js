@@ -88,8 +88,7 @@ export function voteHistory(trace, kinds) {
   const peers = header.n - header.clients;
   const hasOrder = header.capabilities.valid === 'order';
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
-  // In the ring of six, peer 3 is a copy of peer 0.
-  const commanders = !hasOrder ? [] : header.settings.copies === '2' ? [0, 3] : [0];
+  const commander = hasOrder ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
   const { holds, rounds } = hasOrder
@@ -100,9 +99,9 @@ export function voteHistory(trace, kinds) {
   const upTo = (key, limit, node) => {
     const row = lastUpTo(byNode, node, key, limit);
     if (row !== undefined) return rows.value[row];
-    return commanders.includes(node) ? header.inputs[node] : null;
+    return node === commander ? header.inputs[node] : null;
   };
-  const steps = stepsOf(trace, holds, new Set(loyal), commanders);
+  const steps = stepsOf(trace, holds, new Set(loyal), commander);
   const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
   const phases = header.capabilities.proposals && !header.capabilities.editable ? 2 : 1;
@@ -113,7 +112,7 @@ export function voteHistory(trace, kinds) {
     phases,
     hasRounds,
     rounds: ends.length - 1,
-    deciders: loyal.filter((id) => !commanders.includes(id)),
+    deciders: loyal.filter((id) => id !== commander),
     complete: header.complete,
     about: (id) =>
       header.capabilities.relays && trace.messages.round[id] > 1
@@ -152,10 +151,10 @@ function ofLieutenants({ rows }, kinds, ends) {
  * @param {Trace} trace
  * @param {Uint32Array} holds  rows
  * @param {Set<number>} counted
- * @param {number[]} commanders  they hold their inputs without a row
+ * @param {number | null} commander  it holds its input without a row
  * @returns {Steps}
  */
-function stepsOf({ header, rows }, holds, counted, commanders) {
+function stepsOf({ header, rows }, holds, counted, commander) {
   const width = header.values.length;
   const now = new Map();
   const counts = new Uint32Array(width);
@@ -173,7 +172,7 @@ function stepsOf({ header, rows }, holds, counted, commanders) {
     if (times.at(-1) !== t) times.push(t);
     states[times.length - 1] = counts.slice();
   };
-  for (const node of commanders) hold(0, node, header.inputs[node]);
+  if (commander !== null) hold(0, commander, header.inputs[commander]);
   for (const row of holds) hold(rows.time[row], rows.node[row], rows.value[row]);
   const all = new Uint32Array(states.length * width);
   states.forEach((state, i) => all.set(state, i * width));

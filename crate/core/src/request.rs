@@ -37,8 +37,6 @@ pub enum Request {
     ReportTree { t: f64, node: u32 },
     /// What a peer's program did in its last call up to a moment. Null stands for any peer.
     ProgramCall { t: f64, node: Option<u32> },
-    /// When a line of the last run's program ran.
-    LineMoments { line: u32 },
     /// The messages along a path of a scenario that need not be run.
     PathMessages { text: String, path: Vec<u32> },
     /// Runs with the seeds numbered from `from` up to, not including, `to`.

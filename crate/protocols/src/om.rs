@@ -79,7 +79,6 @@ static ALGORITHM: Algorithm = Algorithm {
         answers: Some(report_tree::reply),
         report_tree: Some(report_tree::report_tree),
         program_call: None,
-        line_moments: None,
         path_messages: Some(forecast::path_messages),
         forecast: Some(forecast::forecast),
         loyal_decisions: Some(forecast::loyal_decisions),

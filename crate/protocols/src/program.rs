@@ -14,7 +14,6 @@ mod payment_votes;
 mod properties;
 mod reachable;
 mod reads;
-mod ring;
 mod run;
 mod show;
 mod signatures;
@@ -98,10 +97,9 @@ const ALGORITHM: Algorithm = Algorithm {
     analyses: CALLS,
 };
 
-/// What a program did at a moment, and when a line ran. The program may follow gossip.
+/// What a program did at a moment. The program may follow gossip.
 pub(super) const CALLS: Analyses = Analyses {
     program_call: Some(watch::last_call),
-    line_moments: Some(watch::line_moments),
     ..Analyses::NONE
 };
 
@@ -233,8 +231,7 @@ impl Protocol for InPython {
 
     fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
         let config: &ProgramConfig = scenario.config();
-        let id = if config.copies == 2 { node % 3 } else { node };
-        config.promise != Promise::Order || id != SENDER
+        config.promise != Promise::Order || node != SENDER
     }
 
     fn capabilities(&self, scenario: &Scenario) -> Capabilities {

@@ -15,7 +15,7 @@ const TOO_LONG: &str = r#"{"repr":"…"}"#;
 pub struct MessageKind {
     /// Its name; empty if it has none.
     pub name: Cow<'static, str>,
-    /// The class of traffic in which it is counted, if its protocol has such classes.
+    /// `data` or `control`, if its protocol tells them apart.
     pub class: Option<&'static str>,
 }
 

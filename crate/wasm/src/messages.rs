@@ -20,7 +20,7 @@ pub(crate) struct Message {
 /// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, InputError, WorstCase, LineMoment, Outcome, PathMessages,
+import type { Description, InputError, WorstCase, Outcome, PathMessages,
   Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
   SearchReport, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
 
@@ -43,7 +43,6 @@ export interface Answers {
   answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
-  line_moments: LineMoment[] | null;
   path_messages: PathMessages;
   sample: SamplePart;
   verdicts: SamplePart;

@@ -96,7 +96,6 @@ impl Session {
                 to_js(&self.run()?.report_tree(t as u64, node).ok_or_else(no_general)?)
             }
             Request::ProgramCall { t, node } => to_js(&self.run()?.program_call(t as u64, node)),
-            Request::LineMoments { line } => to_js(&self.run()?.line_moments(line)),
             Request::PathMessages { text, path } => {
                 let messages = bivouac::path_messages(&Scenario::parse(&text)?, &path);
                 let no_path = || Failure::misuse("the scenario has no such path");

@@ -114,7 +114,6 @@ export function smallNetwork(more = {}) {
         network: {
           places: ['Here', 'There'],
           place: [0, 0, 1, 1, 0],
-          trips: [10, 200, 200, 10],
           until: 10_000,
           phase: null,
           then: null,

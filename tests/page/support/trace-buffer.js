@@ -41,10 +41,10 @@ const KINDS = [
 ];
 const OUTCOMES = ['delivered', 'lost', 'withheld', 'cut', 'refused', 'missed', 'rejected'];
 const MESSAGE_KINDS = [
-  { name: 'ping', class: 'upkeep' },
-  { name: 'item', class: 'carry' },
-  { name: 'request', class: 'ask' },
-  { name: 'block', class: 'carry' },
+  { name: 'ping', class: 'control' },
+  { name: 'item', class: 'data' },
+  { name: 'request', class: 'control' },
+  { name: 'block', class: 'data' },
 ];
 /** @type {Record<string, Record<string, Width>>} */
 const TABLES = {

@@ -470,7 +470,6 @@ core-help =
     .properties = Funktionen invariant_NAME und eventually_NAME in Python. In einem Fehlermodell
         gelten sie anstelle derer des Programms, und seine erste Zeile wird ignoriert.
     .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
-    .copies = Wie viele Knoten dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
     .end = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value halten.
     .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg

@@ -8,20 +8,6 @@ editor-new = Ein neues Programm
 editor-uncalled =
     Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
     und show auf.
-editor-line = Zeile { $line }
-editor-strike = Streichen
-editor-put-back = Wieder einsetzen
-editor-struck =
-    Diese Zeile und ihr Block laufen nicht. Wozu ist die Zeile da? Prüfe das Programm jetzt.
-editor-never-ran = Sie lief nicht.
-editor-ran =
-    Sie lief in { $times } { $times ->
-        [one] Moment
-       *[other] Momenten
-    }.
-editor-moment = Moment { $position } von { $all }: { $who }
-editor-moment-before = Voriger Moment
-editor-moment-after = Nächster Moment
 editor-variables = Variablen: { $who }
 editor-changed = geändert
 editor-printed = Ausgabe
@@ -31,23 +17,6 @@ editor-without-gossip = Ohne Gossip ausführen
 editor-payments =
     Nach dem Gossip führt jeder Knoten das Programm für jede Zahlung ohne Übereinstimmung einmal aus.
     me.input ist die Version, die der Knoten hält, oder None. Jeder Knoten muss me.decide aufrufen.
-editor-ring =
-    .title = Der Ring aus sechs
-    .begin = Zeigen, warum drei Knoten mit einem, der lügt, nicht fertigwerden
-    .explain =
-        Diese sechs Knoten sind zwei Kopien deiner drei, in einem Ring. Knoten 0 und 3 laufen beide als
-        Knoten 0, Knoten 1 und 4 als Knoten 1, Knoten 2 und 5 als Knoten 2. Zwei Nachbarn sehen dasselbe wie
-        unter drei Knoten, von denen der dritte lügt. Dein Programm müsste das Problem also für je
-        zwei Nachbarn lösen. Ohne Signaturen kann das kein Programm (Fischer, Lynch, Merritt, 1986).
-    .kept = { CAPITALIZE($one) } und { $other }: Alle Eigenschaften gelten.
-    .agreement =
-        { CAPITALIZE($one) } und { $other }: Übereinstimmung verletzt. Sie entscheiden sich für
-        verschiedene Werte.
-    .validity =
-        { CAPITALIZE($one) } und { $other }: Gültigkeit verletzt. Sie entscheiden sich für einen
-        ungültigen Wert.
-    .termination =
-        { CAPITALIZE($one) } und { $other }: Terminierung verletzt. Nicht beide entscheiden sich.
 editor-help =
     .title = Was ein Programm verwenden kann
     .lesson = Eine Lektion: Schritt für Schritt ein Programm schreiben

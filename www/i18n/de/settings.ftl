@@ -329,7 +329,6 @@ param-end = Der Lauf endet
     .quiet = wenn nichts mehr zu tun ist
     .agreed = wenn alle denselben Wert halten
 param-py = Programm
-param-copies = Kopien jedes Knotens
 param-disk = Festplatten am Anfang
 param-generals-n = Generäle
 param-generals-t = Zahl der Verräter

@@ -439,7 +439,6 @@ core-help =
     .properties = Functions invariant_NAME and eventually_NAME in Python. In a fault model they count
         in place of those of the program, and its first line is ignored.
     .assignment = The assignment that the page shows beside the program. It does not change the run.
-    .copies = How many nodes have the same number. In the ring of six there are two of each.
     .end = When the run ends: when all honest nodes have decided, when nothing is left to do, or
         when all honest nodes hold the same me.value after a round.
     .program-messengers = Whether messengers carry the messages. They need more time to reach

@@ -8,20 +8,6 @@ editor-new = A new program
 editor-uncalled =
     Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
     show.
-editor-line = Line { $line }
-editor-strike = Strike out
-editor-put-back = Put back
-editor-struck =
-    This line and its block do not run. What is the line for? Check the program now.
-editor-never-ran = It did not run.
-editor-ran =
-    It ran at { $times } { $times ->
-        [one] moment
-       *[other] moments
-    }.
-editor-moment = Moment { $position } of { $all }: { $who }
-editor-moment-before = Previous moment
-editor-moment-after = Next moment
 editor-variables = Variables: { $who }
 editor-changed = changed
 editor-printed = Printed
@@ -31,22 +17,6 @@ editor-without-gossip = Run it without gossip
 editor-payments =
     After gossip, each node runs the program once for each payment without agreement. me.input is
     the version that the node holds, or None. Each node must call me.decide.
-editor-ring =
-    .title = The ring of six
-    .begin = Show why three nodes cannot tolerate one that lies
-    .explain =
-        These six nodes are two copies of your three, in a ring. Nodes 0 and 3 both run as node 0,
-        nodes 1 and 4 as node 1, and nodes 2 and 5 as node 2. Two neighbours see the same as among
-        three nodes of which the third one lies. So your program would have to solve the problem for
-        every two neighbours. Without signatures no program can (Fischer, Lynch, Merritt, 1986).
-    .kept = { CAPITALIZE($one) } and { $other }: all properties hold.
-    .agreement =
-        { CAPITALIZE($one) } and { $other }: agreement is violated. They decide different values.
-    .validity =
-        { CAPITALIZE($one) } and { $other }: validity is violated. They decide a value that is not
-        valid.
-    .termination =
-        { CAPITALIZE($one) } and { $other }: termination is violated. They do not both decide.
 editor-help =
     .title = What a program can use
     .lesson = A lesson: write a program step by step

@@ -341,7 +341,6 @@ param-end = The run ends
     .quiet = when nothing is left to do
     .agreed = when all hold one value
 param-py = Program
-param-copies = Copies of each node
 param-disk = Disks at the start
 param-generals-n = Generals
 param-generals-t = Number of traitors

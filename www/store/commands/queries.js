@@ -59,7 +59,7 @@ export function createQueries(store, client, sleep) {
       });
     };
   }
-  const [votes, tree, call, lines] = [query(), query(), query(), query()];
+  const [votes, tree, call] = [query(), query(), query()];
 
   /** The run if it is ready, the playhead, and the selected node. */
   function now() {
@@ -88,11 +88,6 @@ export function createQueries(store, client, sleep) {
       // The timeline ends with the last event, and a timer may fail after that.
       const until = Math.max(t, t < store.state().ticks ? 0 : (run.report.output?.fault?.t ?? 0));
       call({ program_call: { t: until, node } }, (programCall) => ({ programCall }));
-    },
-    /** The moments at which a line of the program ran. @param {number} line */
-    loadLineMoments(line) {
-      if (!now().run) return;
-      lines({ line_moments: { line } }, (all) => ({ lineMoments: { line, moments: all ?? [] } }));
     },
     /** The messages along a path of a scenario that is too large to run. */
     loadPathMessages: latest(async (signal, /** @type {number[]} */ path) => {

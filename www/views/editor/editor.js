@@ -27,7 +27,6 @@ import { tags } from '@lezer/highlight';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { complete, helpAt } from './completion.js';
-import { markIn, strikeChanges } from './struck-lines.js';
 
 export { tools } from './tools.js';
 
@@ -53,9 +52,7 @@ const LOOK = EditorView.theme({
   '.cm-content ::selection': { backgroundColor: 'var(--line-2)' },
   '.cm-activeLine': { backgroundColor: 'transparent', boxShadow: 'inset 0 0 0 1px var(--line-2)' },
   '.cm-activeLineGutter': { backgroundColor: 'var(--line-2)', color: 'var(--ink)' },
-  '.cm-lineNumbers .cm-gutterElement': { minWidth: '34px', cursor: 'pointer' },
-  '.cm-lineNumbers .cm-gutterElement:hover': { textDecoration: 'line-through' },
-  '.line-struck, .line-struck *': { color: 'var(--ink-2)', textDecoration: 'line-through' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '34px' },
   '.line-ran': { backgroundColor: 'var(--accent-soft)' },
   '.line-fault': { boxShadow: 'inset 4px 0 var(--violated)' },
   '.cm-lintRange-error': {
@@ -156,8 +153,6 @@ function diagnosticsOf(state, error) {
 const mark = StateEffect.define();
 const RAN = Decoration.line({ class: 'line-ran' });
 const FAULT = Decoration.line({ class: 'line-fault' });
-const STRUCK = Decoration.line({ class: 'line-struck' });
-const HIDDEN = Decoration.replace({});
 
 /** @param {EditorState} state @param {Marks} marks */
 function decorations({ doc }, { ran, fault }) {
@@ -166,9 +161,9 @@ function decorations({ doc }, { ran, fault }) {
     lines
       .filter((line) => line >= 1 && line <= doc.lines)
       .flatMap((line) => {
-        const { from, text } = doc.line(line);
+        const { from } = doc.line(line);
         return [
-          ...(ran.includes(line) && !markIn(text) ? [RAN.range(from)] : []),
+          ...(ran.includes(line) ? [RAN.range(from)] : []),
           ...(line === fault ? [FAULT.range(from)] : []),
         ];
       }),
@@ -186,58 +181,22 @@ const marked = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Lines that are out are struck through, and their marks are hidden. @param {EditorState} state */
-function struckLines({ doc }) {
-  const lines = Array.from({ length: doc.lines }, (_, position) => doc.line(position + 1));
-  return Decoration.set(
-    lines.flatMap(({ from, text }) => {
-      const mark = markIn(text);
-      return mark ? [STRUCK.range(from), HIDDEN.range(from + mark.from, from + mark.to)] : [];
-    }),
-    true,
-  );
-}
-
-const struck = StateField.define({
-  create: struckLines,
-  update: (before, { docChanged, state }) => (docChanged ? struckLines(state) : before),
-  provide: (field) => EditorView.decorations.from(field),
-});
-
-/** @typedef {{ number: number, text: string, isStruck: boolean }} Line */
-
 /**
  * @param {HTMLElement} el
  * @param {object} options
  * @param {string} options.label
  * @param {() => void} options.run
  * @param {(text: string) => void} options.typed
- * @param {() => void} options.changed the text, or the line with the cursor
  * @param {() => Promise<InputError | null>} options.lint why the text cannot run
  */
-export function createEditor(el, { label, run, typed, changed, lint }) {
+export function createEditor(el, { label, run, typed, lint }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
   const go = () => {
     run();
     return true;
   };
-  /** Takes a line out of the program, or puts it back, and runs the program. */
-  const strike = (/** @type {number} */ number) => {
-    const changes = strikeChanges(view.state, number);
-    if (changes.length === 0) return;
-    view.dispatch({ changes });
-    view.dispatch({ selection: { anchor: view.state.doc.line(number).from } });
-    run();
-  };
   const extensions = [
-    lineNumbers({
-      domEventHandlers: {
-        click: (_, { from }) => {
-          strike(view.state.doc.lineAt(from).number);
-          return true;
-        },
-      },
-    }),
+    lineNumbers(),
     highlightActiveLine(),
     highlightActiveLineGutter(),
     history(),
@@ -254,15 +213,13 @@ export function createEditor(el, { label, run, typed, changed, lint }) {
     EditorState.phrases.of(phrases()),
     LOOK,
     marked,
-    struck,
     EditorView.lineWrapping,
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ 'aria-label': label }),
     // The page opens a dropped file. CodeMirror would also insert it into this document.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
-    EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
+    EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged) typed(state.doc.toString());
-      if (docChanged || selectionSet) changed();
     }),
     keymap.of([
       { key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go },
@@ -286,12 +243,6 @@ export function createEditor(el, { label, run, typed, changed, lint }) {
       view.dispatch({ selection: { anchor }, effects: scrollTo(anchor) });
       view.focus();
     },
-    /** The line with the cursor. @returns {Line} */
-    line: () => {
-      const { number, text: content } = view.state.doc.lineAt(view.state.selection.main.head);
-      return { number, text: content, isStruck: markIn(content) !== null };
-    },
-    strike,
     /** An edit that can be undone. @param {{ from: number, to: number, insert: string }} changes */
     change: (changes) => view.dispatch({ changes }),
     /** Shows another document. Undo must not write the one before into it. @param {string} doc */

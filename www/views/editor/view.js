@@ -75,7 +75,6 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
         label: t('editor-editor'),
         run,
         typed,
-        changed: update,
         lint: commands.lintProgram,
       });
       toolsOf = tools;

@@ -84,20 +84,20 @@ impl GossipMessage {
         self.content
     }
 
-    /// Its kind. It carries payments or blocks, asks for them, or keeps links up.
+    /// Its kind. Data are payments and blocks. Control messages ask for them, or keep links up.
     pub(crate) fn kind(&self) -> MessageKind {
         let (name, class) = match self.content {
-            Content::Hello => ("hello", "upkeep"),
-            Content::Ping => ("ping", "upkeep"),
-            Content::Pong => ("pong", "upkeep"),
-            Content::Bye => ("bye", "upkeep"),
-            Content::Item(..) => ("item", "carry"),
-            Content::KnownIds(_) => ("known", "ask"),
-            Content::News(_) => ("news", "ask"),
-            Content::Request(_) => ("request", "ask"),
-            Content::Response(_) => ("response", "carry"),
-            Content::Block(..) => ("block", "carry"),
-            Content::BlockRequest(_) => ("block_request", "ask"),
+            Content::Hello => ("hello", "control"),
+            Content::Ping => ("ping", "control"),
+            Content::Pong => ("pong", "control"),
+            Content::Bye => ("bye", "control"),
+            Content::Item(..) => ("item", "data"),
+            Content::KnownIds(_) => ("known", "control"),
+            Content::News(_) => ("news", "control"),
+            Content::Request(_) => ("request", "control"),
+            Content::Response(_) => ("response", "data"),
+            Content::Block(..) => ("block", "data"),
+            Content::BlockRequest(_) => ("block_request", "control"),
         };
         MessageKind { name: name.into(), class: Some(class) }
     }

@@ -41,9 +41,8 @@ const TIMERS_MAX: usize = 1_000;
 #[derive(Clone, Debug)]
 pub(super) struct Outbox {
     pub(super) me: NodeId,
-    /// How many ids there are. Copies of a node have the same one.
-    pub(super) ids: u32,
-    nodes: u32,
+    /// How many nodes there are.
+    pub(super) n: u32,
     pub(super) neighbours: Vec<NodeId>,
     pub(super) input: Value,
     /// How many values the scenario has.
@@ -92,13 +91,12 @@ impl Outbox {
         progress: &Rc<RefCell<Progress>>,
     ) -> Self {
         let config: &ProgramConfig = scenario.config();
-        let (ids, generals) = (scenario.n / config.copies, config.promise == Promise::Order);
-        let is_lieutenant = generals && me % ids != SENDER;
+        let generals = config.promise == Promise::Order;
+        let is_lieutenant = generals && me != SENDER;
         let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
         Self {
             me,
-            ids,
-            nodes: scenario.n,
+            n: scenario.n,
             neighbours,
             input,
             values: scenario.values,
@@ -137,15 +135,10 @@ impl Outbox {
         self.heard.insert((round, from));
     }
 
-    /// How the program sees a node.
-    pub(super) fn id(&self, node: NodeId) -> Data {
-        Data::from(node % self.ids)
-    }
-
     /// The neighbours from whom no message of a round has come.
     fn silent(&self, round: Round) -> Data {
         let silent = self.neighbours.iter().filter(|&&id| !self.heard.contains(&(round, id)));
-        Data::List(silent.map(|&node| self.id(node)).collect())
+        Data::List(silent.map(|&node| Data::from(node)).collect())
     }
 
     /// The key of the next message to a node. Its phase says how many there were in this round.
@@ -231,9 +224,6 @@ impl Host for NodeHost<'_> {
                 arguments.end(method)?;
                 self.budget().allocate(ROW_BYTES)?;
                 return Ok(self.toss());
-            }
-            "sign" if self.outbox.ids < self.outbox.nodes => {
-                return Err(Problem::Unsupported { feature: "sign with copies=2".into() });
             }
             "sign" => {
                 let value = arguments.take(method, "value")?;
@@ -321,10 +311,9 @@ impl NodeHost<'_> {
 
     fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
         let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
-        let Outbox { me, neighbours, ids, .. } = &*self.outbox;
-        let mut known = neighbours.iter().chain([me]).copied();
-        let node = id.and_then(|id| known.find(|node| node % ids == id));
-        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: ids - 1 })
+        let Outbox { me, neighbours, n, .. } = &*self.outbox;
+        let node = id.filter(|id| id == me || neighbours.contains(id));
+        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: n - 1 })
     }
 
     fn send(

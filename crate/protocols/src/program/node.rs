@@ -389,7 +389,7 @@ impl Node for ProgramNode {
         } = message;
         self.outbox.record(round, from);
         let own = [
-            ("sender", self.outbox.id(from)),
+            ("sender", Data::from(from)),
             ("value", exact.map_or_else(|| self.outbox.data(value), Rc::unwrap_or_clone)),
             ("round", Data::from(u32::from(round))),
             ("phase", Data::from(u32::from(phase))),
@@ -468,13 +468,13 @@ impl ProgramNode {
 
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
-        let Outbox { ids, values, neighbours, .. } = &self.outbox;
+        let Outbox { n, values, neighbours, .. } = &self.outbox;
         let known = |value| self.outbox.data(Value(value));
-        let mut neighbours: Vec<NodeId> = neighbours.iter().map(|node| node % ids).collect();
+        let mut neighbours = neighbours.clone();
         neighbours.sort_unstable();
         let fields = [
-            ("id", self.outbox.id(self.role)),
-            ("n", Data::from(*ids)),
+            ("id", Data::from(self.role)),
+            ("n", Data::from(*n)),
             ("f", Data::from(self.config.f)),
             ("rounds", Data::from(u32::from(self.config.rounds))),
             ("input", self.outbox.data(self.outbox.input)),

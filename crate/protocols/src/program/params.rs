@@ -46,8 +46,6 @@ pub struct ProgramConfig {
     pub promise: Promise,
     /// When the run ends.
     pub end: End,
-    /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
-    pub copies: u32,
     /// What nodes have on their disks at the start, by id.
     pub(super) disks: BTreeMap<NodeId, Data>,
     /// The properties that count in place of the program's own.
@@ -66,7 +64,7 @@ pub(super) const FIRST: &str = include_str!("first.py");
 impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
         let key =
-            |config: &Self| (config.f, config.rounds, config.promise, config.end, config.copies);
+            |config: &Self| (config.f, config.rounds, config.promise, config.end);
         (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
             && (&self.properties, self.steps_max) == (&other.properties, other.steps_max)
     }
@@ -115,7 +113,6 @@ const PARAMS: &[Param] = &[
     param("promise", Algorithm, choice(Promise::NAMES), Value("unanimous")),
     param("end", Algorithm, choice(End::NAMES), Value("decided"))
         .needs(&[("promise", &["unanimous", "sender", "commit", "any"])]),
-    param("copies", Algorithm, ParamType::Int { min: 1, max: 2 }, Value("1")),
     param("adv", Generals, choice(STRATEGIES), Value("random")),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("promise", &["order"])]),
@@ -147,9 +144,6 @@ pub(super) fn configure(
     participants: &Participants,
     text: &str,
 ) -> Config {
-    if reader.int("copies") == 2 && (participants.n, reader.word("topo")) != (6, "ring") {
-        reader.only_with("copies", &["n=6&topo=ring".into()]);
-    }
     let promise = match reader.optional_word("problem").map(ProblemKind::named) {
         None => Promise::named(reader.word("promise")),
         Some(ProblemKind::Consensus) => Promise::Unanimous,
@@ -166,11 +160,9 @@ pub(super) fn configure(
         reader.only_with("messengers", &["promise=order".into()]);
         End::named(reader.word("end"))
     };
-    let copies = reader.int("copies") as u32;
     let config = ProgramConfig {
         promise,
         end,
-        copies,
         disks: disks(reader, participants.n),
         properties: GivenProperties::read(reader),
         steps_max: reader.optional_int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
@@ -186,8 +178,6 @@ pub(super) fn configure(
 fn check_model(reader: &mut ParamReader, config: &ProgramConfig) {
     if config.end == End::Agreed {
         reader.only_with("faults", &["end=decided".into()]);
-    } else if config.copies == 2 {
-        reader.only_with("faults", &["copies=1".into()]);
     } else if reader.has("timeout") {
         let faults = reader.word("faults");
         reader.refuse_value("faults", faults, Allowed::Either { one: "faults", other: "timeout" });
@@ -240,7 +230,6 @@ pub(super) fn basic(
         rounds: reader.int(rounds_key) as Round,
         promise: Promise::Unanimous,
         end: End::Decided,
-        copies: 1,
         disks: BTreeMap::new(),
         properties: None,
         steps_max: MILLION_STEPS,

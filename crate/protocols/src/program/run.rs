@@ -3,7 +3,6 @@
 use super::node::{ProgramNode, nodes};
 use super::params::{End, KEY, ProgramConfig};
 use super::properties::{self, NodeState, Properties};
-use super::ring;
 use super::watch::Recorder;
 use crate::neighbours::slot;
 use crate::protocol::report::{Output, Printed, RunFault};
@@ -243,7 +242,7 @@ impl ProtocolRun for ProgramRun {
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
         let engine = self.engine();
-        let mut output = output(engine);
+        let output = output(engine);
         let agreed = engine.observation(0).and_then(|seen| seen.reached);
         let report = match agreed.filter(|_| output.fault.is_none()) {
             // The value that a node holds counts as its decision, unless it has decided.
@@ -254,9 +253,6 @@ impl ProtocolRun for ProgramRun {
             }
             None => ProtocolReport::of_trace(scenario, engine.trace()),
         };
-        if scenario.config::<ProgramConfig>().copies == 2 {
-            output.pairs = ring::pairs(scenario, &report.decisions);
-        }
         ProtocolReport { output: Some(output), ..report }
     }
 }

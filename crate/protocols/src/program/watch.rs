@@ -1,26 +1,23 @@
-//! What a call of a program did, and when a line ran. The run is repeated to find out.
+//! What a call of a program did. The run is repeated to find out.
 
 use super::ProgramConfig;
 use super::node::ProgramNode;
-use crate::protocol::analyses::{LineMoment, ProgramCall, Variable};
+use crate::protocol::analyses::{ProgramCall, Variable};
 use crate::protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use std::cell::Ref;
-use std::collections::BTreeSet;
 
-/// The most moments of a line that are listed.
-const MOMENTS_MAX: usize = 1_000;
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
 
-/// Which calls are recorded.
+/// Which calls are recorded. The last one is kept.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Watched {
-    /// Those of a node, or of all, up to a tick. The last one is kept.
-    Calls(Option<NodeId>, Tick),
-    /// Those in which a line ran. Their moments are kept.
-    Line(u32),
+pub(super) struct Watched {
+    /// Those of this node, or of all.
+    node: Option<NodeId>,
+    /// Those up to this tick.
+    until: Tick,
 }
 
 /// Records calls of a program.
@@ -30,8 +27,6 @@ pub(super) struct Recorder {
     /// Whether each call leaves its lines in its machine.
     pub(super) wants_lines: bool,
     call: Option<ProgramCall>,
-    /// When a line ran, and in which node.
-    moments: BTreeSet<(Tick, NodeId)>,
 }
 
 type Fields = Vec<(String, String)>;
@@ -42,13 +37,7 @@ impl Recorder {
     }
 
     pub(super) fn watches(&self, node: NodeId, now: Tick) -> bool {
-        match self.watched {
-            Some(Watched::Calls(one, until)) => {
-                now <= until && one.is_none_or(|watched| watched == node)
-            }
-            Some(Watched::Line(_)) => true,
-            None => false,
-        }
+        self.watched.is_some_and(|it| now <= it.until && it.node.is_none_or(|one| one == node))
     }
 
     /// Records a call. Consecutive calls of one node at the same tick are merged.
@@ -58,12 +47,6 @@ impl Recorder {
         lines: Vec<u32>,
         (before, after): (Fields, Fields),
     ) {
-        if let Some(Watched::Line(line)) = self.watched {
-            if lines.contains(&line) {
-                self.moments.insert((t, node));
-            }
-            return;
-        }
         let earlier = self.call.take().filter(|call| (call.node, call.t) == (node, t));
         let (mut all_lines, variables_before) =
             earlier.map_or_else(Default::default, |call| (call.lines, call.variables));
@@ -99,15 +82,7 @@ fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
 /// The last call of a node's program up to tick `t`, merged with its earlier calls at that tick. If
 /// no node is given, all nodes count.
 pub(super) fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-    let mut run = begin(scenario, Watched::Calls(node, t))?;
+    let mut run = begin(scenario, Watched { node, until: t })?;
     while run.engine().now() <= t && !run.advance(64) {}
     recorder(&*run)?.call.clone()
-}
-
-/// When a line of the program ran, and in which node: the first moments, in order.
-pub(super) fn line_moments(scenario: &Scenario, line: u32) -> Vec<LineMoment> {
-    let Some(mut run) = begin(scenario, Watched::Line(line)) else { return Vec::new() };
-    while recorder(&*run).is_none_or(|it| it.moments.len() < MOMENTS_MAX) && !run.advance(64) {}
-    let Some(recorder) = recorder(&*run) else { return Vec::new() };
-    recorder.moments.iter().take(MOMENTS_MAX).map(|&(t, node)| LineMoment { t, node }).collect()
 }

@@ -13,8 +13,6 @@ use serde::{Deserialize, Serialize, Serializer};
 type AtMoment<T> = fn(&Scenario, &Trace, Tick, NodeId) -> T;
 /// Asks for the last call of a node's program up to a tick; of any node, if none is named.
 type LastCall = fn(&Scenario, Tick, Option<NodeId>) -> Option<ProgramCall>;
-/// Asks when a line of the program ran.
-type LineMoments = fn(&Scenario, u32) -> Vec<LineMoment>;
 /// Asks about a scenario. Returns `None` where the analysis is not possible.
 type Before<T> = fn(&Scenario) -> Option<T>;
 /// Asks about the messages along a path.
@@ -32,8 +30,6 @@ pub struct Analyses {
     pub(crate) report_tree: Option<AtMoment<ReportTree>>,
     /// The last call of a node's program, or of any node's, up to a moment.
     pub(crate) program_call: Option<LastCall>,
-    /// The moments at which a line of the program ran.
-    pub(crate) line_moments: Option<LineMoments>,
     /// The messages along a path, without a run.
     pub(crate) path_messages: Option<AlongPath>,
     /// How a run will end, by a formula.
@@ -54,7 +50,6 @@ impl Analyses {
         answers: None,
         report_tree: None,
         program_call: None,
-        line_moments: None,
         path_messages: None,
         forecast: None,
         loyal_decisions: None,
@@ -69,7 +64,6 @@ impl Analyses {
             ("answers", self.answers.is_some()),
             ("report_tree", self.report_tree.is_some()),
             ("program_call", self.program_call.is_some()),
-            ("line_moments", self.line_moments.is_some()),
             ("path_messages", self.path_messages.is_some()),
             ("forecast", self.forecast.is_some()),
             ("loyal_decisions", self.loyal_decisions.is_some()),
@@ -346,17 +340,6 @@ pub struct ProgramCall {
     pub lines: Vec<u32>,
     /// The node's variables after that.
     pub variables: Vec<Variable>,
-}
-
-/// A moment at which a line of a program ran.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct LineMoment {
-    /// When it ran.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
-    /// The node whose program it was.
-    pub node: NodeId,
 }
 
 /// A variable of a node.

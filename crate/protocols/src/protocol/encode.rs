@@ -107,9 +107,6 @@ pub struct Network {
     pub places: Vec<String>,
     /// The place of each node; empty if there are no places.
     pub place: Vec<u8>,
-    /// The mean round trips between places, row by row, in ticks.
-    #[cfg_attr(feature = "types", ts(type = "number[]"))]
-    pub trips: Vec<Tick>,
     /// When gossip ends.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub until: Tick,

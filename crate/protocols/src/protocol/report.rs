@@ -115,20 +115,6 @@ pub struct Output {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
     pub fields: Vec<String>,
-    /// In the ring of six: whether it keeps its promise to every two neighbours.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<Pair>>"))]
-    pub pairs: Vec<Pair>,
-}
-
-/// Two neighbours, who take all others for one faulty node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Pair {
-    /// The two.
-    pub nodes: [NodeId; 2],
-    /// Whether the program kept its promise to them.
-    pub verdict: Verdict,
 }
 
 /// A line that a node's program printed.
@@ -222,9 +208,6 @@ impl Report {
         self.measures.clear();
         for instance in &mut self.instances {
             instance.verdict = None;
-        }
-        if let Some(output) = &mut self.output {
-            output.pairs.clear();
         }
         self
     }

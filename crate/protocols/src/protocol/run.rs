@@ -1,6 +1,6 @@
 //! Runs. The result does not depend on the slices in which a run advances.
 
-use super::analyses::{LineMoment, ProgramCall, Reply, ReportTree};
+use super::analyses::{ProgramCall, Reply, ReportTree};
 use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
 use super::encode::{Sink, encode};
 use super::report::{Report, report};
@@ -160,13 +160,6 @@ impl Run {
     /// `None` if there was no call, or the protocol has no program.
     pub fn program_call(&self, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
         self.scenario.protocol.algorithm().analyses.program_call?(&self.scenario, t, node)
-    }
-
-    /// When a line of the program ran, and in which node: the first thousand moments. `None` if the
-    /// protocol has no program.
-    pub fn line_moments(&self, line: u32) -> Option<Vec<LineMoment>> {
-        let moments = self.scenario.protocol.algorithm().analyses.line_moments?;
-        Some(moments(&self.scenario, line))
     }
 
     fn analyses(&self, node: NodeId) -> Option<Analyses> {

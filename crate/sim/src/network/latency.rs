@@ -51,16 +51,6 @@ pub(super) fn one_way(places: &Locations, from: NodeId, to: NodeId, draws: &mut 
     ticks(round_trip(places.between(from, to), draws).max(0.0) / 2.0)
 }
 
-/// The mean of a round trip, for display.
-pub fn mean(trip: &RoundTrip) -> Tick {
-    ticks(match *trip {
-        RoundTrip::Normal { mean_e6, .. } => real(mean_e6),
-        RoundTrip::InverseGamma { shape_e6, loc_e6, scale_e6 } => {
-            real(loc_e6) + real(scale_e6) / (real(shape_e6) - 1.0).max(0.1)
-        }
-    })
-}
-
 /// A time that hardly any message exceeds. Rounds are longer than that.
 pub fn longest(places: &Locations) -> Tick {
     let bound = |trip: &RoundTrip| match *trip {

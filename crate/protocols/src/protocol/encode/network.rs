@@ -4,7 +4,6 @@ use super::{Data, Named, Network};
 use crate::ledger::{self, Item, Payment, creator, sequence_of};
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::NodeId;
-use bivouac_sim::network::latency::mean;
 use bivouac_sim::rng::{below, draw};
 use bivouac_sim::trace::EventKind;
 use bivouac_sim::trace::{Ticks, Trace};
@@ -135,7 +134,6 @@ pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
     Some(Network {
         places: places.map(|places| places.names.clone()).unwrap_or_default(),
         place: places.map(|places| places.of.clone()).unwrap_or_default(),
-        trips: places.map(|places| places.trips().map(mean).collect()).unwrap_or_default(),
         until: network_config.until,
         phase: phase.map(|row| trace.rows().time.at(row)),
         then: terms.then,
