@@ -1,5 +1,4 @@
-// The page from right to left, with dropped files, on narrow and touch screens, in forced colours,
-// and on paper.
+// The page from right to left, with dropped files, on narrow and touch screens, and in forced colours.
 
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';

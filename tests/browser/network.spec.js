@@ -57,18 +57,18 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 nodes`);
 
   const canvas = page.locator('canvas.stage-canvas');
-    const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-    const plan = layOut(
-      sceneAt({ trace, index: indexTrace(trace) }, { followedItem: net.list[2].id }),
-      { width, height },
-    );
-    const holder = third?.order[0].node ?? 0;
-    await canvas.click({ position: plan.nodes[holder] });
-    await expect(
-      page.getByRole('heading', { name: `Node ${holder + 1}`, exact: true }),
-    ).toBeVisible();
-    await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
-    await page.keyboard.press('Escape');
+  const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
+  const plan = layOut(
+    sceneAt({ trace, index: indexTrace(trace) }, { followedItem: net.list[2].id }),
+    { width, height },
+  );
+  const holder = third?.order[0].node ?? 0;
+  await canvas.click({ position: plan.nodes[holder] });
+  await expect(
+    page.getByRole('heading', { name: `Node ${holder + 1}`, exact: true }),
+  ).toBeVisible();
+  await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(t);
@@ -108,8 +108,8 @@ test('on a phone nothing of a network is wider than the screen', async ({ page }
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`./#${CRASHES}&at=2000000`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
-    const beside = await page.evaluate(
-      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-    );
-    expect(beside).toBe(0);
+  const beside = await page.evaluate(
+    () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+  );
+  expect(beside).toBe(0);
 });

@@ -2,7 +2,6 @@
 // mouse and with the keyboard.
 
 import { expect, test } from './support/test.js';
-import { placeTree } from '../../www/views/stage/blocks/layout.js';
 import { draw, sceneAt } from '../page/support/stage.js';
 import { load } from '../page/support/store.js';
 

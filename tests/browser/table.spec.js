@@ -151,26 +151,26 @@ test('the ways to decide are compared, with their requirements', async ({ page }
 });
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page, browserName }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await open(page, `${GOSSIP}&then=majority`, 'table');
-    await seek(page, 0.9);
-    const wide = () =>
-      page.evaluate(
-        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-      );
-    for (const show of ['versions', 'balances', 'stores']) {
-      await page.locator(`[data-choice="${show}"]`).click();
-      expect(await wide(), show).toBe(0);
-      if (browserName !== 'chromium') continue;
-      await page.evaluate(AXE);
-      const { violations } = await page.evaluate(
-        (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
-        TAGS,
-      );
-      expect(
-        violations.flatMap((/** @type {any} */ { id, nodes }) =>
-          nodes.map((/** @type {any} */ { target }) => `${show} ${id} ${target}`),
-        ),
-      ).toEqual([]);
-    }
-  });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, `${GOSSIP}&then=majority`, 'table');
+  await seek(page, 0.9);
+  const wide = () =>
+    page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
+  for (const show of ['versions', 'balances', 'stores']) {
+    await page.locator(`[data-choice="${show}"]`).click();
+    expect(await wide(), show).toBe(0);
+    if (browserName !== 'chromium') continue;
+    await page.evaluate(AXE);
+    const { violations } = await page.evaluate(
+      (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
+      TAGS,
+    );
+    expect(
+      violations.flatMap((/** @type {any} */ { id, nodes }) =>
+        nodes.map((/** @type {any} */ { target }) => `${show} ${id} ${target}`),
+      ),
+    ).toEqual([]);
+  }
+});

@@ -32,10 +32,7 @@ fn the_command_prints_the_output_and_then_the_error() {
 
 #[test]
 fn no_part_of_a_report_has_a_verdict() {
-    for settings in [
-        "alg=program&n=1",
-        "alg=gossip&n=7&produce_count=1&then=program",
-    ] {
+    for settings in ["alg=program&n=1", "alg=gossip&n=7&produce_count=1&then=program"] {
         let report = reports(&[format!("{settings}&py={}", escape(ALWAYS))]).remove(0);
         assert!(report["output"]["fault"].is_object(), "{report}");
         let text = report.to_string();

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { builtInName } from '../../www/i18n/core.js';
 import { suffixesOf } from '../../www/i18n/index.js';
 import * as steps from '../../www/views/algorithm/step.js';
-import { SOURCES } from '../../www/i18n/citations.js';
+import { SOURCES } from '../../www/i18n/sources.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { describe, run as compute } from './support/core.js';

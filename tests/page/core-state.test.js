@@ -88,7 +88,7 @@ function heldByCore(text, t) {
 /** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
  * @param {Items} items */
 function compareTable(known, t, core, items) {
-  const model = tableModel(known, t, INITIAL_STATE.table, { columns: Infinity, rows: Infinity });
+  const model = tableModel(known, t, INITIAL_STATE.table);
   model.heads.forEach(({ item, made }, column) => {
     if (!made) return;
     const inputs = core.get(itemName([], item)) ?? new Array(items.peers).fill(null);

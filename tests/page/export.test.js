@@ -14,7 +14,6 @@ import { fileName } from '../../www/platform/browser.js';
 import * as stage from '../../www/views/stage/view.js';
 import { load, storeAt } from './support/store.js';
 
-
 const SIZE = { width: 900, height: 800 };
 const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
 const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';

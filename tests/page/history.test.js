@@ -2,13 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  redoStep,
-  undoStep,
-  current,
-  withStep,
-  NO_HISTORY,
-} from '../../www/store/history.js';
+import { redoStep, undoStep, current, withStep, NO_HISTORY } from '../../www/store/history.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';

@@ -193,10 +193,7 @@ test('coverage, false versions and money follow from what nodes hold', () => {
 
 test('a run without items gives no items, and a truncated buffer is refused', () => {
   const plain = indexTrace(decode(encode({ rows: [], messages: [], hops: [] })));
-  assert.deepEqual(
-    [plain.items, plain.chain, plain.ledger],
-    [null, null, null],
-  );
+  assert.deepEqual([plain.items, plain.chain, plain.ledger], [null, null, null]);
   const cut = { ...SMALL, carried: { ...SMALL.carried, contents: [{ item: 70, value: 0 }] } };
   assert.throws(() => decode(encode(cut)), TraceError);
 });

@@ -26,12 +26,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
 import { drawMap, layOutMap } from '../../www/views/map/diagram.js';
-import {
-  cellDescriptions,
-  cellLabel,
-  cellSentence,
-  sceneOf,
-} from '../../www/views/map/scene.js';
+import { cellDescriptions, cellLabel, cellSentence, sceneOf } from '../../www/views/map/scene.js';
 import { card, cellAfter, tools } from '../../www/views/map/view.js';
 import { sampleAll } from '../../www/worker/sampler.js';
 import { call, describe, parse, sample } from './support/core.js';

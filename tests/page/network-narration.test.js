@@ -156,7 +156,7 @@ test('every type and every outcome of a message has a sentence', () => {
     'block_request',
     ...trace.header.message_kinds.map(({ name }) => name),
   ]) {
-    assert.ok(has(`inspector-type-${type}.plural`) && has(`event-message.${type}`), type);
+    assert.ok(has(`inspector-type-${type}`) && has(`event-message.${type}`), type);
   }
   for (const outcome of describe().outcomes) {
     assert.ok(has(`inspector-outcome.${outcome}`), outcome);

@@ -69,7 +69,6 @@ test('for each item it is known who got it from whom, and over how many hops', (
   );
   assert.equal(wave.by[3], null);
   assert.equal(wave.by[4]?.value, 1);
-  assert.equal(wave.last, 4500);
   assert.equal(net.wave(7), null);
 });
 
@@ -96,7 +95,9 @@ test('every type of message belongs to a class, and its contents are known', () 
   assert.equal(messageTypeOf(trace, 4), 'ping');
   assert.deepEqual(
     Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
-    Array.from(trace.messages.kind, (_, id) => ['ping', 'request'].includes(messageTypeOf(trace, id))),
+    Array.from(trace.messages.kind, (_, id) =>
+      ['ping', 'request'].includes(messageTypeOf(trace, id)),
+    ),
   );
 });
 

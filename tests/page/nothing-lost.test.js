@@ -78,7 +78,11 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     viewOptionsOf(state),
   );
   assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=network&follow=3#${LINK}`);
-  assert.deepEqual(readViewOptions(link ?? ''), { view: 'graph', layout: 'network', followedItem: 3 });
+  assert.deepEqual(readViewOptions(link ?? ''), {
+    view: 'graph',
+    layout: 'network',
+    followedItem: 3,
+  });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   for (const query of ['view=__proto__&layout=x', 'view=graph&beside=graph&follow=-1']) {
     const { view = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);

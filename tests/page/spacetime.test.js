@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { causalPastOf, decisionRow } from '../../www/trace/causal-past.js';
 import { decode } from '../../www/trace/decode.js';
 import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
 import { indexTrace } from '../../www/trace/trace-index.js';

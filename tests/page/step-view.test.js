@@ -419,7 +419,7 @@ test('mistakes in what a step shows are named', async () => {
   /** @type {[string, RegExp][]} */
   const wrong = [
     ['::show{view="film"}', /“film”. Allowed: stage, /],
-    ['::show{view="chain"}', /does not have the view “chain”/],
+    ['::show{view="table"}', /does not have the view “table”/],
     ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
     ['::show{hide="ids"}', /“hide”. Allowed: view, follow, table, parts/],
     ['::show{parts="ids all"}', /“all”. Allowed: ids, /],

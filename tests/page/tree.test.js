@@ -127,14 +127,14 @@ test('while the reader asks about a decision, the reports that decided it have a
   assert.equal(framed, 2, 'two of three votes attack: each of the two is needed');
 });
 
-test('a tree of thousands of reports is only counted, and has its decision', () => {
+test('a tree of thousands of reports is only counted, and has the bars of both rules', () => {
   const scene = sceneOf('v=1&alg=om&n=13&t=4', 1);
   const all = scene.reportTree.levels.reduce((sum, { from }) => sum + from.length, 0);
   assert.ok(all > 9000 && all > NODES_MAX);
   const layout = layOutTree(scene.reportTree, ROOM);
   assert.equal(layout.form, 'count');
   const text = draw(scene);
-  assert.match(text, /9,032 messages in 5 levels, too many to draw.*OM\(4\)/s);
+  assert.match(text, /9,032 messages in 5 levels.*Every message/s);
   assert.equal(nodeAt(layout, 0, 0), null);
   assert.ok(draw(sceneOf('v=1&alg=om&n=13&t=4', 1, 0.3)).length > 0);
 });

@@ -132,7 +132,6 @@ function partsOfPage(
         commands,
         thumbnails,
         href,
-        document,
         lessonList: lessons.list,
         keyboardHelp: () => keys.help(store),
         documents,

@@ -50,8 +50,8 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number} hop           the number of messages that it took
  */
 /**
- * @typedef {Item & {by: (Receipt | null)[], order: Receipt[], last: number}} Wave  `by` node;
- *   `order` in time, only peers; `last` is the tick at which it reached the last new peer
+ * @typedef {Item & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
+ *   `order` in time, only peers
  */
 /**
  * @typedef {Object} Items
@@ -265,5 +265,5 @@ function waveOf({ header, rows }, item, stores, peers) {
     by[node] = receipt;
     if (node < peers) order.push(receipt);
   }
-  return { ...item, by, order, last: order.at(-1)?.t ?? item.tick };
+  return { ...item, by, order };
 }

@@ -42,8 +42,8 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { network } = header;
   if (network?.shop == null || !chain || !items?.list.length) return null;
   const { shop, ship } = network;
-  const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map(
-    (kind) => momentsByItem(rows, kinds.rows(kind), shop),
+  const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
+    momentsByItem(rows, kinds.rows(kind), shop),
   );
   const gone = departures(rows, shop, chain);
   /** @type {(t: number, item: Item) => Entry} */

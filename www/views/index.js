@@ -17,7 +17,8 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
 /** @typedef {(typeof TABS)[number]} Tab */
 /** @typedef {(capabilities: Partial<Capabilities>, values: Record<string, string | undefined>) => unknown}
  *   Condition is true if a view can show a run with these capabilities and settings */
-/** @typedef {{ mount: Mount<ViewServices> }} ViewModule `mount` is made by `defineView` */
+/** @typedef {{ mount: Mount<any> }} ViewModule `mount` is made by `defineView`; its services are
+ *   `ViewServices` */
 /** @typedef {{ commands: Commands, galleryEntries: GalleryEntry[] }} ViewServices */
 
 /**

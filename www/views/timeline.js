@@ -265,15 +265,7 @@ export const mount = defineView(({ el, store }) => {
     observer.observe(el);
   };
   return {
-    reads: [
-      't',
-      'phase',
-      'playing',
-      'speed',
-      'scenario',
-      'ticks',
-      'selection',
-    ],
+    reads: ['t', 'phase', 'playing', 'speed', 'scenario', 'ticks', 'selection'],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
     updated: onUpdate,
     dispose: () => observer.disconnect(),

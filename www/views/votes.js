@@ -23,7 +23,6 @@ import { drawCells, drawDecisions, drawLetters } from './vote-cells.js';
 /** @import { VoteHistory } from '../trace/votes.js' */
 /** @import { Picture } from '../ui/picture.js' */
 
-
 const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
   run?.index.votes ? layOutVotes(run.trace, run.index.votes, width, !hasRoundTable(run)) : null,
 );

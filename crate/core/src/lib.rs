@@ -18,14 +18,14 @@ pub mod types;
 pub use bivouac_analysis::{assignment, check, map, search, sweep};
 pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
 pub use bivouac_protocols::protocol::analyses::{
-    Count, Forecast, HeardCounts, Level, LoyalDecisions, PathMessage, PathMessages,
-    ProgramCall, Reply, ReportTree, Tally, Variable, path_messages,
+    Count, Forecast, HeardCounts, Level, LoyalDecisions, PathMessage, PathMessages, ProgramCall,
+    Reply, ReportTree, Tally, Variable, path_messages,
 };
 pub use bivouac_protocols::protocol::preview::{Cost, Nearest, Preview, Valid, preview};
 pub use bivouac_protocols::protocol::properties::{self, Condition};
 pub use bivouac_protocols::protocol::report::{
-    Answer, Counts, FaultReport, Generals, InstanceReport, Measure, NodeReport, Output,
-    Printed, Report, RunFault, Verdict,
+    Answer, Counts, FaultReport, Generals, InstanceReport, Measure, NodeReport, Output, Printed,
+    Report, RunFault, Verdict,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
 pub use bivouac_protocols::protocol::violation::{NodeFields, PropertyKind, Violation};

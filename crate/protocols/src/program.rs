@@ -98,10 +98,8 @@ const ALGORITHM: Algorithm = Algorithm {
 };
 
 /// What a program did at a moment. The program may follow gossip.
-pub(super) const CALLS: Analyses = Analyses {
-    program_call: Some(watch::last_call),
-    ..Analyses::NONE
-};
+pub(super) const CALLS: Analyses =
+    Analyses { program_call: Some(watch::last_call), ..Analyses::NONE };
 
 /// The node whose value the others must decide, if the promise is `sender` or `order`.
 const SENDER: NodeId = 0;

@@ -15,15 +15,7 @@ import { overlap } from '../../../www/draw/text-layout.js';
 /** Estimated widths are a little too wide, and lines may stand close. */
 const [WIDE, HIGH] = [0.9, 0.8];
 /** Texts of these styles are parts of a figure. */
-const INSIDE = [
-  'flag-text',
-  'peer-letter',
-  'bar-text',
-  'peer-count',
-  'hop-text',
-  'pack-more',
-  'inbox-text',
-];
+const INSIDE = ['flag-text', 'peer-letter', 'bar-text', 'peer-count', 'pack-more', 'inbox-text'];
 /** Every other text is a `text`. @type {Record<string, Kind>} */
 const KINDS = {
   name: 'name',

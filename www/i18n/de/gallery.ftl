@@ -76,7 +76,7 @@ card-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung bekommt, gibt er sie an drei andere weiter. Nach vier
         Hops haben sie alle Knoten. Jeder Knoten bekommt sie etwa 20-mal.
 card-two-places = Gossip zwischen zwei Kontinenten
-    .text = Sechs Knoten sind auf einem Kontinent (Ort 0), sechs auf einem anderen (Ort 1). Eine
+    .text = Die Knoten 0 bis 5 sind auf einem Kontinent, 6 bis 11 auf einem anderen. Eine
         Zahlung erreicht alle Knoten des einen, bevor sie den anderen erreicht.
 card-partition = Gossip: Das Netz ist geteilt
     .text = Zwei Sekunden lang kann keine Nachricht von einer Hälfte des Netzes in die andere. Jede

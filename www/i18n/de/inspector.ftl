@@ -199,7 +199,6 @@ inspector-hops =
 inspector-network =
     .online = Online
     .offline = Offline
-    .sent = Gesendete Nachrichten
     .made = Gemachte Zahlungen
     .coverage = Bekommene Zahlungen
     .mined = Geschürfte Blöcke

@@ -74,8 +74,8 @@ card-push-waves = Gossip: one payment spreads
     .text = Each time a node receives the payment, it passes it on to three others. After four hops
         all nodes have it. Each node receives it about 20 times.
 card-two-places = Gossip between two continents
-    .text = Six nodes are on one continent (place 0) and six on another (place 1). A payment reaches
-        all nodes of one continent before it reaches the other.
+    .text = Nodes 0 to 5 are on one continent, and nodes 6 to 11 on another. A payment reaches all
+        nodes of one continent before it reaches the other.
 card-partition = Gossip: the network is split
     .text = For two seconds no message can pass between the two halves of the network. Each half
         gets other versions. It keeps them when the halves are connected again.

@@ -214,7 +214,6 @@ inspector-hops =
 inspector-network =
     .online = Online
     .offline = Offline
-    .sent = Messages sent
     .made = Payments made
     .coverage = Payments received
     .mined = Blocks mined

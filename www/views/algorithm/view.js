@@ -7,7 +7,7 @@ import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
-import { SOURCES } from '../../i18n/citations.js';
+import { SOURCES } from '../../i18n/sources.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
 import { withParams } from '../../trace/scenario.js';
 import { libraryAlgorithm } from '../../programs/index.js';

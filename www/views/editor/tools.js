@@ -16,7 +16,6 @@ import { checkSection } from './check.js';
 /** @import { Group } from './api.js' */
 /** @import { Editor } from './editor.js' */
 
-
 /** What a new program begins with. Its nodes do not agree yet. */
 const NEW_PROGRAM = {
   scenario: withParams(PROGRAM, { n: 4, f: 1 }),

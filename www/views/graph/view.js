@@ -23,7 +23,6 @@ import { valueName, valueNames, literalOf } from '../../trace/votes.js';
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Arc, GraphLayout } from './layout.js' */
 
-
 const layoutFor = memoizeLast(
   (/** @type {Run} */ run, /** @type {number} */ width, /** @type {number} */ height) =>
     layOutGraph(run.trace, { width, height }),

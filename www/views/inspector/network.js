@@ -2,7 +2,7 @@
 // the payments in a message, and the card of a payment.
 
 import { html } from 'lit';
-import { formatNumber, formatPercent, t, formatBytes } from '../../i18n/index.js';
+import { formatPercent, t, formatBytes } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
 import { carriedBy, itemsIn, messageTypeOf } from '../../trace/message-types.js';
 import { heldAt, madeBy, offlineAt } from '../../trace/network-counts.js';
@@ -144,7 +144,6 @@ export const network = {
     return {
       facts: [
         fact(t('inspector-network.online'), partOf(n - offlineAt(run, now), n)),
-        fact(t('inspector-network.sent'), formatNumber(run.index.counts(now).departed)),
         fact(t('inspector-network.made'), partOf(madeBy(run, now).length, list.length)),
         all > 0 && fact(t('inspector-network.coverage'), formatPercent(cells / all)),
         chain && fact(t('inspector-network.mined'), chain.minedBy(now)),

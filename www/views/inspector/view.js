@@ -41,7 +41,6 @@ import {
 import { predictionCard } from './prediction.js';
 import { votes } from './votes.js';
 
-
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */

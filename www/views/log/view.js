@@ -12,11 +12,9 @@ import * as icons from '../../ui/icons.js';
 import { defineView, inputValue, isHovered } from '../../ui/view.js';
 import { whyButton } from '../../ui/why.js';
 
-
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @typedef {{ query: string, row: number | null, searched: number }} Search `row` matches */
-
 
 const ROW_PX = 76;
 /** Browsers cannot scroll a much taller box. Beyond it, rows move faster than the scroll bar. */

@@ -2,7 +2,7 @@
 // table.
 
 import { capitalize, formatShortPercent, has, t } from '../../i18n/index.js';
-import { boundOf, cellsOf, cellText, lieState, runState, VERDICTS } from '../../store/map.js';
+import { boundOf, cellsOf, lieState, runState, VERDICTS } from '../../store/map.js';
 import { labelOf } from '../../ui/fields.js';
 import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';

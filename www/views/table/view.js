@@ -29,12 +29,7 @@ import {
 /** @import { ItemResult } from './item-results.js' */
 /** @import { Cell, Head, Marked, Row, TableModel } from './model.js' */
 
-
-const SHOWS = /** @type {TableSettings['show'][]} */ ([
-  'versions',
-  'balances',
-  'stores',
-]);
+const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
 
 /**
  * A row of buttons; the chosen one is pressed.

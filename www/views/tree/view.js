@@ -18,7 +18,6 @@ import { layOutTree, nodeAt } from './layout.js';
 /** @import { TreeNode, TreeScene } from './draw.js' */
 /** @import { TreeLayout } from './layout.js' */
 
-
 /** @param {Store} store @param {Run} run @returns {TreeScene | null} */
 export function sceneOf(store, run) {
   const { reportTree, selection, hover, why, viewSettings, preview } = store.state();

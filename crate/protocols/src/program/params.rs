@@ -63,8 +63,7 @@ pub(super) const FIRST: &str = include_str!("first.py");
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
-        let key =
-            |config: &Self| (config.f, config.rounds, config.promise, config.end);
+        let key = |config: &Self| (config.f, config.rounds, config.promise, config.end);
         (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
             && (&self.properties, self.steps_max) == (&other.properties, other.steps_max)
     }

@@ -98,7 +98,7 @@ function drawLinks(pen, tree) {
 
 /** @param {Pen} pen @param {Placed} tree @param {number} position @param {Point} at */
 function drawBlock(pen, tree, position, at) {
-  const { scene, chain } = tree;
+  const { chain } = tree;
   const { width, height } = tree.grid.block;
   const kind = kindOf(tree, position);
   const block = position === GENESIS ? null : chain.blocks[position];

@@ -61,7 +61,7 @@ function layOut(scene, size, top) {
   const hasLegend = !scene.isThumbnail && size.height >= least;
   const bottom = hasLegend ? LEGEND_HEIGHT + (size.width < NARROW ? 14 : 0) : 4;
   const arranged = arrangeCamps(scene.trace.header.n, size, top, bottom);
-  const { ring, scale, riderScale, figure } = arranged;
+  const { scale, riderScale, figure } = arranged;
   return {
     ...arranged,
     size,

@@ -76,9 +76,12 @@ const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
 function layOutNames({ names, index, hasIds }, arranged, area) {
   const { nodes, r } = arranged;
   const size = Math.max(10, Math.min(12, r * 0.62));
+  const inbox = (/** @type {Point} */ { x, y }) =>
+    boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5);
   const taken = [
     { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
     ...nodes.map((node) => boxAround(node, r)),
+    ...(index.network ? nodes.map(inbox) : []),
   ];
   return nodes.map((node, id) => {
     const name = nodeName(names, id);

@@ -24,15 +24,14 @@ const HEIGHT = { bar: 22, title: 20 };
 
 /** @param {Scene} scene @param {Size} size */
 export function layOutTally(scene, size) {
-  const { network } = scene.index;
   const height = scene.isThumbnail ? 0 : size.height;
   const hasLegend = height >= SHOWN_FROM.legend;
   const width = size.width - 2 * MARGIN;
   const top = size.height - (hasLegend ? LEGEND_HEIGHT : 8);
   if (height < SHOWN_FROM.bar) return { top, hasLegend, bar: null };
-  const bar = { x: MARGIN, y: top - HEIGHT.bar - (network ? 2 : 4), width, height: HEIGHT.bar };
+  const bar = { x: MARGIN, y: top - HEIGHT.bar - 4, width, height: HEIGHT.bar };
   // On a circle, the name of the lowest peer needs a line of its own.
-  return { top: bar.y - HEIGHT.title - (network ? 0 : 10), hasLegend, bar };
+  return { top: bar.y - HEIGHT.title - 10, hasLegend, bar };
 }
 
 /**
