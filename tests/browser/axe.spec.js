@@ -108,8 +108,8 @@ const STATES = {
     await page.locator('.inbox-total .value-r').nth(1).waitFor();
   },
   'in a lesson with tables of votes': async (page) => {
-    await page.goto('./?lesson#lesson=own-plans.4');
-    await page.locator('.inbox-reports .order-chip').first().waitFor();
+    await page.goto('./?lesson#lesson=crash-or-lie.4');
+    await page.locator('#step-view .order-chip').first().waitFor();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');

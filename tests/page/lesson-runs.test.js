@@ -11,7 +11,6 @@ import { remarksOn } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { ask, run } from './support/core.js';
-import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
 /** @param {string} name */
@@ -83,7 +82,6 @@ test('the shares of selfish miners are as the lessons say, and near the formula'
   for (const [name, step] of /** @type {const} */ ([
     ['selfish-miner', 0],
     ['selfish-miner', 2],
-    ['incidents', 2],
   ])) {
     const scenario = scenarioOf(name, step);
     const { answer, runs } = ask(BLOCKS, scenario);
@@ -117,14 +115,10 @@ test('the remarks on the merchant state the luck and the odds of the runs', () =
   assert.deepEqual(lost, [1, 0]);
 });
 
-test('the selfish miners lose the ties that the remarks speak of', () => {
+test('the selfish miner loses the tie that the remark speaks of', () => {
   const { blocks = [] } = shownAfter('selfish-miner', 0).index.chain ?? {};
   const [own, honest] = blocks.filter(({ height }) => height === 9);
   assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
-  const monero = shownAfter('incidents', 2);
-  const { text } = draw(sceneAt(monero, { t: monero.trace.header.ticks }));
-  const [, won, all] = /it won (\d+) of (\d+)/.exec(text) ?? [];
-  assert.ok(2 * Number(won) < Number(all) && text.includes('shrinks'), text);
 });
 
 test('the liars withhold the messages that the remarks name', () => {

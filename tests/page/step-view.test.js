@@ -282,7 +282,6 @@ test('each remark of the lessons on generals and votes fits a run that its step 
     'two-generals',
     'count-sources',
     'three-m-plus-one',
-    'own-plans',
     'signatures',
     'crash-or-lie',
     'chance',
@@ -365,7 +364,7 @@ test('if the receipts stop early, the narration says that both generals retreat'
 });
 
 test('the last step of a lesson shows the solved run', () => {
-  for (const name of ['count-sources', 'three-m-plus-one', 'own-plans', 'crash-or-lie']) {
+  for (const name of ['count-sources', 'three-m-plus-one', 'crash-or-lie']) {
     const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
     assert.equal(run.report.verdict?.agreement, 'held', name);
     assert.equal(violationIn(run, Infinity), null, name);

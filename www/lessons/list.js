@@ -15,11 +15,11 @@ const FILES = /** @type {Record<string, () => Promise<string>>} */ (
 
 /** The names of their files by course, in the recommended order. */
 const COURSES = {
-  generals: ['three-generals', 'two-generals', 'count-sources', 'three-m-plus-one', 'own-plans'],
+  generals: ['three-generals', 'two-generals', 'count-sources', 'three-m-plus-one'],
   models: ['signatures', 'crash-or-lie', 'chance'],
   networks: ['neighbours', 'gossip', 'longest-chain', 'selfish-miner'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],
-  practice: ['own-rule', 'incidents'],
+  programs: ['own-rule'],
 };
 
 export const LESSONS = Object.values(COURSES).flat();
