@@ -3,7 +3,7 @@
 
 import { inlinedCore, startEngine } from './worker/index.js';
 import { setLanguage } from './i18n/index.js';
-import { applyLanguage, languageOf, translateMarkup } from './i18n/preference.js';
+import { languageOf, translateMarkup } from './i18n/preference.js';
 import { scriptPolicy } from './platform/browser.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
@@ -17,7 +17,7 @@ async function main() {
   const query = request?.query ?? searchParams;
   const language = languageOf(window, query);
   await setLanguage(language);
-  applyLanguage(window, language, query);
+  document.documentElement.lang = language;
   translateMarkup(document);
   if (request) (await import('./embed/page.js')).startEmbed(engine, request);
   else (await import('./app/site.js')).startSite(engine, policy);

@@ -1,4 +1,4 @@
-// The page from right to left, with dropped files, on narrow and touch screens, and in forced colours.
+// The page with dropped files, on narrow and touch screens, and in forced colours.
 
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
@@ -18,44 +18,6 @@ async function open(page, address) {
 /** @param {Page} page */
 const beyond = (page) =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-
-for (const width of [320, 1440]) {
-  test(`from right to left at ${width} px the page is mirrored, and nothing is too wide`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height: 800 });
-    const position = async (/** @type {string} */ selector) => {
-      const box = await page.locator(selector).first().boundingBox();
-      return box ? box.x + box.width / 2 : NaN;
-    };
-    /** @type {Record<string, number[]>} */
-    const places = {};
-    for (const dir of ['ltr', 'rtl']) {
-      await open(page, `./?dir=${dir}#${FOUR}`);
-      expect(await beyond(page), dir).toBeLessThanOrEqual(0);
-      const column =
-        width > 1000 ? (await position('.run-column')) - (await position('#panel')) : 0;
-      places[dir] = [
-        (await position('.logo')) - (await position('[data-action=share]')),
-        column,
-        (await position('[aria-label="To the start"]')) -
-          (await position('[aria-label="To the end"]')),
-      ];
-    }
-    places.ltr.forEach((distance, at) =>
-      expect(Math.sign(places.rtl[at])).toBe(-Math.sign(distance) + 0),
-    );
-    await page.keyboard.press('ArrowLeft');
-    await expect.poll(() => page.getByRole('slider').getAttribute('aria-valuenow')).not.toBe('0');
-    const track = page.getByRole('slider');
-    const size = await track.boundingBox();
-    await track.click({ position: { x: (size?.width ?? 0) * 0.9, y: 10 } });
-    const ticks = Number(await track.getAttribute('aria-valuemax'));
-    await expect
-      .poll(async () => Number(await track.getAttribute('aria-valuenow')) / ticks)
-      .toBeCloseTo(0.1, 1);
-  });
-}
 
 /** @param {Page} page @param {'dragover' | 'drop'} kind @param {string} text
  * @param {string} name */
@@ -146,19 +108,6 @@ test('in forced colours all information is there', async ({ page, browserName })
     };
   });
   expect(seen).toEqual({ forced: true, verdict: 'solid', play: 'solid', played: true });
-});
-
-test('for a projector the stage is larger, and a click finds the camp under it', async ({
-  page,
-}) => {
-  await open(page, `./?theme=projector#${FOUR}`);
-  const canvas = page.locator('#stage canvas');
-  const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-  expect(
-    await canvas.evaluate((one) => getComputedStyle(one).getPropertyValue('--stage-zoom')),
-  ).toBe('1.3');
-  await canvas.click({ position: { x: width * 0.5, y: height * 0.83 } });
-  await expect(page.locator('#panel h2')).toHaveText('General 2');
 });
 
 test.describe('on a touch screen', () => {

@@ -41,16 +41,14 @@ test('the site says its version and the licences of what it contains', async ({ 
   }
 });
 
-test('the guides are linked, and can be searched', async ({ page }) => {
+test('the guides are linked, and their headings have ids', async ({ page }) => {
   await page.goto('./');
   await page.locator('[data-action=more]').click();
   const opened = page.waitForEvent('popup');
   await page.getByRole('link', { name: 'Guides' }).click();
   const guides = await opened;
-  await guides.getByRole('searchbox').fill('homework code');
-  await guides.getByRole('link', { name: /: 5\. Set it as homework/ }).click();
-  await expect(guides).toHaveURL(/docs\/teaching\.html#5-set-it-as-homework$/);
-  await expect(guides.getByRole('heading', { name: '5. Set it as homework' })).toBeInViewport();
+  await guides.getByRole('main').getByRole('link', { name: 'Lessons' }).click();
+  await expect(guides.locator('#questions-and-goals')).toHaveText('Questions and goals');
 });
 
 const MISSING = {

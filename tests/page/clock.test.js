@@ -16,24 +16,24 @@ import { run } from './support/core.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 
-/** Plays seven generals. @param {boolean} savePower @param {boolean} reducedMotion
+/** Plays seven generals with reduced motion.
  * @returns {{ trace: Trace, pass: (now: number) => number }} `pass` is the next frame, and returns
  *   the tick that it shows */
-function playing(savePower, reducedMotion) {
+function playing() {
   const { buffer, report } = run('v=1&alg=om&n=7&t=2&rule=flat');
   const trace = decode(buffer);
   /** @type {((now: number) => void)[]} */
   const frames = [];
   const store = createStore(
     reduce,
-    { ...INITIAL_STATE, phase: 'ready', ticks: trace.header.ticks, savePower },
+    { ...INITIAL_STATE, phase: 'ready', ticks: trace.header.ticks },
     (notify) => notify(),
   );
   store.setRun({ trace, index: indexTrace(trace), report });
   startPlayer(
     store,
     createScheduler((callback) => frames.push(callback)),
-    () => reducedMotion,
+    () => true,
   );
   store.dispatch({ type: 'play', on: true });
   return {
@@ -46,24 +46,12 @@ function playing(savePower, reducedMotion) {
 }
 
 test('with reduced motion time goes in steps of 800 ms, each to a tick at which something happens', () => {
-  const { trace, pass } = playing(false, true);
+  const { trace, pass } = playing();
   const steps = new Set();
   for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
   assert.equal(steps.size, 6, 'the start and five steps in four seconds');
   const ticks = new Set(trace.rows.time);
   for (const t of steps) assert.ok(t === 0 || ticks.has(t), `tick ${t}`);
-});
-
-test('the animation has 30 pictures a second where it saves power, and is as fast', () => {
-  const shown = [false, true].map((savePower) => {
-    const { pass } = playing(savePower, false);
-    return Array.from({ length: 121 }, (_, frame) => pass(1 + (frame * 1000) / 60));
-  });
-  assert.deepEqual(
-    shown.map((ticks) => new Set(ticks).size),
-    [121, 61],
-  );
-  assert.ok(Math.abs(shown[0][120] - shown[1][120]) < 1);
 });
 
 test('while it plays, at most one sentence in a second and a half is read aloud', () => {

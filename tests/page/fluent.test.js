@@ -131,8 +131,8 @@ test('every id is used', () => {
   const references = [...catalogs.values()].flatMap((catalog) =>
     [...catalog.values()].flatMap((sentence) => sentence.references),
   );
-  // The build reads the first two, and the command the others.
-  const elsewhere = ['language', 'language.direction', 'core-sweep.*', 'core-measures.*'];
+  // The build reads the first, and the command the others.
+  const elsewhere = ['language', 'core-sweep.*', 'core-measures.*'];
   const patterns = distinct([
     ...code.flatMap(patternsOf),
     ...inMarkup,

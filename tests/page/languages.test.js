@@ -14,7 +14,7 @@ import {
   suffixesOf,
   t,
 } from '../../www/i18n/index.js';
-import { applyLanguage, languageOf } from '../../www/i18n/preference.js';
+import { languageOf } from '../../www/i18n/preference.js';
 import { describe, parse } from './support/core.js';
 import { sentencesOf } from './support/fluent.js';
 import { gallery } from './support/gallery.js';
@@ -171,7 +171,6 @@ test('every scenario of the gallery has a title and says what to look for', () =
 const scope = (kept, tags) =>
   /** @type {any} */ ({
     navigator: { languages: tags },
-    document: { documentElement: { lang: '', dir: '' } },
     get localStorage() {
       if (kept === null) throw new Error('a sandbox');
       return { getItem: () => kept };
@@ -184,15 +183,6 @@ test('the language comes from the address, else from the last visit, else from t
   assert.equal(languageOf(scope('de', ['en']), new URLSearchParams('lang=xx')), 'de');
   assert.equal(languageOf(scope(null, ['xx', 'de-CH', 'en']), new URLSearchParams()), 'de');
   assert.equal(languageOf(scope(null, ['xx']), new URLSearchParams()), 'en');
-});
-
-test('the page names its language, and is mirrored if that is written from the right', () => {
-  const plain = scope(null, []);
-  applyLanguage(plain, 'de', new URLSearchParams());
-  assert.deepEqual(plain.document.documentElement, { lang: 'de', dir: 'ltr' });
-  const turned = scope(null, []);
-  applyLanguage(turned, 'en', new URLSearchParams('dir=rtl'));
-  assert.deepEqual(turned.document.documentElement, { lang: 'en', dir: 'rtl' });
 });
 
 test('numbers follow the language, and rounding never makes all or none of a share', async () => {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createScheduler } from '../../www/app/animation-frame.js';
 import { reduce } from '../../www/store/reducer.js';
-import { SPEEDS, INITIAL_STATE } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
 /** @typedef {import('../../www/store/state.js').Action} Action */
@@ -80,14 +80,6 @@ test('the result of parsing an older draft is dropped', () => {
   const preview = { ok: true, errors: [], notices: [], valid: null };
   assert.equal(reduce(state, { type: 'draftPreview', text: 'old', preview }), state);
   assert.equal(reduce(state, { type: 'draftPreview', text: 'new', preview }).draftPreview, preview);
-});
-
-test('normal speed is among the speeds, which ascend', () => {
-  assert.ok(SPEEDS.includes(1));
-  assert.deepEqual(
-    [...SPEEDS].sort((one, other) => one - other),
-    SPEEDS,
-  );
 });
 
 test('listeners are called once a frame, with the first state and the last', () => {

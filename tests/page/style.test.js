@@ -1,4 +1,4 @@
-// The style sheets also work from right to left: they say start and end, not left and right.
+// The style sheets use logical properties: they say start and end, not left and right.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -16,8 +16,8 @@ test('every style sheet uses logical properties', () => {
   assert.ok(sheets.length > 8, 'the style sheets are somewhere else');
   const found = sheets.flatMap((name) =>
     readFileSync(new URL(name, FOLDER), 'utf8')
-      // Media queries have no logical properties, and rules for one direction may name a side.
-      .replace(/@(?:media|container)[^{]*|\[dir='rtl'\][^}]*/g, '')
+      // Media queries have no logical properties.
+      .replace(/@(?:media|container)[^{]*/g, '')
       .split('\n')
       .filter((line) => PHYSICAL.some((pattern) => pattern.test(line)))
       .map((line) => `${name}: ${line.trim()}`),

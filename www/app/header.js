@@ -37,18 +37,16 @@ const select = (name, choices, choose) => html`<label class="more-choice">
     @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
 
 /** @param {State} state @param {Store} store @param {LanguageMenu | null} languageMenu */
-function preferences({ theme, savePower }, { dispatch }, languageMenu) {
+function preferences({ theme }, { dispatch }, languageMenu) {
   const themes = options(THEMES, theme, (name) => t(`header-theme.${name}`));
-  const modes = options(['off', 'on'], savePower ? 'on' : 'off', (on) => t(`header-power.${on}`));
   const languages = Object.entries(languageMenu?.all ?? {}).map(
-    ([tag, { name }]) =>
+    ([tag, name]) =>
       html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu?.now}>${name}</option>`,
   );
   return [
     select('theme', themes, (name) =>
       dispatch({ type: 'theme', theme: /** @type {Theme} */ (name) }),
     ),
-    select('power', modes, (value) => dispatch({ type: 'savePower', on: value === 'on' })),
     languageMenu && select('language', languages, languageMenu.change),
   ];
 }
@@ -124,6 +122,6 @@ const linkedTick = (state) => hasPart(state, 'openPage') && state.t;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
-  reads: ['preview', titleOf, 'theme', 'savePower', 'settingsOpen', 'lesson', linkedTick],
+  reads: ['preview', titleOf, 'theme', 'settingsOpen', 'lesson', linkedTick],
   render: (state) => header(state, store, services),
 }));

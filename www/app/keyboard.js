@@ -68,12 +68,6 @@ function actionsOf(store, commands) {
   };
 }
 
-/** Where text runs from right to left, the left arrow key leads forward. @param {string} key */
-function inWritingDirection(key) {
-  if (document.documentElement.dir !== 'rtl') return key;
-  return { ArrowRight: 'ArrowLeft', ArrowLeft: 'ArrowRight' }[key] ?? key;
-}
-
 /** Whether Page Down scrolls a parent of an element, or moves the slider that it is.
  * @param {Element} target */
 function scrolls(target) {
@@ -124,7 +118,7 @@ const turnsPages = (store) => store.state().lesson !== null || window.parent !==
 export function listen(store, commands) {
   document.addEventListener('keydown', (event) => {
     if (isTaken(event) || (/^Page/.test(event.key) && turnsPages(store))) return;
-    const key = inWritingDirection(chordOf(event));
+    const key = chordOf(event);
     const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
     if (!shortcut) return;
     event.preventDefault();

@@ -19,8 +19,7 @@ export function scrollToPanel() {
 
 /** Moves from tab to tab with the arrow keys. @param {KeyboardEvent} event */
 function moveFocus(event) {
-  const direction = document.documentElement.dir === 'rtl' ? -1 : 1;
-  const step = direction * ({ ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? 0);
+  const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? 0;
   if (step === 0) return;
   event.stopPropagation();
   const list = /** @type {Element} */ (event.currentTarget);

@@ -10,8 +10,6 @@ import { playedFor, startOf } from '../trace/playback-speed.js';
 const GAP_MAX_MS = 250;
 /** With reduced motion, pictures stand still this long. */
 const STEP_MS = 800;
-/** Where the reader saves power, there are 30 pictures a second. A frame may come a bit early. */
-const SAVING_MS = 1000 / 30 - 2;
 
 /**
  * @param {Store} store
@@ -34,7 +32,6 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (last === 0 || Math.abs(exact - state.t) > 1) exact = state.t || startOf(run.trace);
     const passed = last === 0 ? 0 : now - last;
     if (!reducedMotion()) {
-      if (state.savePower && last > 0 && passed < SAVING_MS) return scheduler.update(update);
       last = now;
       exact = playedFor(run, exact, Math.min(passed, GAP_MAX_MS) * state.speed);
       store.dispatch({ type: 'tick', t: exact });

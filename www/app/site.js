@@ -17,7 +17,7 @@ import { scrollToPanel } from './panel.js';
 import { registerServiceWorker, setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
-import { firstSavePower, firstTheme, rememberAppearance } from './theme.js';
+import { firstTheme, rememberTheme } from './theme.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -80,12 +80,12 @@ export function startSite(engine, policy) {
   }
   const { store, commands, lessons, documents, mount } = createPage({
     engine,
-    initialState: { theme: firstTheme(window), savePower: firstSavePower(window), ...viewSettings },
+    initialState: { theme: firstTheme(window), ...viewSettings },
     href,
     thumbnails: THUMBNAILS,
     languageMenu: languageMenuOf(window, () => currentAddress()),
   });
-  rememberAppearance(store, window);
+  rememberTheme(store, window);
   const writeAddress = syncHistory(store, {
     href,
     setTimer,

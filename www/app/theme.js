@@ -1,15 +1,14 @@
-// The theme of the page, which is set on the root element, and whether the animation saves power.
-// Both are remembered if the browser allows that.
+// The theme of the page. It is set on the root element, and remembered if the browser allows that.
+
+import { attempt } from '../platform/browser.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Theme } from '../store/state.js' */
-import { attempt } from '../platform/browser.js';
 
 const KEY = 'bivouac-theme';
-const POWER_KEY = 'bivouac-save-power';
 
 /** @type {Theme[]} */
-export const THEMES = ['auto', 'light', 'dark', 'contrast', 'projector'];
+export const THEMES = ['auto', 'light', 'dark'];
 
 /** @param {unknown} value @returns {value is Theme} */
 const isTheme = (value) => THEMES.some((theme) => theme === value);
@@ -20,10 +19,6 @@ export function firstTheme(scope) {
   const stored = attempt(() => scope.localStorage.getItem(KEY));
   return [requested, stored].find(isTheme) ?? 'auto';
 }
-
-/** @param {Window} scope @returns {boolean} whether the animation saved power in the last visit */
-export const firstSavePower = (scope) =>
-  attempt(() => scope.localStorage.getItem(POWER_KEY)) === 'true';
 
 /** @param {Store} store @param {Window} scope @returns {() => void} stop */
 export function applyTheme(store, scope) {
@@ -39,10 +34,8 @@ export function applyTheme(store, scope) {
 }
 
 /** For the next visit. @param {Store} store @param {Window} scope @returns {() => void} stop */
-export function rememberAppearance(store, scope) {
-  return store.subscribe(({ theme, savePower }, before) => {
+export function rememberTheme(store, scope) {
+  return store.subscribe(({ theme }, before) => {
     if (theme !== before.theme) attempt(() => scope.localStorage.setItem(KEY, theme));
-    if (savePower === before.savePower) return;
-    attempt(() => scope.localStorage.setItem(POWER_KEY, String(savePower)));
   });
 }

@@ -14,7 +14,6 @@ import { memoizeWeak } from '../trace/memoize.js';
  */
 export function canvasPen(context, palette) {
   context.beginPath();
-  context.direction = 'ltr';
   context.lineCap = 'round';
   context.lineJoin = 'round';
   let [startX, startY] = [0, 0];

@@ -31,17 +31,16 @@ const readCatalog = (language) =>
     .join('\n');
 
 /** @param {string} tag the name of a folder */
-function describeLanguage(tag) {
+function nameOf(tag) {
   const [message] = new FluentResource(readFileSync(join(I18N, tag, 'language.ftl'), 'utf8')).body;
-  return { name: String(message.value), dir: String(message.attributes.direction) };
+  return String(message.value);
 }
 
-/** By tag, English first: the language's own name, and its writing direction.
- * @type {Record<string, { name: string, dir: string }>} */
+/** By tag, English first: the language's own name. @type {Record<string, string>} */
 export const LANGUAGES = Object.fromEntries(
   ['en', ...readdirSync(I18N).sort()]
     .filter((tag) => existsSync(join(I18N, tag, 'language.ftl')))
-    .map((tag) => [tag, describeLanguage(tag)]),
+    .map((tag) => [tag, nameOf(tag)]),
 );
 
 /** The English catalog is always there, because it fills the gaps of the others. */

@@ -1,5 +1,5 @@
-// Chooses the language and the writing direction of the page: from the address (?lang=, ?dir=),
-// else as the reader chose before, else from the browser's settings.
+// Chooses the language of the page: from the address (?lang=), else as the reader chose before, else
+// from the browser's settings.
 
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';
@@ -29,14 +29,6 @@ export function languageOf(scope, query) {
   return tags.map(supported).find(Boolean) ?? 'en';
 }
 
-/** @param {Window} scope @param {string} language @param {URLSearchParams} query */
-export function applyLanguage(scope, language, query) {
-  const dir = query.get('dir');
-  const root = scope.document.documentElement;
-  root.lang = language;
-  root.dir = dir === 'rtl' || dir === 'ltr' ? dir : LANGUAGES[language].dir;
-}
-
 /** Translates the texts of index.html, and its labels for screen readers.
  * @param {Document} document */
 export function translateMarkup(document) {
@@ -60,7 +52,7 @@ function remember(scope, language) {
   }
 }
 
-/** @typedef {{ all: Record<string, { name: string }>, now: string,
+/** @typedef {{ all: Record<string, string>, now: string,
  *   change: (tag: string) => void }} LanguageMenu the languages, and how to change to another */
 
 /** @param {Window} scope @param {() => string} href the address of what is shown now

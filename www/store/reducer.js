@@ -140,7 +140,6 @@ const CHANGES = {
       ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }
       : {},
   theme: (_, { theme }) => ({ theme }),
-  savePower: (_, { on }) => ({ savePower: on }),
   dialog: (state, { dialog, term = null }) =>
     dialog === null || hasPart(state, dialog) ? { dialog, term, playing: false } : {},
   explainAlgorithm: (_, { algorithm }) => ({ explainedAlgorithm: algorithm }),

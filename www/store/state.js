@@ -18,7 +18,7 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {import('../trace/time-scale.js').TimeScaleKind} TimeScaleKind */
 /** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time
  *   scale, the zoom, and how many levels of a report tree are folded (null: all) */
-/** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
+/** @typedef {'auto' | 'light' | 'dark'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
@@ -165,7 +165,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
  * @property {string[]} recentViews those that were chosen before, the latest first
  * @property {Theme} theme @property {DialogName} dialog
- * @property {boolean} savePower the animation has 30 pictures a second at most
  * @property {string | null} term the glossary's entry to show
  * @property {string | null} explainedAlgorithm the algorithm that is explained, null: the run's
  * @property {boolean} settingsOpen
@@ -216,8 +215,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'unplaced', remarks: State['unplaced'] }
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
- *   | { type: 'view', view: string }
- *   | { type: 'theme', theme: Theme } | { type: 'savePower', on: boolean }
+ *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName, term?: string }
  *   | { type: 'explainAlgorithm', algorithm: string }
  *   | { type: 'settings', open: boolean }
@@ -234,7 +232,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'dismiss', notice: Notice }} Action
  */
 
-export const SPEEDS = Object.freeze([0.25, 0.5, 1, 2, 4, 8, 32]);
+export const SPEEDS = Object.freeze([0.25, 1, 4]);
 
 /** @type {TableSettings} */
 export const DEFAULT_TABLE = Object.freeze({
@@ -363,7 +361,6 @@ export const INITIAL_STATE = Object.freeze({
   view: 'inspector',
   recentViews: [],
   theme: 'auto',
-  savePower: false,
   dialog: null,
   term: null,
   settingsOpen: false,

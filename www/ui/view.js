@@ -119,11 +119,11 @@ export function paint(target, picture) {
 }
 
 /** Fills a canvas with a picture. @param {HTMLCanvasElement} canvas @param {Picture} picture */
-export function paintCanvas(canvas, { size, draw }, zoom = 1) {
+export function paintCanvas(canvas, { size, draw }) {
   const context = canvas.getContext('2d');
   if (!context) return;
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.max(1, Math.round(side * zoom * pixelRatio(window))),
+    Math.max(1, Math.round(side * pixelRatio(window))),
   );
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   context.setTransform(width / size.width, 0, 0, height / size.height, 0, 0);

@@ -179,8 +179,7 @@ function seekTo(store, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
   const along = Math.min(Math.max((event.clientX - left) / Math.max(width, 1), 0), 1);
-  const rightToLeft = getComputedStyle(track).direction === 'rtl';
-  store.dispatch({ type: 'seek', t: store.state().ticks * (rightToLeft ? 1 - along : along) });
+  store.dispatch({ type: 'seek', t: store.state().ticks * along });
 }
 
 /** @param {State} state @param {Store} store */

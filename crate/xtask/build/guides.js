@@ -1,16 +1,14 @@
-// Builds the guides of docs/ as pages of the site, with a search. README.md lists them in groups and
-// says what each is for.
+// Builds the guides of docs/ as pages of the site. README.md lists them in groups and says what each
+// is for.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 
 const ROOT = new URL('../../../', import.meta.url);
-const WWW = new URL('www/', ROOT);
 /** What the guides link to or show. */
 const FILES = ['notebooks/agreement.ipynb', 'speed.svg'];
 
-/** @typedef {{ id: string, title: string, text: string }} Section */
 /** @typedef {{ name: string, title: string, about: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Group */
 
@@ -24,18 +22,6 @@ const toHtml = (text) =>
     extensions: [gfmTable()],
     htmlExtensions: [gfmTableHtml()],
   });
-
-/** @type {Record<string, string>} */
-const SIGNS = { lt: '<', gt: '>', quot: '"', amp: '&' };
-
-/** The text of some HTML. @param {string} html @returns {string} */
-const plain = (html) =>
-  html
-    .replace(/<\/?(code|em|strong|a)\b[^>]*>/g, '')
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/\s+/g, ' ')
-    .trim()
-    .replace(/&(lt|gt|quot|amp);/g, (_, name) => SIGNS[name]);
 
 /** The id of a heading, made as GitHub makes it, so that a link to it works in both places.
  * @param {string} title */
@@ -55,24 +41,15 @@ export const groupsOfGuides = () =>
     ),
   }));
 
-/** @param {string} name @returns {{ html: string, sections: Section[] }} */
-function guide(name) {
-  /** @type {Section[]} */
-  const sections = [];
-  const html = toHtml(read(`docs/${name}.md`))
+/** @param {string} name @returns {string} as HTML */
+const guide = (name) =>
+  toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
-    .split(/(?=<h[123]>)/)
-    .map((part) =>
-      part.replace(/<(h[123])>(.*?)<\/\1>/, (_, tag, title) => {
-        const id = idOf(plain(title));
-        sections.push({ id, title: plain(title), text: plain(part) });
-        return `<${tag} id="${id}">${title}</${tag}>`;
-      }),
-    )
-    .join('');
-  return { html, sections };
-}
+    .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
+      const id = idOf(title.replace(/<[^>]*>|&\w+;/g, ''));
+      return `<${tag} id="${id}">${title}</${tag}>`;
+    });
 
 /** @param {Group[]} groups @param {string} tag of each list @param {(entry: Entry) => string} item */
 const lists = (groups, tag, item) =>
@@ -93,13 +70,10 @@ const page = (groups, title, body, here) => `<!doctype html>
 <title>${title} · Bivouac</title>
 <link rel="icon" type="image/svg+xml" href="../icons/icon.svg">
 <link rel="stylesheet" href="guides.css">
-<script src="sections.js" defer></script>
-<script src="search.js" defer></script>
 </head>
 <body>
 <nav aria-label="Guides">
 <a href="../index.html">Bivouac</a> · <a href="index.html">All guides</a>
-<label>Search <input type="search" id="search" autocomplete="off"></label>
 ${lists(
   groups,
   'ul',
@@ -108,10 +82,7 @@ ${lists(
 )}
 </nav>
 <main>
-<ul id="found" aria-live="polite" hidden></ul>
-<article>
 ${body}
-</article>
 </main>
 </body>
 </html>
@@ -123,25 +94,17 @@ export function writeGuides(site) {
   const write = (/** @type {string} */ name, /** @type {string} */ text) =>
     writeFileSync(new URL(name, folder), text);
   const groups = groupsOfGuides();
-  const guides = groups
-    .flatMap(({ entries }) => entries)
-    .map((entry) => ({ ...entry, ...guide(entry.name) }));
   const index = lists(
     groups,
     'dl',
     ({ name, title, about }) => `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`,
   );
-  const sections = guides.flatMap(({ name, title: of, sections: parts }) =>
-    parts.map(({ id, title, text }) => ({ href: `${name}.html#${id}`, of, title, text })),
-  );
 
   mkdirSync(folder, { recursive: true });
   write('index.html', page(groups, 'Guides', `<h1>Guides</h1>\n${index}`));
-  for (const { name, title, html } of guides) {
-    write(`${name}.html`, page(groups, title, html, name));
+  for (const { name, title } of groups.flatMap(({ entries }) => entries)) {
+    write(`${name}.html`, page(groups, title, guide(name), name));
   }
-  write('sections.js', `window.SECTIONS = ${JSON.stringify(sections, null, 1)};\n`);
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
-  cpSync(new URL('app/guide-search.js', WWW), new URL('search.js', folder));
   for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
 }

@@ -1,4 +1,3 @@
-# The language's own name for the menu, and its writing direction: ltr or rtl. This comes first.
+# The language's own name for the menu. This comes first.
 language = English
-    .direction = ltr
 language-percent = { $value }{ "\u00A0" }%

@@ -159,7 +159,7 @@ function needsStrip(state) {
   const { follow = null, view = 'stage', worlds = [] } = state.lesson?.show ?? {};
   if (follow !== null || view !== 'stage' || worlds.length > 0) return true;
   if (state.lesson?.remarks.length) return true;
-  return capabilities?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
+  return capabilities?.commander === false || n > 5 || hasProblem;
 }
 
 /** The text for screen readers. It must not answer the open question of a lesson.

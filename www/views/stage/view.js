@@ -37,9 +37,8 @@ export const mount = defineView((host, options) => {
   const { commands, defer } = options;
   const { el, store, query, signal } = host;
   const layoutOf = layoutCache();
-  /** The picture on the canvas, and how much a projector enlarges it. @type {Frame | null} */
+  /** The picture on the canvas. @type {Frame | null} */
   let frame = null;
-  let zoom = 1;
 
   function repaint() {
     if (signal.aborted) return;
@@ -47,11 +46,10 @@ export const mount = defineView((host, options) => {
     const scene = currentScene(store);
     frame = null;
     if (scene) {
-      zoom = Number(getComputedStyle(canvas).getPropertyValue('--stage-zoom')) || 1;
       const [width, height] = [canvas.clientWidth || 1, canvas.clientHeight || 1];
-      frame = frameOf(scene, layoutOf(scene, { width: width / zoom, height: height / zoom }));
-      paintCanvas(canvas, pictureOf(frame), zoom);
-      moveActions(query('.node-actions'), canvas, frame, zoom);
+      frame = frameOf(scene, layoutOf(scene, { width, height }));
+      paintCanvas(canvas, pictureOf(frame));
+      moveActions(query('.node-actions'), canvas, frame);
     } else canvas.width = 0;
     reportUnplaced(store, frame && frame.layout.size.width > 1 ? frame : null);
     // Browser tests and benchmarks compare this with the trace.
@@ -61,7 +59,7 @@ export const mount = defineView((host, options) => {
   /** @param {MouseEvent} event */
   const targetAt = ({ target, offsetX, offsetY }) =>
     frame && target === query('.stage-canvas')
-      ? hitTest(frame, offsetX / zoom, offsetY / zoom)
+      ? hitTest(frame, offsetX, offsetY)
       : null;
   trackHover(host, targetAt);
 
@@ -85,18 +83,17 @@ function actions(store, commands, query) {
     ${nodeActions(state, store, run, state.selection.id, commands)}</div>`;
 }
 
-/** @param {HTMLElement | null} bar @param {HTMLElement} canvas @param {Frame} frame
- * @param {number} zoom */
-function moveActions(bar, canvas, { layout, selection }, zoom) {
+/** @param {HTMLElement | null} bar @param {HTMLElement} canvas @param {Frame} frame */
+function moveActions(bar, canvas, { layout, selection }) {
   if (!bar || !selection || !layout.nodes[selection.id]) return;
-  const size = { width: bar.offsetWidth / zoom, height: bar.offsetHeight / zoom };
+  const size = { width: bar.offsetWidth, height: bar.offsetHeight };
   const { x, y, side, tip } = placeActions(layout, selection.id, size);
   bar.dataset.side = side;
   bar.style.setProperty(
     'translate',
-    `${Math.round(x * zoom)}px ${Math.round(canvas.offsetTop + y * zoom)}px`,
+    `${Math.round(x)}px ${Math.round(canvas.offsetTop + y)}px`,
   );
-  bar.style.setProperty('--tip', `${Math.round(tip * zoom)}px`);
+  bar.style.setProperty('--tip', `${Math.round(tip)}px`);
 }
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
