@@ -4,12 +4,10 @@
 import { inlinedCore, startEngine } from './worker/index.js';
 import { setLanguage } from './i18n/index.js';
 import { languageOf, translateMarkup } from './i18n/preference.js';
-import { scriptPolicy } from './platform/browser.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function main() {
-  const policy = scriptPolicy(window);
-  const engine = startEngine(window, policy);
+  const engine = startEngine(window);
   const { searchParams } = new URL(window.location.href);
   /** A page in a frame shows what its author chose. */
   const isEmbedded = inlinedCore(document) !== null || searchParams.has('controls');
@@ -20,6 +18,6 @@ async function main() {
   document.documentElement.lang = language;
   translateMarkup(document);
   if (request) (await import('./embed/page.js')).startEmbed(engine, request);
-  else (await import('./app/site.js')).startSite(engine, policy);
+  else (await import('./app/site.js')).startSite(engine);
 }
 main();

@@ -5,7 +5,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { saved, watchSaves } from './support/downloads.js';
-import { deployments } from './support/site.js';
 import { openView } from './support/panel.js';
 
 /** @import { Page } from '@playwright/test' */
@@ -104,9 +103,6 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
   context,
 }) => {
   test.slow();
-  const site = await deployments();
-  site.deploy('first');
-  const visit = () => page.goto('about:blank').then(() => page.goto(site.url));
   /** @type {Record<string, () => Promise<unknown>>} */
   const ways = {
     reload: () => page.reload(),
@@ -125,7 +121,7 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
     },
     async 'a second tab'() {
       const second = await context.newPage();
-      await second.goto(site.url);
+      await second.goto('./');
       await expectAll(second);
       await press(second, 'close-lesson');
       await second.close();
@@ -135,20 +131,8 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
       await page.locator('[data-action=language]').selectOption('de');
       await expect(page.locator('html')).toHaveAttribute('lang', 'de');
     },
-    async offline() {
-      await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
-      await site.goOffline();
-      await visit();
-    },
-    async 'a new deployment'() {
-      site.deploy('next');
-      await site.goOnline();
-      await visit();
-      await expect(page.locator('html')).toHaveAttribute('data-version', 'next');
-    },
   };
-  try {
-    await page.goto(`${site.url}?view=editor#${RUN}`);
+    await page.goto(`./?view=editor#${RUN}`);
     await typeProgram(page, PROGRAM);
     await page.reload();
     await openView(page, 'editor');
@@ -160,9 +144,6 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
     for (const [name, leave] of Object.entries(ways)) {
       await test.step(name, () => leave().then(() => expectAll(page)));
     }
-  } finally {
-    await site.remove();
-  }
 });
 
 test('the lesson of a link does not replace a draft, and drafts can be deleted', async ({

@@ -14,7 +14,7 @@ import {
 } from '../store/link.js';
 import { isSupported, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
-import { registerServiceWorker, setTimer } from '../platform/browser.js';
+import { setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
 import { firstTheme, rememberTheme } from './theme.js';
@@ -24,7 +24,6 @@ import { t } from '../i18n/index.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
-/** @import { ScriptPolicy } from '../platform/browser.js' */
 
 const href = () => window.location.href;
 
@@ -69,8 +68,8 @@ function followWhenReady(store, item) {
   });
 }
 
-/** Shows the page, where this browser can. @param {Engine} engine @param {ScriptPolicy} policy */
-export function startSite(engine, policy) {
+/** Shows the page, where this browser can. @param {Engine} engine */
+export function startSite(engine) {
   if (!isSupported()) return;
   const { followedItem = null, ...viewSettings } = readViewOptions(href());
   /** The address of what is shown now, with its view options. @returns {string} */
@@ -102,5 +101,4 @@ export function startSite(engine, policy) {
     if (isElementId(text)) writeAddress();
     else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);
   });
-  if (import.meta.env.PROD) registerServiceWorker(window, policy);
 }

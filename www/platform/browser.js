@@ -1,4 +1,4 @@
-// Small services of the browser: timers, Trusted Types, the service worker, clipboard, downloads.
+// Small services of the browser: timers, clipboard, downloads.
 
 /** @type {(task: () => void, ms: number) => unknown} for modules whose tests bring another clock */
 export const setTimer = (task, ms) => setTimeout(task, ms);
@@ -14,36 +14,6 @@ export function attempt(use) {
   } catch {
     return null;
   }
-}
-
-/** @typedef {{ createScriptURL(url: string): any }} ScriptPolicy  a browser without Trusted Types
- *   takes the text itself */
-
-/** Creates the policy for Trusted Types, from which the address of every script must come. A page
- * can do this only once.
- * @param {Window & typeof globalThis} scope
- * @returns {ScriptPolicy}
- */
-export function scriptPolicy(scope) {
-  const plain = { createScriptURL: (/** @type {string} */ url) => url };
-  return Reflect.get(scope, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
-}
-
-/** The service worker starts this long after the page, so that it does not slow down the first
- * run. */
-const SERVICE_WORKER_DELAY_MS = 2500;
-
-/** Lets the page open without a network. @param {Window} scope @param {ScriptPolicy} policy */
-export function registerServiceWorker(scope, policy) {
-  const { protocol } = scope.location;
-  const { serviceWorker } = scope.navigator;
-  if (!serviceWorker || !protocol.startsWith('http')) return;
-
-  setTimer(() => {
-    const address = policy.createScriptURL(new URL('sw.js', scope.location.href).href);
-    // If the browser refuses, the page works, but only with a network.
-    serviceWorker.register(address).catch(() => {});
-  }, SERVICE_WORKER_DELAY_MS);
 }
 
 /** @param {string} text @returns {Promise<boolean>} whether it is in the clipboard now */

@@ -5,7 +5,6 @@ import wasmUrl from '../pkg/bivouac_wasm_bg.wasm?url';
 import source from '../pkg/worker.iife.js?raw';
 import { Client } from './client.js';
 
-/** @import { ScriptPolicy } from '../platform/browser.js' */
 /** @import { WorkerEnvironment } from './supervised-worker.js' */
 
 /** @param {Document} page
@@ -58,8 +57,11 @@ async function compile(get) {
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
 /** The first worker starts at once, so that it is ready when the page has loaded.
- * @param {Window & typeof globalThis} scope @param {ScriptPolicy} policy */
-export function startEngine(scope, policy) {
+ * @param {Window & typeof globalThis} scope */
+export function startEngine(scope) {
+  // With Trusted Types, the address of a script must come from a policy.
+  const plain = { createScriptURL: (/** @type {string} */ url) => url };
+  const policy = Reflect.get(scope, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
   // Only a worker from a Blob also works in a sandbox and from a file, in every browser.
   const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
   /** @type {WorkerEnvironment} */

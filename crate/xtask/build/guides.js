@@ -68,7 +68,7 @@ const page = (groups, title, body, here) => `<!doctype html>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title} · Bivouac</title>
-<link rel="icon" type="image/svg+xml" href="../icons/icon.svg">
+<link rel="icon" type="image/svg+xml" href="icon.svg">
 <link rel="stylesheet" href="guides.css">
 </head>
 <body>
@@ -106,5 +106,6 @@ export function writeGuides(site) {
     write(`${name}.html`, page(groups, title, guide(name), name));
   }
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
+  write('icon.svg', read('www/icon.svg'));
   for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
 }

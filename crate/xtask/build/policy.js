@@ -11,11 +11,10 @@ const TRUSTED = "require-trusted-types-for 'script'; trusted-types lit-html bivo
 const PAGE = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
-  "worker-src 'self' blob:",
+  "worker-src blob:",
   "connect-src 'self'",
   "style-src 'self'",
   "img-src 'self' data: blob:",
-  "manifest-src 'self'",
   "frame-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
@@ -43,7 +42,6 @@ export const embedPolicy = (script, style) =>
   ].join('; ');
 
 const CHARSET = '<meta charset="utf-8">';
-const MANIFEST = '  <link rel="manifest" href="./manifest.webmanifest">\n';
 
 /** @param {string} html @param {string} policy
  * @returns {string} with the policy before everything that it governs */
@@ -53,14 +51,13 @@ export function guarded(html, policy) {
   return html.replace(CHARSET, `${CHARSET}\n  ${tag}`);
 }
 
-/** The Vite plugin that writes the policy into the built page, and the link to its manifest, which
- * Vite would otherwise move. Vite's server adds scripts that the policy would stop, so the page has
- * no policy there. @returns {import('vite').Plugin} */
+/** The Vite plugin that writes the policy into the built page. Vite's server adds scripts that the
+ * policy would stop, so the page has no policy there. @returns {import('vite').Plugin} */
 export const pagePolicy = () => ({
   name: 'bivouac-page-policy',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
-    handler: (html) => guarded(html, PAGE).replace('</head>', `${MANIFEST}</head>`),
+    handler: (html) => guarded(html, PAGE),
   },
 });

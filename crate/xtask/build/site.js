@@ -9,7 +9,6 @@ import { writeGuides } from './guides.js';
 import { writeLibrary } from './library.js';
 import { writePackage } from './lms.js';
 import { writeMessages } from './messages.js';
-import { writeOffline } from './offline.js';
 import { embed, page, script } from './vite.config.js';
 
 const WWW = new URL('../../../www/', import.meta.url);
@@ -39,4 +38,3 @@ cpSync(new URL('embed/messages.schema.json', WWW), new URL('v1/messages.schema.j
 writeExamples(SITE);
 writePackage(SITE);
 writeGuides(SITE);
-writeOffline(SITE);

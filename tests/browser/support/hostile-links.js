@@ -66,14 +66,13 @@ export async function walk(links) {
     new Promise((go) => {
       setTimeout(go, ms);
     });
-  // The page loads its service worker some time after it has opened, and each view once it is
-  // shown.
-  const own = [new URL('sw.js', document.baseURI).href, new URL('assets/', document.baseURI).href];
+  // The page loads each view once it is shown.
+  const own = new URL('assets/', document.baseURI).href;
   const requests = () =>
     performance
       .getEntriesByType('resource')
       .map(({ name }) => name)
-      .filter((name) => !own.some((address) => name.startsWith(address)));
+      .filter((name) => !name.startsWith(own));
   const before = requests();
 
   function seen() {

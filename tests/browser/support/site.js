@@ -1,9 +1,8 @@
 // Serves the built site for the tests in a subfolder, so that an address in the page fails if it is
 // not relative.
 
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { preview } from 'vite';
 
 /** @import { Plugin } from 'vite' */
@@ -26,46 +25,6 @@ function hosts() {
         const folder = name.startsWith('bivouac_wasm') ? CORE : HOSTS;
         response.end(/^[a-z_]+\.[a-z]+$/.test(name) ? readFileSync(new URL(name, folder)) : '');
       });
-    },
-  };
-}
-
-/** Serves copies of the built site from a temporary folder, as a host to which one deploys. */
-export async function deployments() {
-  const folder = mkdtempSync(join(tmpdir(), 'bivouac-'));
-  let server = await serve({ folder });
-  const { url } = server;
-  return {
-    url,
-    /** Replaces a copy with a version whose scripts have other names.
-     * @param {string} version @param {string} [path] of the copy, below `url` */
-    deploy(version, path = '.') {
-      const copy = join(folder, path);
-      rmSync(join(copy, 'assets'), { recursive: true, force: true });
-      cpSync(resolve(root, '../dist'), copy, { recursive: true });
-      const scripts = readdirSync(join(copy, 'assets')).filter((name) => name.endsWith('.js'));
-      const renamed = (/** @type {string} */ text) =>
-        text.replace(/[\w.-]+\.js\b/g, (name) =>
-          scripts.includes(name) ? `${version}-${name}` : name,
-        );
-      for (const file of ['index.html', 'sw.js', ...scripts.map((name) => `assets/${name}`)]) {
-        const text = renamed(readFileSync(join(copy, file), 'utf8'));
-        rmSync(join(copy, file));
-        writeFileSync(
-          join(copy, renamed(file)),
-          text
-            .replace('"VERSION":"', `$&${version}`)
-            .replace(/^<html/m, `$& data-version="${version}"`),
-        );
-      }
-    },
-    goOffline: () => server.close(),
-    async goOnline() {
-      server = await serve({ folder, port: Number(new URL(url).port) });
-    },
-    async remove() {
-      await server.close();
-      rmSync(folder, { recursive: true });
     },
   };
 }
