@@ -22,7 +22,6 @@ const FOLDERS = [
   'views',
   'lessons',
   'app',
-  'embed',
 ];
 
 const ZONES = [

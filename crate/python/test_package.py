@@ -1,4 +1,4 @@
-"""The functions and the widget of the package. Its tables must be those of the command."""
+"""The functions of the package. Its tables must be those of the command."""
 
 import io
 import json
@@ -27,9 +27,11 @@ ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-electio
 SPLIT = "v=1&alg=benor&n=6&adv=split&rounds=40"
 
 
-def outputs_of(scene):
-    with patch("bivouac._scene.display") as display:
-        scene._ipython_display_()
+def outputs_of(run):
+    """What a notebook gets when this run is the last value of a cell."""
+    with patch("bivouac._notebook.display") as display:
+        with patch("bivouac._notebook.get_ipython", lambda: SimpleNamespace(kernel=None)):
+            run._ipython_display_()
     return [one.args[0] for one in display.call_args_list]
 
 
@@ -40,7 +42,7 @@ class Check(unittest.TestCase):
         found = bivouac.check(scenario, problem="consensus")
         self.assertEqual((found.violation.property, found.report["model"]["n"]), ("validity", 3))
         self.assertEqual(found.counterexample.violation, found.violation)
-        self.assertEqual(bivouac.Scene(found).scenario, found.scenario)
+        self.assertEqual(bivouac.run(found).scenario, found.scenario)
         self.assertRegex(repr(found), "^Violated: validity")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
         self.assertEqual(nothing.result, "not_found")
@@ -189,32 +191,31 @@ class ThePackage(unittest.TestCase):
         [payment] = after.report["instances"]
         self.assertEqual(payment["decisions"], payment["inputs"])
 
-    def test_without_javascript_a_scene_is_a_picture(self):
-        data, _ = outputs_of(bivouac.Scene("v=1&alg=om&n=3&t=1"))
+    def test_a_notebook_saves_a_picture_of_a_run_and_not_the_page(self):
+        data, widget = outputs_of(bivouac.run("v=1&alg=om&n=3&t=1"))
+        self.assertLess(len(json.dumps([data, widget])), 10_000)
         heading, _, *nodes = ElementTree.fromstring(data["image/svg+xml"]).itertext()
         self.assertIn("validity violated", heading)
         self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
 
-    def test_every_algorithm_and_the_longest_program_can_be_a_scene(self):
+    def test_every_algorithm_and_the_longest_program_can_be_shown_in_a_notebook(self):
         longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8215, "\U00020000"))
         names = [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]
         self.assertIn("raft", names)
         for text in [longest.removeprefix("v=1&"), *(f"alg={name}&n=5" for name in names)]:
             with self.subTest(text[:40]):
-                scene = bivouac.Scene(text)
-                self.assertEqual(scene.scenario, f"v=1&{text}")
-                ElementTree.fromstring(outputs_of(scene)[0]["image/svg+xml"])
+                run = bivouac.run(text)
+                self.assertEqual(run.scenario, f"v=1&{text}")
+                ElementTree.fromstring(outputs_of(run)[0]["image/svg+xml"])
 
     def test_a_program_that_fails_has_no_verdict(self):
         scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", n=1)
-        for function in (lambda text: bivouac.Scene(text).result, bivouac.run):
-            with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
-                function(scenario)
+        with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
+            bivouac.run(scenario)
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
         with self.assertWarnsRegex(UserWarning, "failed in 5 of 5 runs"):
             self.assertEqual(bivouac.sweep(scenario, seeds=5).errors.tolist(), [5])
             self.assertEqual(bivouac.sweep(scenario, seeds=5, each="run").error.sum(), 5)
-        self.assertIn("No verdict", outputs_of(bivouac.Scene(scenario))[0]["image/svg+xml"])
 
     def test_each_value_that_varies_is_one_cell(self):
         for values, cells in [
@@ -228,29 +229,25 @@ class ThePackage(unittest.TestCase):
                 self.assertEqual(table.bad.tolist(), cells)
 
     def test_no_setting_is_silently_ignored(self):
-        for function in (bivouac.run, bivouac.sweep, bivouac.search, bivouac.Scene):
+        for function in (bivouac.run, bivouac.sweep, bivouac.search):
             with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* key is t\."):
                 function("alg=om&n=3&traitors=1")
         with self.assertWarnsRegex(bivouac.BivouacWarning, "part_from: .* changes nothing") as said:
             bivouac.run("alg=gossip&n=5&part_from=5")
         self.assertEqual(said.filename, __file__)
-        with self.assertRaisesRegex(TypeError, "hieght"):
-            bivouac.Scene("alg=om&n=3", hieght=300)
 
     def test_no_repr_contains_the_program(self):
         scenario = bivouac.program("def start(me): me.decide(me.input)", n=2, inputs=["a", "b"])
         run = bivouac.run(scenario)
         model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
         found = bivouac.check(scenario, **model)
-        for one in (scenario, run, run.report, found.report, bivouac.Scene(scenario)):
+        for one in (scenario, run, run.report, found.report):
             self.assertRegex(repr(one), "^[^%]*py=…[^%]*$")
         self.assertEqual(bivouac.run(run.scenario), run)
 
     def test_a_refusal_says_what_is_allowed(self):
         with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 4"):
             bivouac.run("v=1&alg=om&n=4&t=9")
-        with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 3"):
-            bivouac.Scene("v=1&alg=om&n=4", selection=4)
 
 
 class ChangedDecision(Exception):

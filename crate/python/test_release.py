@@ -133,16 +133,11 @@ class InJupyterLab(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        cells = [
-            "import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2', selection=3)\nscene",
-            "print(scene.result.verdict.agreement, scene.t > 0, scene.selection)",
-        ]
-        notebook = nbformat.v4.new_notebook(
-            cells=[nbformat.v4.new_code_cell(cell) for cell in cells]
-        )
+        cell = nbformat.v4.new_code_cell("import bivouac\nbivouac.run(alg='om', n=7, t=2)")
+        notebook = nbformat.v4.new_notebook(cells=[cell])
         notebook.metadata.kernelspec = {"name": "python3", "display_name": "Python 3"}
         self.notebook, self.folder = notebook, Path(folder.name)
-        nbformat.write(notebook, self.folder / "scene.ipynb")
+        nbformat.write(notebook, self.folder / "run.ipynb")
         options = [*SERVER, f"--port={PORT}", "--ServerApp.port_retries=0"]
         self.env = {
             **os.environ,
@@ -167,7 +162,8 @@ class InJupyterLab(unittest.TestCase):
         self.fail("JupyterLab ended before it answered")
 
     def test_a_saved_notebook_shows_the_picture_without_its_kernel(self):
-        nbformat.write(NotebookClient(self.notebook).execute(), self.folder / "saved.ipynb")
+        saved = NotebookClient(self.notebook, store_widget_state=False).execute()
+        nbformat.write(saved, self.folder / "saved.ipynb")
         page = new_page(self)
         for is_trusted in (False, True):
             if is_trusted:
@@ -183,23 +179,18 @@ class InJupyterLab(unittest.TestCase):
             expect(picture).to_be_visible(timeout=60_000)
             expect(picture).to_have_js_property("naturalWidth", 720)
 
-    def test_a_scene_plays_and_python_knows_where_it_stands(self):
+    def test_a_run_that_is_the_last_value_of_a_cell_plays(self):
         page = new_page(self)
-        page.goto(f"{ADDRESS}/lab/tree/scene.ipynb")
+        page.goto(f"{ADDRESS}/lab/tree/run.ipynb")
         page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-        first, second = (page.locator(".jp-Notebook .jp-Cell").nth(place) for place in (0, 1))
-        first.locator(".cm-content").click()
+        cell = page.locator(".jp-Notebook .jp-Cell").first
+        cell.locator(".cm-content").click()
         page.keyboard.press("Shift+Enter")
-        scene = page.frame_locator("bivouac-scene iframe")
-        scene.get_by_role("button", name="To the end").click()
-        scene.get_by_text("Agreement").first.wait_for()
-        expect(first.get_by_alt_text("Agreement held")).to_have_css("display", "none")
-        second.locator(".cm-content").click()
-        page.keyboard.press("Shift+Enter")
-        second.locator(".jp-OutputArea-output").wait_for()
-        self.assertEqual(
-            second.locator(".jp-OutputArea-output").inner_text().strip(), "held True 3"
-        )
+        frame = cell.frame_locator("iframe")
+        expect(frame.get_by_role("heading", level=1)).to_contain_text("7 generals", timeout=60_000)
+        frame.get_by_role("button", name="To the end").click()
+        frame.locator("[data-verdict-name=agreement][data-verdict=held]").wait_for()
+        expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
 
 
 if __name__ == "__main__":

@@ -1,12 +1,11 @@
 // What an author can write, in the browser: Markdown with formulas and pictures under the content
-// security policy, hostile lessons, questions with given answers, and the table of homework.
+// security policy, hostile lessons, questions with given answers, and lessons as files.
 
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
-import { CHOICES, CIRCLES, MARKDOWN, NUMBER, REFUSED } from '../page/support/authors.js';
+import { CHOICES, MARKDOWN, NUMBER, REFUSED } from '../page/support/authors.js';
 import { stepWith, svgAddress, svgOf } from '../page/support/authors.js';
-import { SEND } from '../page/support/homework.js';
-import { saved, watchSaves } from './support/downloads.js';
+import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -37,12 +36,13 @@ async function watch(page) {
 const expectPicture = (page, width) =>
   expect(page.locator('#lesson img')).toHaveJSProperty('naturalWidth', width);
 
-/** @param {Page} page */
-async function openEditor(page) {
-  await page.locator('[data-action=more]').click();
-  await page.locator('[data-action=lessonEditor]').click();
-  await expect(page.locator('.lesson-editor > textarea')).toBeFocused();
-}
+/** @param {Page} page @param {string} text */
+const dropLesson = (page, text) =>
+  page.evaluate((content) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([content], 'lesson.md'));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  }, text);
 
 for (const file of ['index.html', 'embed.html']) {
   test(`${file} draws Markdown, and loads formulas only when it needs them`, async ({ page }) => {
@@ -89,46 +89,41 @@ for (const file of ['index.html', 'embed.html']) {
   });
 }
 
-test('the editor stores a chosen picture, and makes a dropped large one smaller', async ({
+test('a dropped lesson names its broken line, plays once it is corrected, and has a link', async ({
   page,
+  browser,
 }) => {
-  await page.goto(`./${fragment('')}`);
-  await page.locator('#lesson h2').waitFor();
-  await openEditor(page);
-  const text = page.locator('.lesson-editor > textarea');
-  const choose = (/** @type {string} */ content) =>
-    page
-      .locator('.lesson-editor [type=file]')
-      .setInputFiles({ name: 'a.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(content) });
-  await choose('Not a picture');
-  await expect(page.locator('.lesson-editor footer')).toContainText('a.svg is no picture');
-  await choose(CIRCLES);
-  await expectPicture(page, 240);
-  await page.keyboard.type('Circles');
-  await expect(page.locator('#lesson img')).toHaveAttribute('alt', 'Circles');
+  const text = lessonText(question(), goal());
+  /** Answers the first question. @param {Page} reader */
+  async function play(reader) {
+    await reader.locator('[data-answer=r]').click();
+    await expect(reader.locator('#timeline [role=slider]')).not.toHaveAttribute(
+      'aria-valuenow',
+      '0',
+    );
+    await reader.locator('[data-action=to-end]').click();
+    await expect(reader.locator('#lesson .outcome')).toContainText('Correct');
+  }
+  await page.goto('./#v=1&alg=om&n=5');
+  await page.locator('[data-digest]').first().waitFor();
+  await dropLesson(page, text.replace('n=3', 'n=0'));
+  await expect(page.locator('.lesson-problems li')).toHaveText(/^\s*Line 5 n\b/);
+  await dropLesson(page, text);
+  await play(page);
 
-  await text.fill(stepWith(''));
-  await page.evaluate(async () => {
-    const canvas = new OffscreenCanvas(4000, 3000);
-    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
-    for (let x = 0; x < 4000; x += 200) context.strokeRect(x, x / 2, 900, 900);
-    const file = new File([await canvas.convertToBlob()], 'a.png', { type: 'image/png' });
-    const dataTransfer = { types: ['Files'], files: [file] };
-    for (const type of ['dragover', 'drop']) {
-      const event = new Event(type, { bubbles: true, cancelable: true });
-      document.body.dispatchEvent(Object.assign(event, { dataTransfer }));
-    }
-  });
-  await expectPicture(page, 960);
-  await expect(page.locator('.file-drop-over')).toHaveCount(0);
-  expect((await text.inputValue()).length).toBeLessThan(73_000);
+  await page.locator('[data-action=share]').click();
+  const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
+  await page.locator('[data-action=embed-from-share]').click();
+  await expect(page.locator('[data-embed-code]')).toHaveValue(RegExp(`${new URL(link).hash}"`));
+  const profile = await browser.newContext({ locale: 'en-US' });
+  const student = await profile.newPage();
+  await student.goto(link);
+  await play(student);
+  await profile.close();
 });
 
-test('given answers are asked, explained and counted in the table of homework', async ({
-  page,
-}) => {
-  await watchSaves(page);
-  await page.goto(`./${fragment(CHOICES + NUMBER + SEND, 2)}`);
+test('given answers are asked and explained', async ({ page }) => {
+  await page.goto(`./${fragment(CHOICES + NUMBER, 2)}`);
   const [outcome, next] = [page.locator('.outcome'), page.locator('[data-action=lesson-next]')];
   await page.getByRole('button', { name: 'Three are enough' }).click();
   await page.locator('[data-action=to-end]').click();
@@ -137,26 +132,11 @@ test('given answers are asked, explained and counted in the table of homework', 
   await next.click();
 
   const number = page.getByRole('textbox', { name: 'What share of the generals lies?' });
-  // What is no number does not count as the first answer.
+  // What is no number is not taken as the answer.
   for (const typed of ['a third', '0,33']) {
     await number.fill(typed);
     await number.press('Enter');
   }
   await page.locator('[data-action=to-end]').click();
   await expect(outcome).toHaveText(/Correct\s*The answer is 0\.3 ± 0\.1\.\s*One of three\./);
-  await next.click();
-
-  await expect(page.locator('.homework')).toContainText('2 of 2 tasks');
-  await page.getByLabel('Your name').fill('=Ana');
-  await page.locator('[data-action=homework-code]').click();
-  const code = await page.getByLabel('Code for your lecturer').inputValue();
-  await openEditor(page);
-  await page.locator('.homework-check summary').click();
-  await page.locator('.homework-check textarea').fill(`${code}\n${code}`);
-  await expect(page.locator('.homework-table tfoot td')).toHaveText(['1 of 2', '0 of 1', '1 of 1']);
-  const { name, bytes } = await saved(page, () =>
-    page.locator('[data-action=save-homework]').click(),
-  );
-  expect(name).toBe('homework.csv');
-  expect(bytes.toString()).toContain("'=Ana,1,wrong,right,\n'=Ana,,,,This code was handed in");
 });

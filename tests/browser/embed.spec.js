@@ -1,14 +1,18 @@
-// The embed from a server, from a disk, in a sandbox, inside a srcdoc, and in a hostile page. The
-// notebook's run has the same digest each time.
+// embed.html is the whole page in one file. It works from a disk, in a sandbox, in a srcdoc and on a
+// slide.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
+import { pack } from '../../www/platform/packed-text.js';
+import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 import { ATTACK, STOPPED, tour, TOURED, WATCH } from './support/attacks.js';
-import { examples, fileOf, NOTEBOOK, notebookDigest, snippets } from './support/embeds.js';
+import { fileOf, FOUR, FOUR_DIGEST, sandbox, srcdoc } from './support/embeds.js';
 
-/** @typedef {import('@playwright/test').Page} Page */
-/** @typedef {import('@playwright/test').Frame} Frame */
+/** @import { FrameLocator, Page } from '@playwright/test' */
 
-const digest = notebookDigest();
+/** It violates agreement: each node decides its own input. */
+const SELFISH = `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus
+def start(me): me.decide(me.input)`;
 
 /** @param {Page} page @returns {string[]} what goes wrong from now on */
 function troubles(page) {
@@ -21,117 +25,179 @@ function troubles(page) {
   return found;
 }
 
-/** @param {Page | import('@playwright/test').FrameLocator} host */
+/** @param {Page | FrameLocator} host */
 const shown = (host) => host.locator('[data-digest]').first();
+/** @param {Page | FrameLocator} host */
+const time = (host) => host.getByRole('slider', { name: 'Time' });
 
-const HOSTS = {
-  'a server': (/** @type {string} */ site) => `${site}embed.html#${NOTEBOOK}`,
-  'a disk': () => `${fileOf('embed.html')}#${NOTEBOOK}`,
+/** Opens a page beside embed.html that has only this HTML. @param {Page} page @param {string} html */
+async function host(page, html) {
+  await page.route('**/host.html', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">${html}`,
+    }),
+  );
+  await page.goto('./host.html');
+  return page.frameLocator('iframe').first();
+}
+
+/** @type {Record<string, (page: Page) => Promise<Page | FrameLocator>>} */
+const PLACES = {
+  'from a disk': (page) => page.goto(`${fileOf('embed.html')}#${FOUR}`).then(() => page),
+  'in a sandbox': (page) => host(page, sandbox(`embed.html#${FOUR}`)),
 };
 
-for (const [host, address] of Object.entries(HOSTS)) {
-  test(`from ${host} the notebook’s run has its digest`, async ({ page, baseURL }) => {
+for (const [place, open] of Object.entries(PLACES)) {
+  test(`${place}, embed.html plays a run and checks a program`, async ({ page }) => {
     const wrong = troubles(page);
     /** @type {string[]} */
     const requests = [];
-    await page.goto(address(String(baseURL)));
     page.on('request', (request) => requests.push(request.url()));
-    await expect(shown(page)).toHaveAttribute('data-digest', digest);
-    expect(requests.filter((url) => !url.startsWith('blob:'))).toEqual([]);
+    const embed = await open(page);
+    await expect(shown(embed)).toHaveAttribute('data-digest', FOUR_DIGEST);
+    await embed.locator('.tool-play').click();
+    await expect(time(embed)).not.toHaveAttribute('aria-valuenow', '0');
+
+    await embed.locator('[data-action=own-program]').click();
+    await expect(embed.locator('.cm-content')).toContainText('One round');
+    await embed.locator('.cm-content').click();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.press('Delete');
+    await page.keyboard.insertText(SELFISH);
+    await embed.locator('[data-action=check]').click();
+    await expect(embed.locator('.program-check [role=status]')).toContainText(
+      'Violated: agreement',
+    );
+    expect(requests.filter((url) => !/^(blob|data):|\/(embed|host)\.html/.test(url))).toEqual([]);
     expect(wrong).toEqual([]);
   });
 }
 
-for (const from of ['a server', 'a disk']) {
-  test(`in a sandbox and a srcdoc, from ${from}, it is the same`, async ({ page, baseURL }) => {
-    const wrong = troubles(page);
-    for (const example of ['canvas.html', 'jupyter.html']) {
-      await page.goto(
-        from === 'a disk' ? fileOf(`examples/${example}`) : `${baseURL}examples/${example}`,
-      );
-      await expect(shown(page.frameLocator('iframe'))).toHaveAttribute('data-digest', digest);
-    }
-    expect(wrong).toEqual([]);
-  });
-}
+test('a srcdoc shows the run that the name of its frame asks for', async ({ page }) => {
+  const wrong = troubles(page);
+  const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
+  await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(frame.locator('#panel')).toBeHidden();
+  expect(wrong).toEqual([]);
+});
 
-test('in a sandbox, Enter submits a form', async ({ page }) => {
-  await page.goto('./hosts/empty.html');
-  await page.evaluate(() => {
-    const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 700 });
-    frame.setAttribute('sandbox', 'allow-scripts');
-    frame.src = '../embed.html#lesson=own-rule.2';
-    document.body.append(frame);
-  });
-  const frame = page.frameLocator('iframe');
+test('in a sandbox, Enter submits a form, and the page adds nothing to the history', async ({
+  page,
+}) => {
+  const frame = await host(page, sandbox('embed.html#lesson=own-rule.2'));
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
   const line = frame.getByRole('textbox', { name: 'The missing line' });
   await line.fill('me.send(1, message.value)');
   await line.press('Enter');
   await expect(frame.getByText('Not yet').first()).toBeVisible();
+  await frame.locator('[data-action=gallery]').click();
+  await frame.locator('[data-scenario=four-one]').click();
+  await expect(frame.locator('.crumb-title')).toContainText('Four generals');
+  expect(await entries()).toBe(before);
 });
 
-test('every example shows its run', async ({ page }) => {
-  const wrong = troubles(page);
-  for (const { file, expected } of examples()) {
-    await page.goto(`./examples/${file}`);
-    await expect(shown(page.frameLocator('iframe').first()), file).toHaveAttribute(
-      'data-digest',
-      expected,
-    );
-  }
-  expect(wrong).toEqual([]);
+test('the dialog writes a frame with the chosen options, which links to the whole page', async ({
+  page,
+}) => {
+  await page.goto(`./#${FOUR}&title=%22%3E%3Cb%3E`);
+  await shown(page).waitFor();
+  await page.locator('[data-action=embed]').click();
+  await page.locator('[data-embed-key=theme]').selectOption('dark');
+  await page.locator('[data-embed-key=width]').fill('100');
+  await page.keyboard.press('Tab');
+  const code = page.locator('[data-embed-code]');
+  await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=1.*width="320" height="480"/s);
+  const frame = await host(page, await code.inputValue());
+  await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(page.locator('iframe')).toHaveAttribute('title', /"><b>/);
+  await expect(frame.getByRole('link', { name: 'Open whole page' })).toHaveAttribute(
+    'href',
+    /embed\.html\?theme=dark#v=1&alg=om/,
+  );
 });
 
-test('the code that the guides tell people to put into a page works', async ({ page }) => {
-  const pages = snippets('html');
-  expect(pages).toHaveLength(4);
+test('the frames of the guides work, and fit a phone', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  for (const html of pages) {
-    await page.route('**/guide.html', (route) =>
-      route.fulfill({
-        contentType: 'text/html',
-        body: `<!doctype html>${html.replaceAll('https://HOST/', './')}`,
-      }),
-    );
-    await page.goto('./guide.html');
-    const frames = page.locator('iframe');
-    await frames.first().waitFor();
-    for (let at = 0; at < (await frames.count()); at += 1) {
-      await expect(frames.nth(at).contentFrame().locator('.stage-canvas')).toBeVisible();
-    }
-    expect(
-      await page.evaluate(() => document.documentElement.scrollWidth),
-      html,
-    ).toBeLessThanOrEqual(360);
+  for (const name of ['embedding', 'teaching']) {
+    const guide = readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+    const html = guide.split('```html')[1].split('```')[0];
+    const frame = await host(page, html.replaceAll('https://HOST/', './'));
+    await expect(frame.locator('.stage-canvas')).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   }
-  const [script] = snippets('js');
-  const finished = page.waitForEvent('console');
-  await page.evaluate(`(async () => { ${script} await scene.seek(1e9); })()`);
-  await finished;
 });
 
-test('an embed plays while its slide is shown, and is sharp when slides are enlarged', async ({
+test('with few controls the page fits its frame, and says what it cannot show', async ({
+  page,
+}) => {
+  const beyond = () => {
+    const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement;
+    return [scrollWidth - clientWidth, scrollHeight - clientHeight];
+  };
+  for (const query of ['controls=none', 'controls=basic&view=graph', 'controls=basic&theme=red']) {
+    await page.goto(`./embed.html?${query}#${FOUR}`);
+    await page.locator('.stage-canvas:visible, #panel svg.graph').waitFor();
+    await page.keyboard.press('g');
+    await expect(
+      page.locator('[data-action=share], #dialog').filter({ visible: true }),
+    ).toHaveCount(0);
+    for (const [width, height] of [
+      [320, 240],
+      [720, 480],
+      [390, 700],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => page.evaluate(beyond), `${query}, ${width} px`).toEqual([0, 0]);
+    }
+  }
+  await expect(page.locator('.notice')).toContainText('theme cannot be “red”');
+});
+
+test('on slides, a run plays while it is shown, and Page Down leads through a lesson', async ({
   page,
 }) => {
   const wrong = troubles(page);
-  await page.goto('./examples/slides.html');
-  const time = page.frameLocator('iframe').first().locator('[role=slider]');
-  const tick = async () => Number(await time.getAttribute('aria-valuenow'));
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(tick).toBeGreaterThan(0);
-  const stage = page.frameLocator('iframe').first().locator('#stage canvas');
-  await expect
-    .poll(() =>
-      stage.evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
-        Math.round(canvas.width / canvas.clientWidth),
-      ),
-    )
-    .toBe(2);
-  await page.keyboard.press('ArrowRight');
-  await expect(page.frameLocator('iframe').first().locator('.tool-play')).toHaveAttribute(
-    'aria-label',
-    'Play',
+  const next = () => page.keyboard.press('PageDown');
+  const title = page.locator('.slides > section.present h2');
+  await page.goto('./docs/slides.html');
+  await page.locator('iframe[data-src]').evaluate(
+    (frame, text) => {
+      frame.dataset.src = frame.dataset.src?.replace(/#.*/, `#lesson-text=${text}.1`);
+    },
+    pack(lessonText(question(), goal())),
   );
+  await page.locator('.reveal.ready').waitFor();
+
+  await next();
+  const run = page.frameLocator('iframe').first();
+  await expect(time(run)).not.toHaveAttribute('aria-valuenow', '0');
+  // Slides are enlarged, so the picture has twice the pixels.
+  const pixels = (/** @type {HTMLCanvasElement} */ { width, clientWidth }) =>
+    Math.round(width / clientWidth);
+  await expect.poll(() => run.locator('#stage canvas').evaluate(pixels)).toBe(2);
+  await next();
+  await expect(title).toHaveText('A question for the audience');
+  await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
+
+  const frame = page.frameLocator('section.present iframe');
+  const lesson = frame.locator('#lesson');
+  for (const [heading, outcome] of [
+    ['Question', 'The answer'],
+    ['Goal', 'Goal reached'],
+  ]) {
+    await expect(lesson.locator('h2')).toHaveText(heading);
+    await expect(shown(frame)).toBeAttached();
+    await next();
+    await expect(lesson.locator('[data-action=to-end]')).toBeVisible();
+    await expect(frame.locator('.tool-play')).toHaveAttribute('aria-label', 'Pause');
+    await next();
+    await expect(lesson.locator('.outcome')).toContainText(outcome);
+    await next();
+  }
+  await expect(title).toHaveText('Back to the slides');
   expect(wrong).toEqual([]);
 });
 
@@ -140,13 +206,13 @@ test('a frame far down a page plays only while it is seen', async ({ page }) => 
   await page.route('**/far.html', (route) =>
     route.fulfill({
       contentType: 'text/html',
-      body: `${above}<iframe src="./embed.html?autoplay=on#${NOTEBOOK}" height="480"></iframe>`,
+      body: `${above}<iframe src="./embed.html?autoplay=on#${FOUR}" height="480"></iframe>`,
     }),
   );
   await page.goto('./far.html');
   const frame = page.frameLocator('iframe');
   const play = frame.locator('.tool-play');
-  await expect(shown(frame)).toHaveAttribute('data-digest', digest);
+  await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.getByRole('slider', { name: 'Time' })).toHaveAttribute('aria-valuenow', '0');
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await expect(play).toHaveAttribute('aria-label', 'Pause');
@@ -154,34 +220,18 @@ test('a frame far down a page plays only while it is seen', async ({ page }) => 
   await expect(play).toHaveAttribute('aria-label', 'Play');
 });
 
-test('a hostile page changes nothing', async ({ page }) => {
-  const wrong = troubles(page);
-  await page.goto('./hosts/hostile.html');
-  await expect.poll(() => page.title()).toContain('digest');
-  expect(JSON.parse(await page.title())).toEqual({
-    digest,
-    greeted: ['n'],
-    second: 0,
-    refused: 0,
-    carriedOut: [11],
-    flooded: true,
-  });
-  await expect(shown(page.frameLocator('iframe').first())).toHaveAttribute('data-digest', digest);
-  expect(wrong).toEqual([]);
-});
-
-for (const [target, places] of Object.entries(TOURED)) {
+for (const target of ['index.html', 'embed.html']) {
   test(`the policy stops six attacks on ${target}, and nothing else`, async ({ page }) => {
     await page.addInitScript(WATCH);
-    await page.goto(`./${target}#${NOTEBOOK}`);
+    await page.goto(`./${target}#${FOUR}`);
     await expect(shown(page)).toBeVisible();
     const stopped = () => page.evaluate(() => Reflect.get(window, 'attacks').stopped);
     const been = await page.evaluate(tour);
-    expect(been.length).toBeGreaterThanOrEqual(places);
+    expect(been.length).toBeGreaterThanOrEqual(TOURED);
     expect(await stopped()).toEqual([]);
     await page.evaluate((hash) => {
       window.location.hash = hash;
-    }, `${NOTEBOOK}&names=javascript%3Aalert%281%29`);
+    }, `${FOUR}&names=javascript%3Aalert%281%29`);
     await page.keyboard.press('1');
     await page.evaluate(ATTACK);
     await page.waitForFunction(() => Reflect.get(window, 'attacks').over);
@@ -191,33 +241,3 @@ for (const [target, places] of Object.entries(TOURED)) {
     await expect(page.getByText('javascript:alert(1)').first()).toBeVisible();
   });
 }
-
-test('embed.html as a whole page has the lessons and the views that it offers', async ({
-  page,
-}) => {
-  await page.goto('./embed.html#v=1&alg=om&n=4');
-  await page.locator('[data-action=more]').click();
-  await page.locator('[data-action=algorithm]').click();
-  await expect(page.locator('#panel .steps')).toBeVisible();
-  await page.locator('[data-action=lessons]').click();
-  await expect(page.locator('#dialog')).toContainText('Can two generals ever be sure?');
-});
-
-test('the element connects to a frame that says twice that it is ready', async ({ page }) => {
-  await page.goto('./hosts/empty.html');
-  await page.addScriptTag({ url: '../v1/embed.js' });
-  const state = await page.evaluate(() => {
-    window.addEventListener(
-      'message',
-      ({ data, source }) =>
-        window.dispatchEvent(
-          Object.defineProperty(new MessageEvent('message', { data }), 'source', { value: source }),
-        ),
-      { once: true },
-    );
-    const scene = /** @type {any} */ (document.createElement('bivouac-scene'));
-    document.body.append(scene);
-    return scene.seek(5);
-  });
-  expect(state.t).toBe(5);
-});

@@ -14,7 +14,6 @@ import { built } from './support/site.js';
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
 const OTHER = 'v=1&alg=om&n=2';
-const TICK = 1234;
 /** Without `--long`, each browser runs only these. @type {Record<string, string[]>} */
 const SAMPLE = {
   chromium: ['om', 'neighbours', 'lottery', 'raft', 'pbft', 'longest.py'],
@@ -80,27 +79,6 @@ async function crashNode(page, scenario) {
   await expectRun(page, command(`${scenario}&do=0-crash-0`).digest);
 }
 
-/** Runs in the browser: shows the widget as a notebook does, with a model in place of Python.
- * @param {string} scenario */
-async function renderWidget(scenario) {
-  const { default: widget } = await import(new URL('../v1/notebook.js', location.href).href);
-  const page = await (await fetch('../embed.html')).text();
-  const capabilities = new Map(
-    Object.entries({ scenario, controls: 'full', t: 0, playing: false }),
-  );
-  const listeners = new Map();
-  const model = {
-    get: (/** @type {string} */ name) => capabilities.get(name) ?? null,
-    set: capabilities.set.bind(capabilities),
-    on: listeners.set.bind(listeners),
-    off: listeners.delete.bind(listeners),
-    send: () => listeners.get('msg:custom')({ page }),
-    save_changes() {},
-  };
-  document.body.replaceChildren();
-  await widget.render({ model, el: document.body });
-}
-
 /** @param {string} link @returns {string} a lesson that shows this run */
 const lessonWith = (link) => `# A lesson\n\nAbout a run.\n\n## The run\n
 ::run{scenario="${link}"}\n\nWatch it.\n`;
@@ -148,16 +126,7 @@ for (const { name, program } of CASES) {
     });
     await test.step('embed', async () => {
       await page.goto('./hosts/empty.html');
-      await page.setContent(embedCode.replace('embed.html#', `embed.html?from=${TICK}#`));
-      await expectRun(page.frameLocator('iframe'), digest);
-    });
-    await test.step('notebook', async () => {
-      await page.evaluate(renderWidget, scenario);
-      await expectRun(page.frameLocator('iframe'), digest);
-      const state = await page
-        .locator('bivouac-scene')
-        .evaluate((scene, args) => /** @type {any} */ (scene).load(...args), [fragment, TICK]);
-      expect(state.t).toBe(TICK);
+      await page.setContent(embedCode);
       await expectRun(page.frameLocator('iframe'), digest);
     });
   });

@@ -2,8 +2,6 @@
 // the guess, nothing shows the answer.
 
 import { expect, test } from './support/test.js';
-import { pack } from '../../www/platform/packed-text.js';
-import { lessonText, question } from '../page/support/homework.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -177,15 +175,17 @@ test('a reader adds the missing line, and then no run breaks the program', async
 /** What is wrong with the areas of the run and the text. This runs in the page. */
 function layoutProblems() {
   const [run, text] = [
-    document.querySelector('#stage canvas') ?? document.querySelector('#panel'),
+    document.querySelector(
+      document.documentElement.dataset.view === 'stage' ? '#stage canvas' : '#panel',
+    ),
     document.querySelector('#lesson'),
   ].map((el) => el?.getBoundingClientRect() ?? new DOMRect());
-  const { scrollWidth, scrollHeight, dataset } = document.documentElement;
+  const { scrollWidth, scrollHeight } = document.documentElement;
   return Object.entries({
     overlap: run.right > text.left + 1 && run.bottom > text.top + 1,
     small: Math.min(run.height, run.width, text.height, text.width) < 120,
     wide: scrollWidth > innerWidth,
-    high: dataset.resize !== 'auto' && scrollHeight > innerHeight,
+    high: scrollHeight > innerHeight,
   })
     .filter(([, isWrong]) => isWrong)
     .map(([name]) => name);
@@ -194,7 +194,7 @@ function layoutProblems() {
 test('in a frame of any size, the run and the text of a lesson do not overlap', async ({
   page,
 }) => {
-  for (const controls of ['basic', 'full', 'basic&view=log', 'basic&resize=auto', 'none']) {
+  for (const controls of ['basic', 'basic&view=log', 'none']) {
     await page.goto(`./embed.html?controls=${controls}#lesson=three-generals`);
     await page.locator('[data-answer=a]').waitFor();
     for (const [width, height] of [
@@ -212,18 +212,4 @@ test('in a frame of any size, the run and the text of a lesson do not overlap', 
   }
   await page.locator('[data-answer=a]').click();
   await expect(page.locator('[data-action=lesson-play]')).toBeVisible();
-});
-
-test('a frame that cannot store keeps the answers when its language changes', async ({ page }) => {
-  await page.goto('./examples/element.html');
-  const element = page.locator('bivouac-scene').first();
-  const frame = element.frameLocator('iframe');
-  await element.evaluate(
-    (/** @type {any} */ scene, address) => scene.load(address),
-    `lesson-text=${pack(lessonText(question(), '::homework'))}.1`,
-  );
-  await frame.locator('[data-answer=a]').click();
-  await expect(frame.locator('.homework')).toContainText('1 of 1');
-  await element.evaluate((/** @type {any} */ scene) => scene.setLang('de'));
-  await expect(frame.locator('.homework')).toContainText('1 von 1');
 });

@@ -36,7 +36,7 @@ const OWN_SCRIPT = [
   'votes',
 ];
 /** Without `--long`, Firefox runs only the specs in which browsers differ most. */
-const FIREFOX_SAMPLE = /\/(back|digest|embed|every-use|export|frame|play|recovery|site)\.spec\.js$/;
+const FIREFOX_SAMPLE = /\/(back|digest|embed|every-use|export|play|recovery|site)\.spec\.js$/;
 
 export default defineConfig({
   testDir: '.',

@@ -208,12 +208,3 @@ test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.goto('./?view=editor#v=1&alg=program&n=4');
   await expect(page.locator('.program-editor')).toHaveText(t('panel-load-failed'));
 });
-
-test('a frame shows the program and the lines that ran, and no editor', async ({ page }) => {
-  await page.goto('./embed.html?view=editor&controls=full#v=1&alg=program&n=4&bad=0');
-  await expect(page.locator('.program-listing li')).toHaveCount(13);
-  await page.locator('[data-digest]').first().waitFor();
-  await page.keyboard.press('End');
-  await expect(page.locator('.program-listing .line-ran')).toContainText(['me.decide']);
-  await expect(page.locator('[data-action=run-program]')).toHaveCount(0);
-});

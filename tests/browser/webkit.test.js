@@ -75,25 +75,23 @@ faultTests(
   () => site.url,
 );
 
-test('a program, a lesson and an answer are there at the next visit', async () => {
+test('a program and a typed line are there at the next visit', async () => {
   const find = (/** @type {string} */ selector) => `document.querySelector('${selector}')`;
   const places = [
     [
       '?view=editor#v=1&alg=program&n=4',
       `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`,
     ],
-    ['#v=1&alg=om&n=4', find('.editing textarea'), find('[data-action=lessonEditor]')],
     ['#lesson=own-rule.2', find('.missing-line input')],
   ];
   // Another port has another storage, so other tests do not find these drafts.
   const own = await serve();
   try {
-    for (const [address, field, button] of places) {
+    for (const [address, field] of places) {
       const visit = async () => {
         await browser.open('about:blank');
         await browser.open(own.url + address);
         await browser.until(DIGEST);
-        if (button) await browser.evaluate(`${button}.click()`);
         await browser.until(`return Boolean(${field})`);
       };
       await visit();

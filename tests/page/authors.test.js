@@ -1,20 +1,16 @@
 // What an author can write in a lesson: Markdown, questions with given answers, and questions on
-// any property. And the table of the homework that comes back.
+// any property.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { problemsOfAnswers, readLesson, reasonOf } from '../../www/lessons/check.js';
-import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
-import { homeworkCsv, homeworkTable } from '../../www/lessons/homework-table.js';
 import { parseLesson } from '../../www/lessons/parse.js';
-import { withoutNotes } from '../../www/lessons/notes.js';
-import { isRight, lessonId, tasksOf } from '../../www/lessons/tasks.js';
+import { answerTo, isAnswer } from '../../www/lessons/tasks.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from './support/authors.js';
 import { ask, parse } from './support/core.js';
-import { lessonText, prose, question } from './support/homework.js';
 
 const core = { preview: parse, ask };
 
@@ -61,12 +57,10 @@ test('a step has tables, quotes, code, pictures, formulas and headings', async (
   );
 });
 
-test('a picture does not count as text, and one of the notes is not shared', () => {
+test('a picture does not count as text', () => {
   const address = `data:image/png;base64,${'A'.repeat(200_000)}`;
   const [{ children }] = nodesOf(`![a](${address})![b][One]\n\n[one]: ${address}`);
   assert.ok(children.length === 2 && children.every((/** @type {any} */ it) => it.url === address));
-  const text = '![][One]\n:::notes\n![][two]\n:::\n[one]: data:public\n[two]: data:secret';
-  assert.equal(withoutNotes(text), '![][One]\n\n[one]: data:public');
 });
 
 test('hostile links, pictures and formulas are refused with their line', async () => {
@@ -81,7 +75,7 @@ test('mistakes of an author name the line, what was got and what is allowed', as
   const mistakes = [
     ['Text\n$\\fraq12$', /^8: .*“\\fraq12”.*Unsupported function name: \\fraq\)\. Allowed/],
     ['$x^$', /^7: .*\(syntax error\)/],
-    ['> ::homework', /^7: ::homework stands inside/],
+    ['> ::remark[Look]', /^7: ::remark stands inside/],
     [CHOICES.replace('[ ]', '[x]'), /^9: 2 answers are marked with \[x\]\. Mark exactly one\.$/],
     [CHOICES.replace('[x]', '[ ]'), /^9: 0 answers are marked/],
     [CHOICES.replace('[ ] ', ''), /^12: The answer “Three are enough” has no mark/],
@@ -98,7 +92,12 @@ test('answers that the author gives are marked without the core', async () => {
   const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
   assert.deepEqual(await problemsOfAnswers(lesson, none), []);
   /** @param {number} step @param {string[]} all */
-  const marks = (step, all) => Promise.all(all.map((it) => isRight(lesson.steps[step], it, none)));
+  async function marks(step, all) {
+    const { question, scenario } = lesson.steps[step];
+    assert.ok(question);
+    const { answer } = await answerTo(question, scenario, none);
+    return all.map((given) => isAnswer(question, given, answer));
+  }
   assert.deepEqual(await marks(1, ['1', '2', '3']), [false, true, false]);
   assert.ok((await marks(2, ['0.3', '0,33', ' .2 ', '0.4'])).every((mark) => mark === true));
   assert.ok((await marks(2, ['0.41', '-0.3', '3', '', '0.3x'])).every((mark) => mark === false));
@@ -111,14 +110,6 @@ test('a question may have a list before its choices', () => {
     [asked?.text.map(({ type }) => type), asked?.right],
     [['list', 'paragraph'], '2'],
   );
-});
-
-test('other words make another question, but a corrected answer or explanation does not', () => {
-  const id = (/** @type {string} */ text) => lessonId(parseLesson(stepWith(text)));
-  assert.notEqual(id(NUMBER), id(NUMBER.replace('lies', 'is loyal')));
-  assert.notEqual(id(CHOICES), id(CHOICES.replace('Three', 'Two')));
-  assert.equal(id(NUMBER), id(NUMBER.replace('0.3', '0.5').replace('One of', 'One in')));
-  assert.equal(id(CHOICES), id(CHOICES.replace('[x]', '[ ]').replace('[ ]', '[x]')));
 });
 
 // Questions on properties. The answers follow from the few lines of each program.
@@ -183,60 +174,4 @@ test('an unknown property lists those of the run, and one of a program needs a m
   );
   refuses('finality', 'v=1&alg=om&n=4', /“finality”.*Allowed: .*termination/);
   refuses('invariant_election_safety', 'v=1&alg=raft&n=3', /only together with faults=/);
-});
-
-// The table of homework.
-
-const HOMEWORK = parseLesson(lessonText(prose(), question(), CHOICES, NUMBER));
-
-/** @param {[string, ...string[]][]} students each with a name and answers */
-async function tableOf(students, more = '') {
-  const ids = tasksOf(HOMEWORK).map(({ id }) => id);
-  const codes = students.map(([who, ...answers]) => {
-    const results = answers.map((given, task) => [ids[task], { given, right: true }]);
-    return homeworkCode({ name: lessonId(HOMEWORK), who, results: Object.fromEntries(results) });
-  });
-  const rows = await readHomework(codes.join('\n') + more, HOMEWORK, core);
-  return homeworkTable('Homework', ['One', 'Two', 'Three'], rows);
-}
-
-test('the table has totals, counts a code once, and marks names that are there twice', async () => {
-  const table = await tableOf(
-    [
-      ['Ana Öz', 'r', '2', '0,3'],
-      ['Ben', 'a', '2'],
-      ['Ben', 'a', '2'],
-      ['oz,  ANA', 'r', '1', '1'],
-    ],
-    ' bivouac-homework.x',
-  );
-  assert.deepEqual([table.counted, table.totals], [3, [2, 2, 1]]);
-  assert.equal(
-    homeworkCsv(table),
-    `\uFEFFName,Total,One,Two,Three,Note
-Ana Öz,3,right,right,right,2 different codes have this name.
-Ben,1,wrong,right,not done,
-Ben,,,,,This code was handed in before. It counts once.
-"oz, ANA",1,right,wrong,wrong,2 different codes have this name.
-,,,,,This code is damaged.
-`,
-  );
-});
-
-test('no name becomes a formula in a spreadsheet', async () => {
-  const names = {
-    '=1+1': "'=1+1",
-    ' \t@SUM(A1)': "'@SUM(A1)",
-    '\u200B-2+3': "'-2+3",
-    '＋A1': "'+A1",
-    'a;=B1': '"a,=B1"',
-    'a\r\n=C1': 'a =C1',
-    'a",=D1': '"a"",=D1"',
-  };
-  const csv = homeworkCsv(await tableOf(Object.keys(names).map((who) => [who])));
-  const lines = csv.trim().split('\n').slice(1);
-  assert.deepEqual(
-    lines.map((line) => line.split(',0,')[0]),
-    Object.values(names),
-  );
 });

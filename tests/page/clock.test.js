@@ -1,5 +1,5 @@
 // What depends on time, with clocks and timers that the test moves by hand: steps in place of
-// motion, sentences that are read aloud, and commands that come too often.
+// motion, and sentences that are read aloud.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,6 @@ import { startPlayer } from '../../www/app/player.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { rateCounter, PER_SECOND } from '../../www/embed/port.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
@@ -67,12 +66,4 @@ test('while it plays, at most one sentence in a second and a half is read aloud'
   assert.equal(timers.length, 2, 'nothing new is nothing to say');
   announce('four');
   assert.equal(region.textContent, 'four');
-});
-
-test('commands are counted for each second', () => {
-  let now = 0;
-  const count = rateCounter(() => now);
-  for (let i = 1; i <= PER_SECOND + 5; i++) assert.equal(count(), i);
-  now = 1001;
-  assert.equal(count(), 1);
 });

@@ -9,7 +9,7 @@ import { groupsOfGuides, idOf } from '../../crate/xtask/build/guides.js';
 import { parse, run } from './support/core.js';
 
 const ROOT = new URL('../../', import.meta.url);
-const FOLDERS = ['', 'docs/', 'crate/python/', 'www/embed/npm/'];
+const FOLDERS = ['', 'docs/', 'crate/python/'];
 /** This document shows a scenario that is refused on purpose. */
 const REFUSED = 'v=1&alg=om&n=0';
 /** The view, the language and the workflow that readers of the guides add. */

@@ -8,7 +8,6 @@ import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
 import { createEditProgram } from '../../www/store/commands/edit-program.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
-import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
 import { describe, parse, run } from './support/core.js';
@@ -27,7 +26,7 @@ const engine = /** @type {any} */ ({
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
   const { openRun } = createOpenRun(store, engine, () => {});
-  const commands = createEditProgram(store, engine, openRun, createDocuments(tab).python);
+  const commands = createEditProgram(store, engine, openRun, createDocuments(tab).programs);
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };
 }
@@ -84,27 +83,20 @@ test('two tabs that change one draft make two, and each reloads its own', async 
 test('a full storage keeps the version before, and takes the new one when there is space', () => {
   const storage = createStorage({ characters: 1500 });
   const documents = createDocuments(tabWith(storage));
-  const [lesson, program] = ['l'.repeat(1000), 'p'.repeat(1000)];
-  const unsaved = () => documents.drafts(documents.unsavedIds).map(({ text }) => text);
-  documents.lesson.save(lesson, '');
-  for (const text of ['short', program.slice(1), program]) documents.python.save(text, '');
-  assert.deepEqual([textsIn(storage), unsaved()], [[lesson, 'short'], [program]]);
+  const [other, program] = ['o'.repeat(1000), 'p'.repeat(1000)];
+  const unsaved = () => documents.unsavedDrafts().map(({ text }) => text);
+  documents.programs.save(other, '');
+  documents.programs.select(null);
+  for (const text of ['short', program.slice(1), program]) documents.programs.save(text, '');
+  assert.deepEqual([textsIn(storage), unsaved()], [[other, 'short'], [program]]);
   assert.equal(documents.drafts().length, 2);
-  documents.remove('lesson', documents.ids('lesson')[0]);
+  documents.remove('python', documents.drafts().find(({ text }) => text === other)?.id ?? '');
   assert.deepEqual([textsIn(storage), unsaved()], [[program], []]);
-});
-
-test('the preview of a lesson does not close the list of drafts', () => {
-  const editing = reduce(
-    { ...INITIAL_STATE, dialog: 'drafts' },
-    { type: 'lesson', change: { editing: true } },
-  );
-  assert.equal(reduce(editing, { type: 'open', from: 'lesson', text: RUN }).dialog, 'drafts');
 });
 
 test('a damaged record hides no other draft', () => {
   const storage = createStorage();
-  createDocuments(tabWith(storage)).python.save(ONE, '');
+  createDocuments(tabWith(storage)).programs.save(ONE, '');
   for (const json of ['{', '7', '{"text":7}']) storage.setItem(`bivouac/python/${json}`, json);
   assert.deepEqual(textsIn(storage), [ONE]);
 });
@@ -114,25 +106,10 @@ test('a file is known by its name, and is read without BOM and carriage returns'
     ['a.PY', `\n# Title\n${ONE}`, 'python'],
     ['a.md', 'No title\n', 'lesson'],
     ['a.txt', '# Title\n', 'lesson'],
-    ['a.json', '{}', 'answers'],
     ['a.bivouac', RUN, 'scenario'],
   ]) {
     const file = new File([`\uFEFF${text.replaceAll('\n', '\r\n')}`], name);
     assert.deepEqual(await readFile(file), { name, text, kind });
-  }
-});
-
-test('a file of answers replaces no answer and brings no marks, and other JSON is refused', () => {
-  const [from, to] = [1, 2].map(() => createProgress(createDocuments(null)));
-  for (const task of ['one', 'two']) from.record('lesson', task, { given: 'yes', right: true });
-  to.record('lesson', 'one', { given: 'no', right: false });
-  assert.ok(to.addAnswers(from.unsavedAnswers() ?? ''));
-  assert.deepEqual(to.of('lesson').results, {
-    one: { given: 'no', right: false },
-    two: { given: 'yes', right: null },
-  });
-  for (const json of ['{', 'null', '{}', '[]', '[null]', '[{"lesson":"a","task":"b","given":7}]']) {
-    assert.equal(to.addAnswers(json), false, json);
   }
 });
 

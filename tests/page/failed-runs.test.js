@@ -3,8 +3,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { commandsFor } from '../../www/embed/commands.js';
-import { emitEvents } from '../../www/embed/events.js';
 import { runState } from '../../www/store/map.js';
 import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
@@ -26,25 +24,6 @@ test('the error takes the place of the verdicts and of the last sentence', () =>
     assert.match(narrationOf(store.state(), store.run(), null).sentence, /^Node 0.*line 3/);
   }
   assert.deepEqual(itemResults(load(AFTER_GOSSIP), Infinity), []);
-});
-
-test('a frame reports an error instead of a result', async () => {
-  const store = storeAt(ALONE, 1);
-  /** @type {any[]} */
-  const events = [];
-  store.subscribe = (listener) => {
-    listener(store.state(), store.state());
-    return () => {};
-  };
-  emitEvents(store, {
-    emit: (news) => events.push(news),
-    setTimer() {},
-    recovers: async () => true,
-  });
-  const { getResult } = /** @type {any} */ (commandsFor)({ store });
-  const { ok, problem } = await getResult();
-  assert.deepEqual([ok, problem?.code], [false, 'E_PROGRAM']);
-  assert.deepEqual(events, [{ type: 'error', problem }]);
 });
 
 test('many runs count their errors, and a cell of the map opens the first', () => {

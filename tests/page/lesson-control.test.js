@@ -47,7 +47,6 @@ function openLesson(schedule = () => {}) {
     opener: /** @type {any} */ ({
       lesson: () => lesson,
       go,
-      markPending() {},
       solution: () => answered.then(() => ({ n: '4' })),
     }),
     names: ['a'],

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { strFromU8, unzipSync } from 'fflate';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from './support/fluent.js';
 import { withoutMoment } from '../../www/trace/scenario.js';
@@ -12,16 +11,13 @@ import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { readPresentation } from '../../www/embed/parameters.js';
+import { noticesOfParameters } from '../../www/app/frame.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { typeset } from '../../www/markdown/parse.js';
-import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
-import { lessonPackage } from '../../www/lessons/scorm.js';
-import { lessonId, tasksOf } from '../../www/lessons/tasks.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { ask as askCore, parse } from './support/core.js';
 import { createStorage, tabWith } from './support/storage.js';
@@ -193,16 +189,16 @@ const SLOW = {
   ],
   'a deep quote': [`${'>'.repeat(90)} a`, /^7: .* too deeply/],
   'formulas that are not closed': ['\\$$'.repeat(1400), /^7: .* 2,800 of/],
-  'notes in a quote': ['> :::notes\n> Secret', /^7: .* a quote/],
+  'a part in a quote': ['> :::question\n> Why?', /^7: .* a quote/],
   'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4,500 list items/],
   'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1,901 lines/],
   'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1,800 of/],
   'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2,400 of/],
   'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2,800 of/],
   'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1,200 of/],
-  'parts with ends that are too short': ['::::notes\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
+  'parts with ends that are too short': ['::::goal\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
   'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
-  'a part in a list': ['- :::notes\n  Secret', /^7: .* inside a list/],
+  'a part in a list': ['- :::question\n  Why?', /^7: .* inside a list/],
 };
 
 for (const [name, [text, message]] of Object.entries(SLOW)) {
@@ -211,12 +207,9 @@ for (const [name, [text, message]] of Object.entries(SLOW)) {
   });
 }
 
-test('notes are no part of the text, also with a space before their name', () => {
-  for (const opening of [':::notes', '::: notes', '::::\tnotes']) {
-    const [step] = parseLesson(`${BEGIN}${opening}\nSecret\n::::`).steps;
-    assert.match(JSON.stringify(step.notes), /Secret/, opening);
-    assert.doesNotMatch(JSON.stringify(step.text), /Secret/, opening);
-  }
+test('a part may have a space before its name', () => {
+  const [step] = parseLesson(`${BEGIN}::: lies{against="agreement"}\nLie.\n:::`).steps;
+  assert.equal(step.goal?.against, 'agreement');
 });
 
 test('a refused run and an unreachable goal are reported with their lines', async () => {
@@ -283,14 +276,11 @@ const lessonAt = (name, step) => ({
   name,
   packed: '',
   problems: [],
-  editing: false,
   step,
   phase: 'done',
   guess: null,
   answer: null,
   runSets: [],
-  tasks: [],
-  results: {},
   settings: {},
   problem: '',
   show: SHOW_ALL,
@@ -317,7 +307,8 @@ test('before the reader has guessed, the page shows no more of the run', () => {
     assert.notEqual(reduce(closed, action), closed, action.type);
   }
   assert.equal(reduce(asking, { type: 'dialog', dialog: 'export' }).dialog, null);
-  assert.deepEqual(closed.hiddenParts, INITIAL_STATE.hiddenParts);
+  assert.equal(reduce(asking, { type: 'settings', open: true }).settingsOpen, false);
+  assert.equal(reduce(closed, { type: 'dialog', dialog: 'export' }).dialog, 'export');
 });
 
 test('another run on the page closes the lesson', () => {
@@ -353,7 +344,7 @@ test('progress is kept for the next visit if the browser can store it', () => {
     const progress = createProgress(createDocuments(scope));
     assert.equal(progress.current(), 'three-generals');
     progress.save(last, 3);
-    assert.deepEqual(progress.of('count-sources'), { step: 2, finished: true, results: {} });
+    assert.deepEqual(progress.of('count-sources'), { step: 2, finished: true, lines: {} });
     assert.equal(progress.current(), 'count-sources');
     progress.leave();
     assert.equal(progress.current(), null);
@@ -361,58 +352,17 @@ test('progress is kept for the next visit if the browser can store it', () => {
   assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'), {
     step: 2,
     finished: true,
-    results: {},
+    lines: {},
   });
 });
 
-test('the core checks homework by running it, so a code cannot claim a missed goal', async () => {
-  const lesson = lessonOf('en', 'three-generals.md');
-  /** @param {string} who @param {string[]} given */
-  const code = (who, given) =>
-    homeworkCode({
-      name: lessonId(lesson),
-      who,
-      results: Object.fromEntries(
-        given.map((one, step) => [tasksOf(lesson)[step].id, { given: one, right: true }]),
-      ),
-    });
-  const good = code('Ana Öz', ['r', 'yes', 'n=5', 'r', 'n=8', 'say=0-2-r.0-3-1-r']);
-  const text = [
-    `Dear all, ${good}!`,
-    code('Ben', ['a', 'yes', 'n=3']),
-    code('Cy', ['r', 'yes', 'n=99']),
-    good.replace('homework.W', 'homework.X'),
-  ].join('\n');
-  assert.deepEqual(await readHomework(text, lesson, core), [
-    { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right', 'right'] },
-    {
-      who: 'Ben',
-      problem: null,
-      marks: ['wrong', 'right', 'wrong', 'missing', 'missing', 'missing'],
-    },
-    {
-      who: 'Cy',
-      problem: null,
-      marks: ['right', 'right', 'wrong', 'missing', 'missing', 'missing'],
-    },
-    { who: '', problem: 'damaged', marks: [] },
-  ]);
-  const broken = `${good.slice(0, 60)}\n> ${good.slice(60)} ${good.slice(0, -8)}`;
-  assert.deepEqual(
-    (await readHomework(broken, lesson, core)).map(({ problem }) => problem),
-    [null, 'damaged'],
-  );
-  assert.equal((await readHomework(good, lessonOf('en', 'chance.md'), core))[0].problem, 'other');
-});
-
-test('a package for learning platforms holds the lesson and its title', async () => {
-  const site = readFileSync(new URL('../../dist/bivouac-scorm.zip', import.meta.url));
-  const source = new URL(`data:application/zip;base64,${site.toString('base64')}`);
-  const made = await lessonPackage(source, 'lesson-text=abc.1', 'A & B');
-  const files = unzipSync(new Uint8Array(await /** @type {Blob} */ (made).arrayBuffer()));
-  assert.match(strFromU8(files['scenario.js']), /= "lesson-text=abc\.1";/);
-  assert.match(strFromU8(files['imsmanifest.xml']), /<title>A &amp; B<\/title>/);
-  assert.ok(files['embed.html'].length > 1e6);
+test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
+  const storage = createStorage();
+  const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
+  newer.saveLine('own-rule', 1, 'me.send(');
+  older.save(lessonAt('own-rule', 0), 5);
+  older.leave();
+  assert.deepEqual(newer.of('own-rule').lines, { 1: 'me.send(' });
 });
 
 const GUIDE = ['teaching', 'lessons']
@@ -449,7 +399,7 @@ test('every frame and every button that the guide for lecturers names is there',
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
     const { searchParams, hash } = new URL(address, 'https://example.org');
-    assert.deepEqual(readPresentation(searchParams, {}).problems, []);
+    assert.deepEqual(noticesOfParameters(searchParams, INITIAL_STATE), []);
     const place = lessonIn(hash.slice(1));
     if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);

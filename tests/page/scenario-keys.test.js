@@ -7,7 +7,10 @@ import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { allowedText, helpOf } from '../../www/i18n/core.js';
 import { describe } from './support/core.js';
-import { table } from './support/message-tables.js';
+
+/** A table in Markdown. @param {string[]} heads @param {string[][]} rows */
+const table = (heads, rows) =>
+  [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
 
 /** @import { Param } from '../../www/pkg/types.js' */
 

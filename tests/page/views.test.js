@@ -1,4 +1,4 @@
-// The list of views. Panels, links and embeds all read it, so a view that is added to the
+// The list of views. Panels, links and frames all read it, so a view that is added to the
 // list works everywhere.
 
 import assert from 'node:assert/strict';

@@ -34,6 +34,7 @@ export function mount(el, store, { commands, announce }) {
   function drop(event) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
+    show(false);
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
     else store.dispatch(showNotice('E_FILE', t('file-only-one')));
@@ -46,7 +47,5 @@ export function mount(el, store, { commands, announce }) {
 
   document.addEventListener('dragover', over);
   document.addEventListener('dragleave', leave);
-  // The lesson editor takes pictures, and stops their event.
-  document.addEventListener('drop', () => show(false), true);
   document.addEventListener('drop', drop);
 }

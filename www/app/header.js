@@ -3,26 +3,24 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { canPrint } from '../lessons/index.js';
-import { hasPart } from '../store/state.js';
+import { isFramed } from '../platform/browser.js';
+import { linkTo } from '../store/link.js';
 import { inputValue, defineView } from '../ui/view.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
-import { wholePageLink } from './frame-header.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
 
 /** @import { LanguageMenu } from '../i18n/preference.js' */
-/** @import { Lessons } from '../lessons/index.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { DialogName, State, Theme } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {{ commands: Commands, languageMenu: LanguageMenu | null, href: () => string,
- *   lessons: Lessons }} Services `href` returns the whole page's address */
+/** @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services
+ *   `href` returns the address that links are made of */
 
 /** Dialogs that have a button where the page is wide, and else an item in the menu. */
 const WIDE_TOOLS = { export: icons.download, embed: icons.code };
@@ -36,26 +34,34 @@ const select = (name, choices, choose) => html`<label class="more-choice">
   <span>${t(`header-${name}`)}</span><select class="field ${name}" data-action=${name}
     @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
 
-/** @param {State} state @param {Store} store @param {LanguageMenu | null} languageMenu */
+/** @param {State} state @param {Store} store @param {LanguageMenu} languageMenu */
 function preferences({ theme }, { dispatch }, languageMenu) {
   const themes = options(THEMES, theme, (name) => t(`header-theme.${name}`));
-  const languages = Object.entries(languageMenu?.all ?? {}).map(
+  const languages = Object.entries(languageMenu.all).map(
     ([tag, name]) =>
-      html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu?.now}>${name}</option>`,
+      html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu.now}>${name}</option>`,
   );
   return [
     select('theme', themes, (name) =>
       dispatch({ type: 'theme', theme: /** @type {Theme} */ (name) }),
     ),
-    languageMenu && select('language', languages, languageMenu.change),
+    select('language', languages, languageMenu.change),
   ];
 }
 
+/** The link out of a frame. A `srcdoc` has no address to link to.
+ * @param {State} state @param {string} href */
+function wholePageLink(state, href) {
+  const link = isFramed() && !href.startsWith('about:') && linkTo(href, state);
+  if (!link) return nothing;
+  return html`<a class="frame-open" href=${link} target="_blank" rel="noopener"
+    title=${t('header-frame-open-title')}>${t('header-frame-open')}</a>`;
+}
+
 /** @param {State} state @param {Store} store @param {Services} services */
-function menu(state, store, { commands, languageMenu, href, lessons }) {
+function menu(state, store, { commands, languageMenu, href }) {
   /** Opens a part of the page, by default a dialog. @param {string} part */
   function item(part, open = opener(store, part)) {
-    if (!hasPart(state, part)) return nothing;
     const click = () => {
       document.getElementById('more')?.hidePopover();
       open();
@@ -73,12 +79,9 @@ function menu(state, store, { commands, languageMenu, href, lessons }) {
   return html`<button class="ghost" data-action="more" popovertarget="more"
       title=${t('header-more')}>${icons.dots}<span>${t('header-more')}</span></button>
     <div id="more" class="more-menu" popover aria-label=${t('header-more')}>
-      ${hasPart(state, 'openPage') ? wholePageLink(state, href()) : nothing}
+      ${wholePageLink(state, href())}
       ${item('algorithm', showAlgorithm)}${item('glossary')}${item('help')}
-      ${hasPart(state, 'guides') ? guides : nothing}
-      ${item('lessonEditor', lessons.edit)}${item('drafts')}
-      ${canPrint(state) ? item('cards', lessons.printCards) : nothing}
-      ${state.lesson ? item('notes', lessons.openNotes) : nothing}
+      ${guides}${item('drafts')}
       ${Object.keys(WIDE_TOOLS).map((part) => item(part))}
       ${fileInput(store, commands)}${preferences(state, store, languageMenu)}
     </div>`;
@@ -88,7 +91,6 @@ function menu(state, store, { commands, languageMenu, href, lessons }) {
 function header(state, store, services) {
   /** Opens a part of the page, by default a dialog. @param {string} part @param {unknown} icon */
   function button(part, icon, open = opener(store, part), action = part) {
-    if (!hasPart(state, part)) return nothing;
     const text = t(`header-open.${part}`);
     return html`<button class="ghost ${part in WIDE_TOOLS ? 'wide-only' : ''}" data-action=${action}
       aria-label=${text} title=${text} @click=${open}>${icon}<span>${text}</span></button>`;
@@ -109,16 +111,17 @@ function header(state, store, services) {
       <h1 class="crumb-title"><bdi>${title}</bdi></h1>
     </nav>
     <div class="header-tools">
-      ${hasPart(state, 'settings') ? settings : nothing}
+      ${settings}
       ${Object.entries(WIDE_TOOLS).map(([part, icon]) => button(part, icon))}
       ${button('lessons', icons.book)}${button('gallery', icons.tents)}
       ${button('ownProgram', icons.pencil, openProgram, 'own-program')}
-      ${menu(state, store, services)}${hasPart(state, 'share') ? share : nothing}
-    </div>`;
+      ${menu(state, store, services)}${share}
+    </div>
+    ${wholePageLink(state, services.href())}`;
 }
 
 /** The link to the whole page holds the playhead. @param {State} state */
-const linkedTick = (state) => hasPart(state, 'openPage') && state.t;
+const linkedTick = (state) => isFramed() && state.t;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({

@@ -1,7 +1,8 @@
 // The keyboard shortcuts, in one table: the event handler and the help dialog read it.
 
 import { html } from 'lit';
-import { hasPart, SPEEDS } from '../store/state.js';
+import { isFramed } from '../platform/browser.js';
+import { SPEEDS } from '../store/state.js';
 import { openTab, TABS } from '../views/index.js';
 import { stepFrom } from '../views/narration/step.js';
 import { t } from '../i18n/index.js';
@@ -10,7 +11,7 @@ import { t } from '../i18n/index.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Action, State } from '../store/state.js' */
 
-/** The keys of each action. Where an action is named like a part of the page, it needs that part. */
+/** The keys of each action. */
 const SHORTCUTS = {
   play: [' '],
   next: ['ArrowRight', 'PageDown'],
@@ -32,6 +33,17 @@ const SHORTCUTS = {
 };
 /** @typedef {keyof typeof SHORTCUTS} Shortcut */
 const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
+/** The others belong to the parts that a frame with few controls hides. */
+const WITH_FEW_CONTROLS = [
+  'play',
+  'next',
+  'previous',
+  'start',
+  'end',
+  'slower',
+  'faster',
+  'escape',
+];
 
 /** What Escape closes: first the question “Why?”, then the selection, then the settings.
  * @param {State} state @returns {Action} */
@@ -56,8 +68,8 @@ function actionsOf(store, commands) {
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
     tab: (key) => openTab(store, TABS[Number(key) - 1]),
-    undo: () => hasPart(state, 'undo') && commands.undo(),
-    redo: () => hasPart(state, 'undo') && commands.redo(),
+    undo: () => !state.lesson && commands.undo(),
+    redo: () => !state.lesson && commands.redo(),
     gallery: () => dispatch({ type: 'dialog', dialog: 'gallery' }),
     settings: () => dispatch({ type: 'settings', open: !state.settingsOpen }),
     share: () => dispatch({ type: 'dialog', dialog: 'share' }),
@@ -112,7 +124,7 @@ export function chordOf(event) {
 
 /** Whether Page Up and Page Down turn the pages of a lesson, or of slides that contain this page.
  * @param {Store} store */
-const turnsPages = (store) => store.state().lesson !== null || window.parent !== window;
+const turnsPages = (store) => store.state().lesson !== null || isFramed();
 
 /** @param {Store} store @param {Commands} commands */
 export function listen(store, commands) {
@@ -121,6 +133,7 @@ export function listen(store, commands) {
     const key = chordOf(event);
     const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
     if (!shortcut) return;
+    if ('few' in document.documentElement.dataset && !WITH_FEW_CONTROLS.includes(shortcut)) return;
     event.preventDefault();
     actionsOf(store, commands)[shortcut](key);
   });
@@ -132,9 +145,9 @@ const labelOf = (chord) =>
     .replace(' ', 'Space')
     .replace(/\w+/g, (key) => (key.length > 1 ? t(`keyboard-key.${key}`) : key.toUpperCase()));
 
-/** The list of shortcuts. @param {Store} store */
-export function help(store) {
-  const rows = NAMES.filter((name) => hasPart(store.state(), name)).map(
+/** The list of shortcuts. */
+export function help() {
+  const rows = NAMES.map(
     (name) => html`<div><dt>${SHORTCUTS[name].map((key) => html`<kbd>${labelOf(key)}</kbd>`)}</dt>
       <dd>${t(`keyboard-action.${name}`)}</dd></div>`,
   );

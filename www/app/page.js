@@ -1,8 +1,6 @@
 // Creates the store and the commands, and mounts each part in its element.
-// app/site.js starts the page as a site, embed/page.js in an iframe.
 
 import { Client } from '../worker/client.js';
-import { inlinedCore } from '../worker/index.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
 import * as selectionLink from './selection-link.js';
 import * as settingsPanel from '../ui/settings.js';
@@ -18,13 +16,13 @@ import { sameRun } from '../trace/scenario.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
 import { mountWarning } from '../ui/drafts.js';
-import { setTimer, sleep } from '../platform/browser.js';
+import { isFramed, setTimer, sleep } from '../platform/browser.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
-import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
+import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
@@ -47,15 +45,11 @@ import * as timeline from '../views/timeline.js';
 /** @import { State } from '../store/state.js' */
 
 /**
- * @typedef {object} PageOptions what differs between the site and a frame
+ * @typedef {object} PageOptions
  * @property {Engine} engine
  * @property {Partial<State>} initialState what the state begins with
  * @property {() => string} href the address that links are made of
- * @property {Record<string, string>} thumbnails the addresses of the gallery's pictures, by file
- * @property {LanguageMenu | null} languageMenu the languages to choose from
- * @property {typeof reduce} [reduce] replaces the usual reducer
- * @property {(callback: (now: number) => void) => void} [requestFrame] replaces
- *   requestAnimationFrame
+ * @property {LanguageMenu} languageMenu the languages to choose from
  */
 
 /** The longest wait for the first run before the page is shown without it. */
@@ -78,9 +72,8 @@ function createHintFinder() {
   };
 }
 
-/** Whether the page is in a sandbox. It may forbid downloads, and the page cannot find out.
- * @param {Window} scope */
-const isSandboxed = (scope) => scope.parent !== scope && scope.origin === 'null';
+/** Whether the page is in a sandbox. It may forbid downloads, and the page cannot find out. */
+const isSandboxed = () => isFramed() && window.origin === 'null';
 
 /** Shows the title of the run as the title of the window. @param {Store} store */
 function syncWindowTitle(store) {
@@ -92,76 +85,47 @@ function syncWindowTitle(store) {
   });
 }
 
-/** The functions that mount the parts of the page.
- * @param {Store} store @param {Commands} commands @param {Lessons} lessons
- * @param {Scheduler} scheduler @param {Documents} documents
- * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
- * @returns {Record<string, () => void>} */
-function partsOfPage(
-  store,
-  commands,
-  lessons,
-  scheduler,
-  documents,
-  { href, thumbnails, languageMenu },
-) {
+/** @param {Store} store
+ * @param {PageOptions & { commands: Commands, lessons: Lessons, scheduler: Scheduler,
+ *   documents: Documents }} services */
+function mountParts(store, { commands, lessons, scheduler, documents, href, languageMenu }) {
   const announce = createAnnouncer(byId('live-region'), setTimer);
-  return {
-    unsaved: () =>
-      mountWarning(byId('unsaved'), { documents, unsavedAnswers: lessons.unsavedAnswers }),
-    keyboard: () => keys.listen(store, commands),
-    header: () => header.mount(byId('header'), store, { commands, languageMenu, href, lessons }),
-    stage: () => stage.mount(byId('stage'), store, { commands, defer: scheduler.paint }),
-    toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store, { commands }),
-    placeholder: () => placeholder.mount(byId('placeholder'), store),
-    narration: () =>
-      narration.mount(byId('narration'), store, {
-        commands,
-        announce,
-        hintFor: createHintFinder(),
-      }),
-    selectionLink: () => selectionLink.mount(byId('selection-link'), store),
-    drop: () => drop.mount(byId('file-drop'), store, { commands, announce }),
-    verdicts: () => verdicts.mount(byId('verdicts'), store),
-    timeline: () => timeline.mount(byId('timeline'), store),
-    undo: () => undo.mount(byId('undo'), store, { commands }),
-    panel: () => panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY }),
-    settings: () => settingsPanel.mount(byId('settings-panel'), store, commands),
-    dialog: () =>
-      dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
-        commands,
-        thumbnails,
-        href,
-        lessonList: lessons.list,
-        keyboardHelp: () => keys.help(store),
-        documents,
-        openDraft: (draft) =>
-          draft.kind === 'lesson'
-            ? lessons.edit(draft)
-            : commands.openProgramDraft(draft).then(panel.scrollToPanel),
-        saved: isSandboxed(window) ? t('file-sandboxed') : '',
-      }),
-  };
+  mountWarning(byId('unsaved'), documents);
+  keys.listen(store, commands);
+  header.mount(byId('header'), store, { commands, languageMenu, href });
+  stage.mount(byId('stage'), store, { commands, defer: scheduler.paint });
+  stageToolbar.mount(byId('stage-toolbar'), store, { commands });
+  placeholder.mount(byId('placeholder'), store);
+  narration.mount(byId('narration'), store, { commands, announce, hintFor: createHintFinder() });
+  selectionLink.mount(byId('selection-link'), store);
+  drop.mount(byId('file-drop'), store, { commands, announce });
+  verdicts.mount(byId('verdicts'), store);
+  timeline.mount(byId('timeline'), store);
+  undo.mount(byId('undo'), store, { commands });
+  panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY });
+  settingsPanel.mount(byId('settings-panel'), store, commands);
+  dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
+    commands,
+    href,
+    lessonList: lessons.list,
+    documents,
+    openDraft: (draft) => commands.openProgramDraft(draft).then(panel.scrollToPanel),
+    saved: isSandboxed() ? t('file-sandboxed') : '',
+  });
 }
 
 /**
  * @param {PageOptions} options
- * @returns {{ store: Store, commands: Commands, lessons: Lessons, documents: Documents,
+ * @returns {{ store: Store, commands: Commands, lessons: Lessons,
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function createPage(options) {
   const { client, environment } = options.engine;
-  const scheduler = createScheduler(
-    options.requestFrame ?? ((callback) => requestAnimationFrame(callback)),
-  );
-  const store = createStore(
-    options.reduce ?? reduce,
-    { ...INITIAL_STATE, ...options.initialState },
-    scheduler.paint,
-  );
+  const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
+  const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
   client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-  applyTheme(store, window);
+  applyTheme(store);
   allowTranslation();
   // The bundler sends this event for every `import()` that fails.
   window.addEventListener('vite:preloadError', () =>
@@ -177,29 +141,23 @@ export function createPage(options) {
     client,
     otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
-    // embed.html has no editor, so it shows the program of its run and never a draft.
-    programDrafts: (inlinedCore(document) ? createDocuments(null) : documents).python,
-    openAnswers: (file) => lessons.openAnswers(file),
-    openLesson: (text) => lessons.openText(text),
+    programDrafts: documents.programs,
+    openLesson: (text) => lessons.openFile(text),
   });
   startPlayer(store, scheduler, () => reducedMotion.matches);
   syncWindowTitle(store);
   const lessons = createLessons(byId('lesson'), store, {
     commands,
     documents,
-    href: options.href,
   });
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
-    const all = Object.entries(
-      partsOfPage(store, commands, lessons, scheduler, documents, options),
-    );
-    for (const [name, mountPart] of all) if (hasPart(store.state(), name)) mountPart();
+    mountParts(store, { commands, lessons, scheduler, documents, ...options });
     document.body.dataset.mounted = '';
   }
-  return { store, commands, lessons, documents, mount };
+  return { store, commands, lessons, mount };
 }
 
 /** Whether this browser can compute runs; if not, the page says what it needs. */

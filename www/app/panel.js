@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
 import { whyBar } from '../ui/why.js';
-import { activeView, openTab, TABS, viewInTab, viewsOf, viewTitle } from '../views/index.js';
+import { activeView, openTab, TABS, viewsOf, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
@@ -29,11 +29,10 @@ function moveFocus(event) {
   next?.click();
 }
 
-/** A frame has no tab whose views are all hidden. @param {Store} store @param {ViewEntry} active */
+/** @param {Store} store @param {ViewEntry} active */
 function tabList(store, active) {
-  const tabs = TABS.filter((tab) => viewInTab(store.state(), tab));
   return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
-    ${tabs.map(
+    ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
         aria-selected=${tab === active.tab} tabindex=${tab === active.tab ? 0 : -1}
         @click=${() => openTab(store, tab)}>${t(`tab-${tab}`)}</button>`,
@@ -80,7 +79,7 @@ export const mount = defineView(({ el, store }, services) => {
   }
 
   return {
-    reads: ['view', 'preview', 'hiddenParts', 'why', ({ map }) => map.fullWidth],
+    reads: ['view', 'preview', 'why', ({ map }) => map.fullWidth],
     render(state) {
       const active = activeView(state);
       return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, active)}

@@ -1,4 +1,4 @@
-// The page as a site of its own. The address names the scenario, and changes with it.
+// Starts the page. Its address names the scenario, and changes with it unless the page is in a frame.
 
 import { languageMenuOf } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
@@ -12,20 +12,18 @@ import {
   viewOptionsOf,
   readViewOptions,
 } from '../store/link.js';
+import { followParameters, withoutFrameParameters } from './frame.js';
 import { isSupported, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
-import { setTimer } from '../platform/browser.js';
+import { addressOfPage as href, isFramed, setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
-import { THUMBNAILS } from '../scenarios/thumbnails.js';
-import { firstTheme, rememberTheme } from './theme.js';
+import { firstTheme } from './theme.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
-
-const href = () => window.location.href;
 
 /** @param {string} text @returns {boolean} whether it is the id of a part of the page */
 const isElementId = (text) => document.getElementById(text) !== null;
@@ -51,14 +49,6 @@ async function openAddress({ openRun, openAssignment }, lessons) {
   return openRun(named || GALLERY[0].text, { from: 'link', notice });
 }
 
-/** Whether a reload or Back has led to the text of a lesson. Its editor then opens again. */
-function isReturnToLesson() {
-  const [entry] = /** @type {PerformanceNavigationTiming[]} */ (
-    performance.getEntriesByType('navigation')
-  );
-  return entry?.type !== 'navigate' && Boolean(lessonIn(readLink(href()).text)?.packed);
-}
-
 /** Follows an item once its run is there. @param {Store} store @param {number} item */
 function followWhenReady(store, item) {
   const stop = store.subscribe(({ phase }) => {
@@ -68,8 +58,9 @@ function followWhenReady(store, item) {
   });
 }
 
-/** Shows the page, where this browser can. @param {Engine} engine */
-export function startSite(engine) {
+/** Shows the page, where this browser can.
+ * @param {Engine} engine @param {URLSearchParams} query of its address */
+export function startSite(engine, query) {
   if (!isSupported()) return;
   const { followedItem = null, ...viewSettings } = readViewOptions(href());
   /** The address of what is shown now, with its view options. @returns {string} */
@@ -77,28 +68,28 @@ export function startSite(engine) {
     const state = store.state();
     return (state.scenario && addressOf(href(), linkText(state), viewOptionsOf(state))) || href();
   }
-  const { store, commands, lessons, documents, mount } = createPage({
+  const { store, commands, lessons, mount } = createPage({
     engine,
-    initialState: { theme: firstTheme(window), ...viewSettings },
-    href,
-    thumbnails: THUMBNAILS,
+    initialState: { theme: firstTheme(query), ...viewSettings },
+    href: () => withoutFrameParameters(href()),
     languageMenu: languageMenuOf(window, () => currentAddress()),
   });
-  rememberTheme(store, window);
-  const writeAddress = syncHistory(store, {
-    href,
-    setTimer,
-    write: ({ href: next, text, isNew }) =>
-      isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
-  });
+  followParameters(store, query);
+  // The entries of a frame would be in the history of the page around it.
+  const writeAddress = isFramed()
+    ? null
+    : syncHistory(store, {
+        href,
+        setTimer,
+        write: ({ href: next, text, isNew }) =>
+          isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
+      });
   if (followedItem !== null) followWhenReady(store, followedItem);
-  if (!isReturnToLesson()) documents.lesson.select(null);
-  const draft = documents.lesson.current();
-  mount(draft ? lessons.edit(draft) : openAddress(commands, lessons));
+  mount(openAddress(commands, lessons));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
     // A link to a part of the page names no scenario.
-    if (isElementId(text)) writeAddress();
+    if (isElementId(text)) writeAddress?.();
     else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);
   });
 }

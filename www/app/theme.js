@@ -13,29 +13,21 @@ export const THEMES = ['auto', 'light', 'dark'];
 /** @param {unknown} value @returns {value is Theme} */
 const isTheme = (value) => THEMES.some((theme) => theme === value);
 
-/** @param {Window} scope @returns {Theme} from the address, else from the last visit */
-export function firstTheme(scope) {
-  const requested = new URL(scope.location.href).searchParams.get('theme');
-  const stored = attempt(() => scope.localStorage.getItem(KEY));
-  return [requested, stored].find(isTheme) ?? 'auto';
-}
+/** @param {URLSearchParams} query @returns {Theme} from the address, else from the last visit */
+export const firstTheme = (query) =>
+  [query.get('theme'), attempt(() => localStorage.getItem(KEY))].find(isTheme) ?? 'auto';
 
-/** @param {Store} store @param {Window} scope @returns {() => void} stop */
-export function applyTheme(store, scope) {
-  const root = scope.document.documentElement;
+/** Shows the theme of the state, and stores each change for the next visit. @param {Store} store */
+export function applyTheme(store) {
+  const root = document.documentElement;
   const apply = (/** @type {Theme} */ theme) => {
     if (theme === 'auto') delete root.dataset.theme;
     else root.dataset.theme = theme;
   };
   apply(store.state().theme);
-  return store.subscribe((state, before) => {
-    if (state.theme !== before.theme) apply(state.theme);
-  });
-}
-
-/** For the next visit. @param {Store} store @param {Window} scope @returns {() => void} stop */
-export function rememberTheme(store, scope) {
-  return store.subscribe(({ theme }, before) => {
-    if (theme !== before.theme) attempt(() => scope.localStorage.setItem(KEY, theme));
+  store.subscribe(({ theme }, before) => {
+    if (theme === before.theme) return;
+    apply(theme);
+    attempt(() => localStorage.setItem(KEY, theme));
   });
 }

@@ -7,7 +7,7 @@ import { t } from './index.js';
 const KEY = 'bivouac-language';
 
 /** @param {string | null} tag such as de-CH @returns {string | undefined} de-CH, or else de */
-function supported(tag) {
+export function supportedLanguage(tag) {
   const find = (/** @type {string | undefined} */ wanted) =>
     Object.keys(LANGUAGES).find((language) => language.toLowerCase() === wanted?.toLowerCase());
   return find(tag ?? '') ?? find(tag?.split('-')[0]);
@@ -26,7 +26,7 @@ function remembered(scope) {
 /** @param {Window} scope @param {URLSearchParams} query @returns {string} */
 export function languageOf(scope, query) {
   const tags = [query.get('lang'), remembered(scope), ...(scope.navigator.languages ?? [])];
-  return tags.map(supported).find(Boolean) ?? 'en';
+  return tags.map(supportedLanguage).find(Boolean) ?? 'en';
 }
 
 /** Translates the texts of index.html, and its labels for screen readers.

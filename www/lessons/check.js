@@ -116,7 +116,7 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
 
 /** Reads a text without asking the core. @param {string} text @returns {Reading} */
-export function tryLesson(text) {
+function tryLesson(text) {
   try {
     return { lesson: parseLesson(text), problems: [] };
   } catch (error) {

@@ -6,62 +6,24 @@ import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { current } from '../store/history.js';
 import { typeset } from '../markdown/parse.js';
-import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
+import { fnv1a } from '../store/share-link.js';
+import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
-import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
+import { fewestLies, problemsOfAnswers, readLesson, reasonOf, solutionOf } from './check.js';
 import { worldScenario } from './show.js';
-import { withoutNotes } from './notes.js';
-import {
-  answerTo,
-  isAnswer,
-  isRight,
-  lessonId,
-  settingsText,
-  tasksOf,
-  withSettings,
-} from './tasks.js';
+import { answerTo, withSettings } from './tasks.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { LessonState, Result, Results } from '../store/lesson-state.js' */
+/** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
+/** @import { Reading } from './check.js' */
 /** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
 /** @typedef {{ commands: Commands, progress: Progress,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services */
 /** @typedef {ReturnType<typeof createOpener>} Opener */
-
-/** Keeps the results in the state equal to the stored ones, which other tabs change too.
- * @param {Store} store @param {Services} services @param {() => Lesson | null} current */
-function followResults(store, { commands, progress }, current) {
-  progress.subscribe(() => {
-    const { lesson } = store.state();
-    if (!lesson) return;
-    const { results } = progress.of(lesson.name);
-    if (JSON.stringify(results) === JSON.stringify(lesson.results)) return;
-    store.dispatch({ type: 'lesson', change: { results } });
-  });
-
-  /** Marks the answers that the core has not marked yet, for example because the page closed. */
-  async function markPending() {
-    const { name = '', tasks = [] } = store.state().lesson ?? {};
-    const steps = current()?.steps ?? [];
-    for (const { id, step } of tasks) {
-      const { given, right } = progress.of(name).results[id] ?? {};
-      if (right !== null || !given) continue;
-      progress.record(name, id, { given, right: await isRight(steps[step], given, commands) });
-    }
-  }
-
-  /** Takes the results of an earlier visit. @param {Results} results */
-  async function restore(results) {
-    const { lesson } = store.state();
-    if (lesson) progress.restore(lesson.name, results);
-    await markPending();
-  }
-  return { markPending, restore };
-}
 
 /**
  * Opens a run of a step. If the step has worlds, they are computed instead, and the longest of them
@@ -91,12 +53,9 @@ async function openStepRun(store, commands, step, scenario, play = false) {
 }
 
 /** @param {Store} store @param {Services} services */
-export function createOpener(store, services) {
-  const { commands, loadLesson, progress } = services;
+export function createOpener(store, { commands, loadLesson, progress }) {
   /** @type {Lesson | null} null: the text has mistakes */
   let lesson = null;
-  let text = '';
-  const { markPending, restore } = followResults(store, services, () => lesson);
 
   /** Shows a step of the open lesson, with its run at the start. @param {number} at
    * @param {Partial<LessonState>} [change] */
@@ -124,7 +83,6 @@ export function createOpener(store, services) {
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'layout', layout: INITIAL_STATE.layout });
     await openStepRun(store, commands, lesson.steps[index], scenario);
-    markPending();
     if (!goal?.against) return;
     const { answer } = await commands.ask(fewestLies(goal.against), withoutMoment(scenario).plain);
     if (lesson?.steps[store.state().lesson?.step ?? -1]?.goal === goal) {
@@ -141,31 +99,27 @@ export function createOpener(store, services) {
       name,
       packed: '',
       problems: [],
-      tasks: tasksOf(lesson),
-      results: progress.of(name).results,
     });
   }
 
-  /** Opens a text, or shows what is wrong with it. If it is a draft with mistakes, the lesson on
-   * the page does not change. Nor does it if the editor has closed in the meantime.
-   * @param {string} next @param {number} [at] @param {boolean} [isDraft] */
-  async function openText(next, at = 0, isDraft = false) {
-    const found = await readLesson(next, commands);
-    const { problems } = found;
-    if (isDraft && (problems.length > 0 || !store.state().lesson?.editing)) return problems;
-    text = next;
-    ({ lesson } = found);
-    const name = lesson ? lessonId(lesson) : 'text';
-    const own = {
-      name,
-      packed: pack(withoutNotes(text)),
-      problems,
-      tasks: lesson ? tasksOf(lesson) : [],
-      results: progress.of(name).results,
-    };
+  /** Opens a text, or shows what is wrong with it.
+   * @param {string} text @param {number} at @param {Reading} reading */
+  async function openReading(text, at, { lesson: read, problems }) {
+    lesson = problems.length === 0 ? read : null;
+    const own = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
     if (lesson) await go(at, own);
     else store.dispatch({ type: 'lesson', change: { ...own, step: 0, phase: 'done' } });
-    return problems;
+  }
+
+  /** Opens the text of a link. @param {string} text @param {number} at */
+  const openText = async (text, at) => openReading(text, at, await readLesson(text, commands));
+
+  /** Opens the file of an author, for whom the core also checks the answers and the solutions.
+   * @param {string} text */
+  async function openFile(text) {
+    const reading = await readLesson(text, commands);
+    if (reading.lesson) reading.problems = await problemsOfAnswers(reading.lesson, commands);
+    await openReading(text, 0, reading);
   }
 
   /** The settings that reach the goal of the current step.
@@ -175,23 +129,7 @@ export function createOpener(store, services) {
     return goal ? solutionOf(goal, withoutMoment(scenario).plain, commands) : {};
   }
 
-  /** Forgets the answers, for the next student at the same computer. */
-  function startAgain() {
-    progress.forget(store.state().lesson?.name ?? '');
-    return go(0);
-  }
-
-  return {
-    open,
-    openText,
-    solution,
-    go,
-    startAgain,
-    markPending,
-    restore,
-    lesson: () => lesson,
-    text: () => text,
-  };
+  return { open, openText, openFile, solution, go, lesson: () => lesson };
 }
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
@@ -209,13 +147,6 @@ const isShown = ({ lesson, phase, t, ticks }) =>
 /** Whether the reader went to the end of the run. @param {State} state @param {number} from */
 const hasSkipped = ({ t, ticks }, from) => t !== from && t >= ticks;
 
-/** @param {Progress} progress @param {LessonState} lesson at the step with the task
- * @param {Result} result */
-function record(progress, { name, tasks, step }, result) {
-  const task = tasks.find((one) => one.step === step);
-  if (task) progress.record(name, task.id, result);
-}
-
 /** @param {Store} store @param {Opener} opener @param {Progress} progress */
 function finishStep(store, opener, progress) {
   store.dispatch({ type: 'lesson', change: { phase: 'done' } });
@@ -224,13 +155,12 @@ function finishStep(store, opener, progress) {
 }
 
 /** Shows the solution of a goal, unless the reader has left or changed the step in the meantime.
- * @param {Store} store @param {Opener} opener @param {Progress} progress
+ * @param {Store} store @param {Opener} opener
  * @param {(changes: Record<string, string>) => Promise<void>} change */
-async function solve(store, opener, progress, change) {
+async function solve(store, opener, change) {
   const { lesson } = store.state();
   const solution = await opener.solution();
   if (!lesson || store.state().lesson?.settings !== lesson.settings) return;
-  record(progress, lesson, { given: null, right: false });
   await change(solution);
 }
 
@@ -253,7 +183,7 @@ async function attempt(store, commands, step, { value, label }) {
 /** @param {State} state @param {readonly string[]} names @returns {string | null} */
 function nextLesson(state, names) {
   const index = names.indexOf(state.lesson?.name ?? '');
-  return index >= 0 && hasPart(state, 'practice') ? (names[index + 1] ?? null) : null;
+  return index >= 0 ? (names[index + 1] ?? null) : null;
 }
 
 /** Closes the lesson. Its run stays on the page.
@@ -282,7 +212,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
 
-  /** Stores the guess at once, and then plays the run that shows the answer.
+  /** Takes a guess, and plays the run that shows the answer.
    * @param {string | null} guess null: the audience has guessed */
   async function answer(guess) {
     const { question } = step();
@@ -290,12 +220,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
     const [asked, { t }] = [state(), store.state()];
-    record(progress, asked, { given: guess, right: guess === null ? false : null });
     const found = await answerTo(question, scenario, commands).catch(reasonOf);
-    if (typeof found !== 'string') {
-      record(progress, asked, { given: guess, right: isAnswer(question, guess, found.answer) });
-      opener.markPending();
-    }
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
     // If the reader answers before the run is ready, it is opened again.
@@ -319,7 +244,6 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await commands.ask(goal.want, changed).catch(reasonOf);
     const isReached = typeof found !== 'string' && found.answer === 'yes';
-    if (isReached) record(progress, tried, { given: settingsText(settings), right: true });
     if (hasMovedOn(tried)) return;
     // The line of the reader may have errors.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
@@ -333,7 +257,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
-    return next ? attempt(store, commands, step(), next) : solve(store, opener, progress, change);
+    return next ? attempt(store, commands, step(), next) : solve(store, opener, change);
   }
 
   store.subscribe((now, before) => {

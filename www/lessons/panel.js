@@ -8,17 +8,14 @@ import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { stepShows } from '../store/lesson-state.js';
-import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
-import { homeworkCode } from './homework.js';
 import { answerButton, outcome } from './templates.js';
 import { LESSONS } from './list.js';
 import { runsPart } from './runs.js';
 import * as unplaced from './unplaced.js';
-import { copyText } from '../platform/browser.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
@@ -35,7 +32,7 @@ const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}<
 
 /** @param {Step} step @param {LessonState} lesson @param {LessonControl} control */
 function programPart({ scenario, goal }, lesson, control) {
-  const { name, step, tasks, settings } = lesson;
+  const { name, step, settings } = lesson;
   const program = programIn(scenario);
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
@@ -46,20 +43,20 @@ function programPart({ scenario, goal }, lesson, control) {
       : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
   }
   const [before, indent, after] = aroundGap(program);
-  const task = tasks.find((one) => one.step === step)?.id ?? '';
   // A later task begins with the line of the one before it.
-  const { lines = {} } = control.progress.of(name);
-  const earlier = tasks.findLast((one) => one.step <= step && one.id in lines);
-  const line = settings[MISSING_LINE] ?? (earlier ? lines[earlier.id] : '');
+  const earlier = Object.entries(control.progress.of(name).lines).findLast(
+    ([at]) => Number(at) <= step,
+  );
+  const line = settings[MISSING_LINE] ?? earlier?.[1] ?? '';
   const typed = (/** @type {Event} */ { target }) =>
-    control.progress.saveLine(name, task, /** @type {HTMLInputElement} */ (target).value);
+    control.progress.saveLine(name, step, /** @type {HTMLInputElement} */ (target).value);
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
     control.change({ [MISSING_LINE]: String(form.get(MISSING_LINE)) });
   };
   return keyed(
-    task,
+    `${name} ${step}`,
     html`<form class="lesson-program" @submit=${submit}>${code(before)}
     <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
       aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
@@ -178,25 +175,6 @@ function questionPart(question, lesson, control, store) {
     <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
 }
 
-/** Says which result counts, if the task was done before.
- * @param {Question | null} question @param {LessonState} lesson */
-function earlierResult(question, { tasks, results, step, phase, guess }) {
-  const result = results[tasks.find((task) => task.step === step)?.id ?? ''];
-  const isOpen = phase === 'asking' || phase === 'trying';
-  if (!result || (!isOpen && result.given !== null && (!question || result.given === guess))) {
-    return nothing;
-  }
-  const label = question?.answers.find(({ value }) => value === result.given)?.label;
-  const given = label ? drawText(label) : question && result.given;
-  return html`<p class="quiet small" data-figure="earlier">${
-    result.given === null
-      ? t('lesson-was-shown')
-      : question
-        ? t('lesson-first-counts')
-        : t('lesson-was-reached')
-  } ${given}</p>`;
-}
-
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
 function stepper({ key, range, label }, now, control) {
   const { min, max } = /** @type {{ min: number, max: number }} */ (range);
@@ -288,32 +266,6 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 /** @param {State} state */
 const hasEnded = ({ phase, t: now, ticks }) => phase === 'ready' && now >= ticks;
 
-/** The code that a student sends to the lecturer. The page never writes into these fields.
- * @param {LessonState} lesson @param {(() => void) | null} startAgain */
-function homeworkPart({ name, tasks, results }, startAgain) {
-  const write = async (/** @type {Event} */ { currentTarget }) => {
-    const form = /** @type {HTMLElement} */ (currentTarget).closest('.homework');
-    const [who, code] = form?.querySelectorAll('input') ?? [];
-    if (!who.value.trim()) return who.focus();
-    code.value = homeworkCode({ name, who: who.value.trim(), results });
-    code.select();
-    await copyText(code.value);
-  };
-  const done = tasks.filter(({ id }) => results[id]).length;
-  return html`<div class="homework"><p>${t('homework-tasks-done', { done, all: tasks.length })}</p>
-    <label>${t('homework-your-name')}
-      <input class="field" autocomplete="name" maxlength="80"></label>
-    <button class="primary" data-action="homework-code"
-      @click=${write}>${t('homework-make-code')}</button>
-    <label>${t('homework-code')} ${keyed(results, html`<input class="field" readonly>`)}</label>
-    <p class="quiet small">${t('homework-code-note')}</p>
-    ${
-      startAgain &&
-      html`<button class="plain link" data-action="lesson-start-again"
-      @click=${startAgain}>${t('homework-start-again')}</button>`
-    }</div>`;
-}
-
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
  * @param {Store} store */
 function foot({ step, phase, guess }, steps, control, store) {
@@ -338,7 +290,7 @@ function foot({ step, phase, guess }, steps, control, store) {
     ${last && !next ? nothing : forward}</footer>`;
 }
 
-/** @type {Mount<LessonControl & { edit: () => void }>} */
+/** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
@@ -351,16 +303,11 @@ export const mount = defineView(({ el, store }, control) => {
     if (lesson && lesson.problems.length > 0) {
       return html`<div class="lesson-inner">${head(lesson, t('lesson-own-lesson'), 0, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
-        ${problemList(lesson.problems)}
-        <div><button data-action="edit-lesson" @click=${control.edit}>${t(
-          'lesson-edit',
-        )}</button></div></div>`;
+        ${problemList(lesson.problems)}</div>`;
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
-    const { heading, text: body, question, goal, trial, homework } = step;
-    const isPractice = hasPart(state, 'practice');
-    const isMarked = !isPractice || text.steps.some((one) => one.homework);
+    const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
     const fault = store.run()?.report.output?.fault;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
@@ -372,8 +319,6 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
       ${runsPart(lesson.runSets, state.scenario, control.watch)}
       ${trial ? trialPart(trial, store, lesson, control) : nothing}
-      ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
-      ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
@@ -383,9 +328,8 @@ export const mount = defineView(({ el, store }, control) => {
     dispose: unplaced.mount(remarks, store),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
-      // After a step, the focus goes to the new heading. It does not move when the lesson opens, or
-      // while somebody writes the lesson.
-      if (step && shown && step !== shown && !lesson?.editing) {
+      // After a step, the focus goes to the new heading. It does not move when the lesson opens.
+      if (step && shown && step !== shown) {
         el.scrollTo(0, 0);
         // On a small screen the page scrolls, and the heading would stay behind the stage.
         el.ownerDocument.scrollingElement?.scrollTo(0, 0);

@@ -34,8 +34,6 @@ import { numberIn } from './tasks.js';
  * @property {Question | null} question
  * @property {Goal | null} goal
  * @property {Trial | null} trial
- * @property {boolean} homework it ends with a code for the lecturer
- * @property {RootContent[]} notes only for whoever presents the lesson
  */
 /**
  * A question that the core answers on the step's run, or whose answer the author gives.
@@ -130,8 +128,6 @@ const emptyStep = (node, before) => ({
   question: null,
   goal: null,
   trial: null,
-  homework: false,
-  notes: [],
 });
 
 /** Parts that give the reader something to do. */
@@ -170,10 +166,6 @@ function addToStep(step, node, report) {
       settings: [],
       line: lineOf(node),
     };
-  } else if (node.name === 'homework') {
-    step.homework = true;
-  } else if (node.name === 'notes' && node.type === 'containerDirective') {
-    step.notes.push(...node.children);
   } else {
     report(
       node,

@@ -1,13 +1,10 @@
-// The tasks of a lesson: which there are, and whether an answer is right.
+// The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
-import { toString } from 'mdast-util-to-string';
-import { runKey, withoutMoment, withParams, paramsOf } from '../trace/scenario.js';
+import { withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/index.js';
-import { fnv1a } from '../store/share-link.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */
-/** @import { Task } from '../store/lesson-state.js' */
-/** @import { Goal, Lesson, Question, Step } from './parse.js' */
+/** @import { Goal, Question } from './parse.js' */
 /** @import { Core } from './check.js' */
 
 // The settings that a reader changes to reach a goal, as text such as `n=7&m=2`, and the run with
@@ -16,9 +13,6 @@ import { fnv1a } from '../store/share-link.js';
 
 export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
-
-/** @param {Record<string, string>} settings @returns {string} */
-export const settingsText = (settings) => withParams('', settings);
 
 /** @param {string} program @returns {[string, string, string]} what stands before the missing line,
  *   its indentation, and what stands after it */
@@ -37,9 +31,8 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
 }
 
 /** Whether the reader can set every value of the solution.
- * @param {Pick<Goal, 'solution' | 'settings' | 'against'>} goal */
-export function isWithinReach({ solution, settings, against }) {
-  if (against) return Object.keys(paramsOf(solution)).join() === 'say';
+ * @param {Pick<Goal, 'solution' | 'settings'>} goal */
+export function isWithinReach({ solution, settings }) {
   return Object.entries(paramsOf(solution)).every(([key, value]) => {
     const setting = settings.find((one) => one.key === key);
     if (!setting) return false;
@@ -50,38 +43,6 @@ export function isWithinReach({ solution, settings, against }) {
       (range && Number(value) >= range.min && Number(value) <= range.max)
     );
   });
-}
-
-// The tasks of a lesson: its questions and goals. A task is identified by what it asks about which
-// run, and a lesson by its tasks. So answers stay valid when sentences, notes, the language or the
-// order of the steps change. Where the author gives the answer, only the words say what is asked.
-
-/** @param {unknown} value */
-const hash = (value) => fnv1a(JSON.stringify(value)).toString(36);
-
-/** @param {Lesson} lesson @returns {Task[]} */
-export function tasksOf({ steps }) {
-  /** @type {string[]} */
-  const hashes = [];
-  return steps.flatMap(({ question, goal, scenario }, step) => {
-    if (!question && !goal) return [];
-    const offered =
-      question?.answers.map(({ value }) => value) ?? goal?.settings.map(({ key }) => key);
-    const words = question?.right && [question.text, ...question.answers.map(({ label }) => label)];
-    const asked = words ? words.map((nodes) => toString(nodes).replace(/\s/g, '')) : question?.ask;
-    const id = hash([asked, goal?.want, offered?.sort(), runKey(scenario)]);
-    const repeats = hashes.filter((other) => other === id).length;
-    hashes.push(id);
-    return [{ id: repeats > 0 ? `${id}-${repeats}` : id, step }];
-  });
-}
-
-/** A lesson without tasks is identified by its runs. @param {Lesson} lesson */
-export function lessonId(lesson) {
-  const ids = tasksOf(lesson)
-    .map(({ id }) => id)
-    .sort();
-  return `text-${hash(ids.length > 0 ? ids : lesson.steps.map(({ scenario }) => scenario))}`;
 }
 
 /** A number with a decimal point or a decimal comma. It is also the `pattern` of a field. */
@@ -104,21 +65,4 @@ export function isAnswer({ answers, tolerance }, given, answer) {
   // In binary, 0.4 - 0.3 is a little more than 0.1.
   const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
   return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
-}
-
-/**
- * @param {Step} step @param {string} given an answer, or the settings for a goal
- * @param {Pick<Core, 'ask'>} core
- * @returns {Promise<boolean | null>} null if the core cannot compute it
- */
-export async function isRight({ question, goal, scenario: text }, given, core) {
-  const scenario = withoutMoment(text).plain;
-  try {
-    if (question)
-      return isAnswer(question, given, (await answerTo(question, scenario, core)).answer);
-    if (!goal || !isWithinReach({ ...goal, solution: given })) return false;
-    return (await core.ask(goal.want, withSettings(scenario, paramsOf(given)))).answer === 'yes';
-  } catch {
-    return null;
-  }
 }

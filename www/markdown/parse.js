@@ -29,12 +29,12 @@ import { shortened } from './source.js';
 const PLAIN = { disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] } };
 
 const LINK = /^(?:https?:\/\/|mailto:)\S/i;
-export const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
+const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
 /** A value in its colour: `:a[attack]`. Any other colon before a word, as in 3:1, is text. */
 const VALUE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its signs. So "$5 and $10" is text. */
 const DOLLARS = /^\$\s|\s\$$/;
-const OF_A_STEP = ['run', 'show', 'world', 'remark', 'homework'];
+const OF_A_STEP = ['run', 'show', 'world', 'remark'];
 
 /** @param {Positioned} node */
 export const lineOf = ({ position }) => position?.start.line ?? 1;

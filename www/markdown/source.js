@@ -26,10 +26,10 @@ export const shortened = (text) =>
   text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 
 /** @param {string} text */
-export const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 
 /** @param {string} line @param {string} fence the colons that opened a part */
-export const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
+const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
 
 /** @param {string[]} lines @param {typeof TEXT_MAX} limits @param {'text' | 'paragraph'} what
  * @param {number} line @returns {Problem[]} */

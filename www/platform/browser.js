@@ -1,4 +1,4 @@
-// Small services of the browser: timers, clipboard, downloads.
+// Small services of the browser: timers, the address, clipboard, downloads.
 
 /** @type {(task: () => void, ms: number) => unknown} for modules whose tests bring another clock */
 export const setTimer = (task, ms) => setTimeout(task, ms);
@@ -15,6 +15,13 @@ export function attempt(use) {
     return null;
   }
 }
+
+/** Whether the page is in a frame of another page. */
+export const isFramed = () => window.parent !== window;
+
+/** A `srcdoc` has no address, so the name of its frame holds the query and the fragment. */
+export const addressOfPage = () =>
+  location.protocol === 'about:' ? `about:srcdoc${window.name}` : location.href;
 
 /** @param {string} text @returns {Promise<boolean>} whether it is in the clipboard now */
 export async function copyText(text) {

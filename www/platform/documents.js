@@ -1,18 +1,17 @@
-// Stores what a reader makes: programs, lessons and answers. Each document is one record in
+// Stores what a reader makes: programs, and the progress in lessons. Each document is one record in
 // `localStorage`, which writes at once, so a tab can be closed at any moment. Records are not
 // cached, because another tab may change them. What the browser refuses to store stays in memory.
 
 import { attempt } from './browser.js';
 
 /**
- * @typedef {object} Draft a text that the reader typed
- * @property {'python' | 'lesson'} kind
+ * @typedef {object} Draft a program that the reader typed
  * @property {string} id changes whenever the draft is saved
  * @property {string} text
- * @property {string} base what the page showed beside it: a scenario, or a packed lesson
+ * @property {string} base the scenario that the page showed beside it
  * @property {number} time when it was saved, in ms since 1970
  */
-/** @typedef {Draft['kind'] | 'answers' | 'visit'} Kind */
+/** @typedef {'python' | 'answers' | 'visit'} Kind */
 /** @typedef {ReturnType<typeof createRecords>} Records */
 /** @typedef {ReturnType<typeof createDraftEditor>} DraftEditor */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
@@ -94,24 +93,25 @@ function createRecords(scope) {
   };
 }
 
-/** @param {Records} records @param {Draft['kind'][]} kinds @param {Records['ids']} [ids]
+/** @param {Records} records @param {string[]} [ids] of some of them
  * @returns {Draft[]} the newest first */
-const draftsOf = (records, kinds, ids = records.ids) =>
-  kinds
-    .flatMap((kind) => ids(kind).map((id) => records.read(kind, id)))
+const draftsOf = (records, ids = records.ids('python')) =>
+  ids
+    .map((id) => records.read('python', id))
     .filter((draft) => typeof draft?.text === 'string' && typeof draft.base === 'string')
     .sort((one, other) => other.time - one.time);
 
 /**
- * Saves the draft that is in an editor of this tab. `localStorage` has no locks, so a draft is
+ * Saves the draft that is in the editor of this tab. `localStorage` has no locks, so a draft is
  * never overwritten: each version gets a new id, and the version before is removed. If two tabs
  * change the same version, there are two drafts afterwards.
- * @param {Scope | null} scope @param {Records} records @param {Draft['kind']} kind
+ * @param {Scope | null} scope @param {Records} records
  */
-function createDraftEditor(scope, records, kind) {
+function createDraftEditor(scope, records) {
+  const kind = 'python';
   let id = attempt(() => scope?.sessionStorage.getItem(PREFIX + kind)) ?? '';
   /** The draft in the editor, also after a reload. @returns {Draft | null} */
-  const current = () => draftsOf(records, [kind], () => [id])[0] ?? null;
+  const current = () => draftsOf(records, [id])[0] ?? null;
 
   /** @param {Draft | null} draft null: the next text that is saved is a new draft */
   function select(draft) {
@@ -123,13 +123,12 @@ function createDraftEditor(scope, records, kind) {
   function save(text, base) {
     if (!text.trim()) return records.remove(kind, id);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
-    const draft = { kind, id: random.toString(36), text, base, time: Date.now() };
+    const draft = { id: random.toString(36), text, base, time: Date.now() };
     records.write(kind, draft.id, draft, id);
     return select(draft);
   }
 
   return {
-    current,
     select,
     save,
     /** Notes what the page shows now beside the draft, if there is one. @param {string} base */
@@ -140,7 +139,7 @@ function createDraftEditor(scope, records, kind) {
     /** The draft of this tab if it matches, else the newest that does.
      * @param {(draft: Draft) => boolean} matches */
     find: (matches) =>
-      [current(), ...draftsOf(records, [kind])].find((draft) => draft && matches(draft)) ?? null,
+      [current(), ...draftsOf(records)].find((draft) => draft && matches(draft)) ?? null,
   };
 }
 
@@ -149,9 +148,9 @@ export function createDocuments(scope) {
   const records = createRecords(scope);
   return {
     ...records,
-    /** @param {Records['ids']} [ids] of some of them */
-    drafts: (ids) => draftsOf(records, ['python', 'lesson'], ids),
-    python: createDraftEditor(scope, records, 'python'),
-    lesson: createDraftEditor(scope, records, 'lesson'),
+    drafts: () => draftsOf(records),
+    /** The drafts that the browser did not store. */
+    unsavedDrafts: () => draftsOf(records, records.unsavedIds('python')),
+    programs: createDraftEditor(scope, records),
   };
 }

@@ -3,7 +3,7 @@
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 
 /** @param {Uint8Array} bytes */
-export const base64url = (bytes) =>
+const base64url = (bytes) =>
   btoa(strFromU8(bytes, true)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 
 /** @param {string} text @returns {string} raw deflate, as base64url */

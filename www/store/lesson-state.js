@@ -1,4 +1,4 @@
-// The state of the open lesson, and which parts of the page it hides.
+// The state of the open lesson, and what it does not allow.
 
 import { current } from './history.js';
 
@@ -6,7 +6,6 @@ import { current } from './history.js';
 /** @import { Action, State } from './state.js' */
 
 /** @typedef {{ line: number, problem: string }} Problem what is wrong in a line of a lesson */
-/** @typedef {{ id: string, step: number }} Task a question or a goal */
 
 /**
  * What a step shows of its run.
@@ -72,9 +71,7 @@ export const SHOW_ALL = {
 /**
  * @typedef {object} LessonState
  * @property {string} name of its file, or the id of a text that is not one of the page's lessons
- * @property {string} packed such a text without its notes, compressed for the address; empty for
- *   the page's lessons
- * @property {boolean} editing the editor with its text is open
+ * @property {string} packed such a text, compressed for the address; empty for the page's lessons
  * @property {readonly Problem[]} problems what is wrong with the text; then there are no steps
  * @property {number} step the current one, from 0
  * @property {'asking' | 'playing' | 'trying' | 'done'} phase asking: a question waits
@@ -83,8 +80,6 @@ export const SHOW_ALL = {
  * @property {string | null} guess
  * @property {string | null} answer the core's
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets behind it, if it is about many
- * @property {readonly Task[]} tasks
- * @property {Results} results of this lesson so far
  * @property {Record<string, string>} settings that were changed to reach the goal
  * @property {string} problem why the core has no answer
  * @property {Show} show of the current step
@@ -95,27 +90,16 @@ export const SHOW_ALL = {
 
 /** @typedef {{ value: string, label: string, fails: boolean[] }} Attempt `fails` is by world */
 
-/**
- * @typedef {object} Result
- * @property {string | null} given the first answer to a question, or the settings that reached a
- *   goal; null: the page showed the solution before that
- * @property {boolean | null} right null until the core has computed it
- */
-/** @typedef {Record<string, Result>} Results by the id of the task */
-
 /** @type {LessonState} */
 const OPENING = Object.freeze({
   name: '',
   packed: '',
   problems: [],
-  editing: false,
   step: 0,
   phase: 'asking',
   guess: null,
   answer: null,
   runSets: [],
-  tasks: [],
-  results: {},
   settings: {},
   problem: '',
   show: SHOW_ALL,
@@ -162,32 +146,21 @@ export function remarksOn({ lesson, t, history }, { trace: { header } }) {
   );
 }
 
-/** Parts that the page hides while a lesson is open. */
-const OUTSIDE = ['settings', 'undo', 'sweep', 'export', 'embed'];
-
-/** @typedef {Pick<State, 'lesson' | 'hiddenParts'>} Shown */
-
-/** @param {Shown} state @param {Partial<LessonState> | null} change null closes the lesson
- * @returns {Shown} */
-export function withLesson({ lesson, hiddenParts }, change) {
-  const others = hiddenParts.filter((part) => !OUTSIDE.includes(part));
-  if (change === null) {
-    return { lesson: null, hiddenParts: lesson ? others : hiddenParts };
-  }
-  const next = { ...OPENING, ...lesson, ...change };
-  return {
-    lesson: next,
-    hiddenParts: lesson ? hiddenParts : [...others, ...OUTSIDE],
-  };
-}
+/** @param {LessonState | null} lesson null if it opens now @param {Partial<LessonState>} change
+ * @returns {LessonState} */
+export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...change });
 
 /** Actions that show more of a run than its start. */
 const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**
- * Whether an action is not allowed yet, because it would show the answer before the reader has
- * given one.
+ * A lesson has no settings and no export. Nor does it show the answer before the reader has given
+ * one.
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
-export const isBlockedByLesson = ({ lesson }, { type }) =>
-  lesson?.phase === 'asking' && REVEALING.includes(type);
+export function isBlockedByLesson({ lesson }, action) {
+  if (!lesson) return false;
+  if (action.type === 'settings') return true;
+  if (action.type === 'dialog') return action.dialog === 'export';
+  return lesson.phase === 'asking' && REVEALING.includes(action.type);
+}

@@ -2,8 +2,8 @@
 
 import { isolateName } from '../i18n/given-name.js';
 import { withPlayhead, withStep } from './history.js';
-import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
-import { invitesActions, isBlockedByLesson, withLesson } from './lesson-state.js';
+import { clampTick, DEFAULT_TABLE, NO_RUN, sameTarget } from './state.js';
+import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
 
@@ -49,7 +49,7 @@ const CHANGES = {
     const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
     const history = withPlayhead(state.history, state.t);
     return {
-      ...(staysInLesson ? {} : withLesson(state, null)),
+      ...(staysInLesson ? {} : { lesson: null }),
       opened: { text, from, play, edit },
       playing: false,
       history: step === undefined ? history : { ...history, at: step },
@@ -62,8 +62,6 @@ const CHANGES = {
             editedField: null,
             unsavedDraft: unsavedDraftOf(state),
           }),
-      // The preview of a lesson follows its text after a pause. A dialog may be open by then.
-      ...(from === 'lesson' && state.lesson?.editing ? { dialog: state.dialog } : {}),
     };
   },
   parsed: (state, { preview, scenario, notices, matchesLink }) => ({
@@ -136,14 +134,13 @@ const CHANGES = {
   why: (_, { row }) => ({ why: row }),
   viewSettings: (state, { change }) => ({ viewSettings: { ...state.viewSettings, ...change } }),
   view: (state, { view }) =>
-    view !== state.view && hasPart(state, view)
+    view !== state.view
       ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }
       : {},
   theme: (_, { theme }) => ({ theme }),
-  dialog: (state, { dialog, term = null }) =>
-    dialog === null || hasPart(state, dialog) ? { dialog, term, playing: false } : {},
+  dialog: (_, { dialog, term = null }) => ({ dialog, term, playing: false }),
   explainAlgorithm: (_, { algorithm }) => ({ explainedAlgorithm: algorithm }),
-  settings: (state, { open }) => (hasPart(state, 'settings') ? { settingsOpen: open } : {}),
+  settings: (_, { open }) => ({ settingsOpen: open }),
   sweep: (state, { change }) => ({ sweep: { ...state.sweep, ...change } }),
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
   map: (state, { change }) => ({ map: { ...state.map, ...change } }),
@@ -151,7 +148,7 @@ const CHANGES = {
   search: (state, { change }) => ({ search: { ...state.search, ...change } }),
   assignment: (state, { change }) => ({ assignment: { ...state.assignment, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
-  lesson: (state, { change }) => withLesson(state, change),
+  lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),
   stalled: (_, { stalled }) => ({ stalled }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   discardDraft: () => ({ unsavedDraft: null }),

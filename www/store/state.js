@@ -102,14 +102,10 @@ import { decodeValue } from '../trace/scenario.js';
 /**
  * The settings of the dialog that embeds this run in another page. Sizes are in px.
  * @typedef {object} EmbedSettings
- * @property {'iframe' | 'element'} form
  * @property {number} width @property {number} height
  * @property {string} controls @property {string} view @property {string} theme
- * @property {string} mode
  * @property {'on' | 'off'} moment start at the playhead
- * @property {'on' | 'off'} autoplay @property {'on' | 'off'} narration
- * @property {'on' | 'off'} links @property {'on' | 'off'} seedlock
- * @property {'play' | 'hold'} slide
+ * @property {'on' | 'off'} autoplay @property {'play' | 'hold'} slide
  */
 /**
  * The sweep over a list of cases.
@@ -190,8 +186,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string | null} unsavedDraft an edited text that never ran, when another was opened
  * @property {boolean} stalled the engine has been silent for a while
  * @property {LessonState | null} lesson the one that is open
- * @property {readonly string[]} hiddenParts what this page does not show: names of views, dialogs,
- *   tools and regions; a page in a frame leaves some to the whole page (embed/parameters.js)
  */
 
 /**
@@ -282,18 +276,13 @@ const NO_SEARCH = Object.freeze({
 });
 /** @type {EmbedSettings} */
 const DEFAULT_EMBED = Object.freeze({
-  form: 'iframe',
   width: 720,
   height: 480,
   controls: 'basic',
   view: 'stage',
   theme: 'auto',
-  mode: 'explore',
   moment: 'off',
   autoplay: 'off',
-  narration: 'on',
-  links: 'on',
-  seedlock: 'off',
   slide: 'play',
 });
 /** @type {MapState} */
@@ -383,12 +372,7 @@ export const INITIAL_STATE = Object.freeze({
   embed: DEFAULT_EMBED,
   map: NO_MAP,
   lesson: null,
-  hiddenParts: ['openPage'],
 });
-
-/** @param {{ hiddenParts: readonly string[] }} state @param {string} part
- * @returns {boolean} whether the page shows a view, a dialog, a tool or a region */
-export const hasPart = ({ hiddenParts }, part) => !hiddenParts.includes(part);
 
 /** @param {{ preview: Preview | null }} state
  * @returns {string} the program of the run, empty if it has none */

@@ -82,7 +82,7 @@ export function withoutMoment(text) {
 }
 
 /** @param {string} text @returns {string} what determines its run, whatever the order of keys */
-export const runKey = (text) => pairsOf(withoutParams(text.trim(), COSMETIC)).sort().join('&');
+const runKey = (text) => pairsOf(withoutParams(text.trim(), COSMETIC)).sort().join('&');
 
 /** @param {string} one @param {string} other */
 export const sameRun = (one, other) => runKey(one) === runKey(other);

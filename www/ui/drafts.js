@@ -1,34 +1,32 @@
-// Shows the reader's documents: the list of drafts, and a warning about those that the browser did
-// not store. Both offer each document as a file.
+// Shows the reader's programs: the list of drafts, and a warning about those that the browser did
+// not store. Both offer each program as a file.
 
 import { html, nothing, render } from 'lit';
-import { fileName, download } from '../platform/browser.js';
+import { fileName, download, isFramed } from '../platform/browser.js';
 import { t } from '../i18n/index.js';
 import { paramsOf } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 
-/** @typedef {{ kind: keyof typeof ENDINGS, text: string, base?: string }} Content */
 /** @typedef {{ documents: Documents,
  *   openDraft: (draft: Draft) => void }} DraftServices */
 
-const ENDINGS = { python: 'py', lesson: 'md', answers: 'json' };
 const TITLE_MAX = 80;
 
-/** The title of its assignment. Else its first line that is no fault model, which is usually a heading
- * or a comment. @param {Content} content */
-function titleOf({ kind, text, base = '' }) {
-  const { assignment, title } = kind === 'python' ? paramsOf(base) : {};
-  const line = kind !== 'answers' && /[^#\s].*/.exec(text.replace(/^# bivouac:.*/, ''))?.[0];
-  return ((assignment && title) || line || t(`drafts-kind.${kind}`)).slice(0, TITLE_MAX);
+/** The title of its assignment. Else its first line that is no fault model, which is usually a
+ * comment. @param {Draft} draft */
+function titleOf({ text, base }) {
+  const { assignment, title } = paramsOf(base);
+  const line = /[^#\s].*/.exec(text.replace(/^# bivouac:.*/, ''))?.[0];
+  return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
 }
 
-/** @param {Content} content */
-const nameOf = (content) => `${fileName(titleOf(content))}.${ENDINGS[content.kind]}`;
+/** @param {Draft} draft */
+const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
 
-/** @param {Content} content */
-const saveFile = (content) => download(nameOf(content), new Blob([content.text]));
+/** @param {Draft} draft */
+const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
 
 /** The button that opens the list. @param {Store} store */
 export const draftsButton = (store) => html`<button class="ghost" data-action="show-drafts"
@@ -42,12 +40,12 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
   /** @param {Draft} draft */
   function remove(draft) {
     removed.unshift(draft);
-    documents.remove(draft.kind, draft.id);
+    documents.remove('python', draft.id);
     document.getElementById('undo-delete')?.focus();
   }
   function undo() {
     const draft = /** @type {Draft} */ (removed.shift());
-    documents.write(draft.kind, draft.id, draft);
+    documents.write('python', draft.id, draft);
   }
   /** @param {Draft} draft */
   function open(draft) {
@@ -57,12 +55,13 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
   /** @param {Draft} draft */
   const row = (draft) => html`<li>
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${titleOf(draft)}</b><span class="quiet small">${t(`drafts-kind.${draft.kind}`)} · ${new Date(
-        draft.time,
-      ).toLocaleString(document.documentElement.lang, {
-        dateStyle: 'medium',
-        timeStyle: 'short',
-      })}</span></button>
+      <b>${titleOf(draft)}</b><span class="quiet small">${new Date(draft.time).toLocaleString(
+        document.documentElement.lang,
+        {
+          dateStyle: 'medium',
+          timeStyle: 'short',
+        },
+      )}</span></button>
     <button class="ghost" data-action="save-draft"
       aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
       @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>
@@ -88,23 +87,20 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
 
 /** Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
  * the page.
- * @param {HTMLElement} el
- * @param {{ documents: Documents, unsavedAnswers: () => string | null }} services */
-export function mountWarning(el, { documents, unsavedAnswers }) {
-  /** @type {Content[]} */
+ * @param {HTMLElement} el @param {Documents} documents */
+export function mountWarning(el, documents) {
+  /** @type {Draft[]} */
   let unsaved = [];
   const textsInFiles = new Set();
-  /** @param {Content} content */
-  const button = (content) =>
+  /** @param {Draft} draft */
+  const button = (draft) =>
     html`<button @click=${() => {
-      saveFile(content);
-      textsInFiles.add(content.text);
-    }}>${nameOf(content)}</button>`;
+      saveFile(draft);
+      textsInFiles.add(draft.text);
+    }}>${nameOf(draft)}</button>`;
 
   documents.subscribe(() => {
-    unsaved = documents.drafts(documents.unsavedIds);
-    const answers = unsavedAnswers();
-    if (answers) unsaved.push({ kind: 'answers', text: answers });
+    unsaved = documents.unsavedDrafts();
     render(
       unsaved.length === 0
         ? nothing
@@ -114,7 +110,7 @@ export function mountWarning(el, { documents, unsavedAnswers }) {
     );
   });
   // A frame must not keep the reader on the page around it.
-  if (window.parent !== window) return;
+  if (isFramed()) return;
   window.addEventListener('beforeunload', (event) => {
     if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();
   });

@@ -1,4 +1,4 @@
-// Reads a scenario, a program, a lesson, an assignment or answers from a file.
+// Reads a scenario, a program, a lesson or an assignment from a file.
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
@@ -21,7 +21,6 @@ export async function readFile(file) {
   const text = (await file.text().catch(() => '')).replace(/\r\n?/g, '\n');
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
   if (/\.py$/i.test(name)) return { kind: 'python', name, text };
-  if (/\.json$/i.test(name)) return { kind: 'answers', name, text };
   if (/\.toml$/i.test(name)) return { kind: 'assignment', name, text };
   // A lesson begins with a heading. A scenario may begin with the # of its link.
   if (/\.md$/i.test(name) || /^\s*#\W/.test(text)) return { kind: 'lesson', name, text };
@@ -46,6 +45,6 @@ export function fileInput(store, commands) {
     /** @type {HTMLElement | null} */ (input.closest('[popover]'))?.hidePopover();
   };
   return html`<label class="file-choice"><span>${t('file-open')}</span>
-    <input type="file" accept=".bivouac,.py,.md,.toml,.json,text/plain,text/markdown"
+    <input type="file" accept=".bivouac,.py,.md,.toml,text/plain,text/markdown"
       @change=${choose}></label>`;
 }

@@ -2,7 +2,6 @@
 // keyboard read it. CONTRIBUTING.md explains how to add a view.
 
 import { t } from '../i18n/index.js';
-import { hasPart } from '../store/state.js';
 
 /** @import { Preview, Capabilities } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -84,12 +83,10 @@ export const VIEWS = [
 /** @typedef {ReturnType<typeof view>} ViewEntry */
 
 /** The views of a run. Without a valid scenario they are those of generals.
- * @param {{ preview: Preview | null, hiddenParts?: readonly string[] }} state */
-export function viewsOf({ preview, hiddenParts = [] }) {
+ * @param {{ preview: Preview | null }} state */
+export function viewsOf({ preview }) {
   const { capabilities = { commander: true }, values = {} } = preview?.valid ?? {};
-  return VIEWS.filter(
-    ({ name, applies }) => hasPart({ hiddenParts }, name) && applies(capabilities, values),
-  );
+  return VIEWS.filter(({ applies }) => applies(capabilities, values));
 }
 
 /** The view that a tab opens: the one that the reader chose last, or else its first one.

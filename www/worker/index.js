@@ -7,11 +7,6 @@ import { Client } from './client.js';
 
 /** @import { WorkerEnvironment } from './supervised-worker.js' */
 
-/** @param {Document} page
- * @returns {HTMLElement | null} in embed.html, the element that holds the core, gzipped and as
- *   base64 */
-export const inlinedCore = (page) => page.getElementById('core');
-
 /** @param {string} packed @returns {Response} what a server would answer */
 function unpacked(packed) {
   const letters = atob(packed);
@@ -27,7 +22,8 @@ let core = null;
 /** Compiles the core, once for all workers. @param {Document} page */
 function loadCore(page) {
   if (!core) {
-    const packed = inlinedCore(page)?.textContent;
+    // embed.html holds the core, gzipped and as base64.
+    const packed = page.getElementById('core')?.textContent;
     core = compile(async () => (packed ? unpacked(packed) : download(wasmUrl)));
     // Without a network, the next request tries again.
     core.catch(() => {

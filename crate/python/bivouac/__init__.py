@@ -20,7 +20,6 @@ from ._run import (
     run,
     search,
 )
-from ._scene import Scene
 from ._sweep import sweep
 
 __all__ = [
@@ -31,7 +30,6 @@ __all__ = [
     "Node",
     "ProgramError",
     "Run",
-    "Scene",
     "SearchResult",
     "Verdict",
     "Violation",

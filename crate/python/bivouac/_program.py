@@ -8,7 +8,7 @@ from ._settings import ScenarioText, pairs
 
 
 def program(*parts, **settings) -> str:
-    """The scenario in which every node runs a program, for `run`, `sweep`, `check` and `Scene`.
+    """The scenario in which every node runs a program, for `run`, `sweep` and `check`.
 
     Each part is a text, or a function such as `start` or `receive`. Only the source of a function
     is used: what it calls must be a part, too. If the settings name an algorithm, the program runs

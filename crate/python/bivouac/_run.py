@@ -44,7 +44,10 @@ class Violation:
 
 @dataclass(frozen=True)
 class Run:
-    """One run. Times are in ticks: microseconds of simulated time."""
+    """One run. Times are in ticks: microseconds of simulated time.
+
+    As the last value of a cell, it plays in a notebook.
+    """
 
     scenario: str
     verdict: Verdict
@@ -79,6 +82,12 @@ class Run:
             if column not in trace:
                 trace[column] = values.convert_dtypes()
         return trace
+
+    def _ipython_display_(self):
+        # Only notebooks need IPython, which takes long to import.
+        from ._notebook import show
+
+        show(self)
 
 
 @dataclass(frozen=True)
@@ -205,7 +214,7 @@ def check(
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
     It tries 20,000 random `runs`. With exhaustive=True it tries every run instead, within the bounds
-    `timers`, `repeats` and `memory` (in MB). `run` and `Scene` take the result, and repeat its
+    `timers`, `repeats` and `memory` (in MB). `run` takes the result, and repeats its
     counterexample.
     """
     given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]

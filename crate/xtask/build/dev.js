@@ -11,9 +11,9 @@ import { page } from './vite.config.js';
 const ROOT = join(import.meta.dirname, '../../..');
 const HOST = '127.0.0.1';
 /** The sources of www/pkg. The page needs it, so a change starts a build at once. */
-const PKG_SOURCES = /\.rs$|Cargo\.toml$|^www\/(programs\/|scenarios\/|worker\/|embed\/messages\.)/;
+const PKG_SOURCES = /\.rs$|Cargo\.toml$|^www\/(programs\/|scenarios\/|worker\/)/;
 /** Addresses that only the built site has. They are built again when a browser asks for them. */
-const BUILT_URLS = /^\/(embed\.html|(docs|examples|v1)\/|[\w-]+\.(txt|zip))/;
+const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
 
 // `preview` would choose production for the whole process. Builds keep the caller's environment.
 const env = { ...process.env };

@@ -2,12 +2,15 @@
 // is for.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 
 const ROOT = new URL('../../../', import.meta.url);
 /** What the guides link to or show. */
-const FILES = ['notebooks/agreement.ipynb', 'speed.svg'];
+const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
+/** What the example deck needs of reveal.js. */
+const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'LICENSE'];
 
 /** @typedef {{ name: string, title: string, about: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Group */
@@ -108,4 +111,10 @@ export function writeGuides(site) {
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
   for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
+  for (const path of REVEAL) {
+    cpSync(
+      new URL(`node_modules/reveal.js/${path}`, ROOT),
+      new URL(`reveal/${basename(path)}`, folder),
+    );
+  }
 }

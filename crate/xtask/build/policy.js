@@ -11,11 +11,10 @@ const TRUSTED = "require-trusted-types-for 'script'; trusted-types lit-html bivo
 const PAGE = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
-  "worker-src blob:",
+  'worker-src blob:',
   "connect-src 'self'",
   "style-src 'self'",
   "img-src 'self' data: blob:",
-  "frame-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
   TRUSTED,

@@ -2,9 +2,8 @@
 // the folder already has files of the release, they get a checksum too. The same files give the
 // same bytes on every machine.
 
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
@@ -40,20 +39,6 @@ function below(folder) {
   );
 }
 
-function npmPackage() {
-  const source = join(ROOT, 'www/embed/npm');
-  const folder = join(FOLDER, 'npm');
-  cpSync(source, folder, { recursive: true });
-  for (const name of ['embed.html', 'v1', 'LICENSES.txt']) {
-    cpSync(join(SITE, name), join(folder, name), { recursive: true });
-  }
-  const about = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
-  const text = JSON.stringify({ ...about, version }, null, 2);
-  writeFileSync(join(folder, 'package.json'), `${text}\n`);
-  execFileSync('npm', ['pack', '--silent', '--pack-destination', FOLDER], { cwd: folder });
-  rmSync(folder, { recursive: true });
-}
-
 /** The changelog's section on this version, or else the one on unreleased changes. */
 function notes() {
   const parts = readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8').split(/^## /m).slice(1);
@@ -67,7 +52,6 @@ zip(
   { [basename(COMMAND)]: COMMAND, 'LICENSES.txt': join(dirname(COMMAND), 'LICENSES.txt') },
   0o755,
 );
-npmPackage();
 const sums = readdirSync(FOLDER)
   .sort()
   .map(

@@ -1,5 +1,4 @@
-// What Vite builds: the page, the same page in one file, and three scripts: the engine's worker,
-// the custom element for other pages, and the widget for notebooks.
+// What Vite builds: the page, the same page in one file, and the script of the engine's worker.
 
 import { fileURLToPath } from 'node:url';
 import { catalogs } from './catalogs.js';
@@ -73,18 +72,11 @@ export const page = {
   },
 };
 
-/** What an embed never uses is left out of its file, to keep the file small: see
- * www/embed/parameters.js. An embed shows programs, but has no editor for them. Each has the paths of
- * modules in www/, and what replaces them. @type {[RegExp, string][]} */
-const LEFT_OUT = [
-  [/^(?:app\/site|lessons\/editor)\.js$/, 'export {};'],
-  [/^views\/editor\/editor\.js$/, "export * from './listing.js';"],
-];
-
-/** @type {import('vite').Plugin} */
-const leaveOut = {
-  name: 'bivouac-leave-out',
-  load: (id) => LEFT_OUT.find(([path]) => path.test(id.split('/www/')[1] ?? ''))?.[1] ?? null,
+/** The gallery's pictures would make the one file 2 MB larger, so it draws plain ones.
+ * @type {import('vite').Plugin} */
+const withoutThumbnails = {
+  name: 'bivouac-without-thumbnails',
+  load: (id) => (id.endsWith('/scenarios/thumbnails.js') ? 'export const THUMBNAILS = {};' : null),
 };
 
 /** The same page in one file, embed.html. @type {UserConfig} */
@@ -94,7 +86,7 @@ export const embed = {
   publicDir: false,
   resolve,
   css,
-  plugins: [catalogs, leaveOut, oneFile('embed.html')],
+  plugins: [catalogs, withoutThumbnails, oneFile('embed.html')],
   build: {
     emptyOutDir: false,
     target,
@@ -102,25 +94,23 @@ export const embed = {
     cssCodeSplit: false,
     // One script: a module that is loaded later in the page runs later here, too.
     rollupOptions: { output: { codeSplitting: false } },
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: Infinity,
   },
 };
 
-/**
- * One script from a module and all that it imports.
- * @param {string} entry its path in www/
- * @param {string} fileName
- * @param {string} [name] of the global variable that holds what the module exports; without it the
- *   script is a module
- * @returns {UserConfig}
- */
-export const script = (entry, fileName, name) => ({
+/** The worker as one script that is no module. @type {UserConfig} */
+export const worker = {
   root,
   publicDir: false,
   build: {
     emptyOutDir: false,
     target,
     minify: true,
-    lib: { entry, formats: [name ? 'iife' : 'es'], name, fileName: () => fileName },
+    lib: {
+      entry: 'worker/worker.js',
+      formats: ['iife'],
+      name: 'bivouac',
+      fileName: () => 'worker.iife.js',
+    },
   },
-});
+};

@@ -29,7 +29,7 @@ cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long adds the
                                  wheel, and all cases of tests that else use a sample
-cargo xtask release              packs the site, the command, and packages for Python and npm into
+cargo xtask release              packs the site, the command, and the package for Python into
                                  target/release-files/
 cargo xtask wheel                builds the Python package, and tests it as people install it
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md

@@ -1,5 +1,5 @@
 //! `cargo xtask release`: makes the files that people download. These are the site as a zip for any
-//! web host, the command for this platform, the packages for Python and npm, checksums and notes.
+//! web host, the command for this platform, the package for Python, checksums and notes.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,9 +12,8 @@ use crate::shell::text;
 use crate::{bindings, build, notices, python, shell};
 
 pub(crate) const PACKAGE: &str = "crate/python";
-/// The files of the site that are in the Python package: their names there, and their paths in the
-/// site.
-const PARTS: [(&str, &str); 2] = [("embed.html", "embed.html"), ("notebook.js", "v1/notebook.js")];
+/// The page in one file, which plays runs in notebooks.
+const PAGE: &str = "embed.html";
 const LICENCES: &str = "LICENSES.txt";
 /// The date of all files in the wheel, in Unix time: the earliest that a zip can store.
 const MADE: &str = "315532800";
@@ -58,10 +57,7 @@ fn program() -> Result<PathBuf> {
 pub(crate) fn copy_page(site: &Path) -> Result<PathBuf> {
     let folder = shell::root().join(PACKAGE).join("bivouac/pkg");
     fs::create_dir_all(&folder).context("cannot create the folder of the package's parts")?;
-    for (name, path) in PARTS {
-        fs::copy(site.join(path), folder.join(name))
-            .with_context(|| format!("cannot copy {name}"))?;
-    }
+    fs::copy(site.join(PAGE), folder.join(PAGE)).context("cannot copy the page")?;
     Ok(folder)
 }
 

@@ -58,8 +58,8 @@ export const WATCH = `
   });
 `;
 
-/** The least number of parts that can be opened. An embed has fewer than the whole page. */
-export const TOURED = { 'index.html': 16, 'embed.html': 13 };
+/** The least number of parts that can be opened. */
+export const TOURED = 16;
 
 /**
  * Opens every part of the page. It runs in the page, so it cannot use anything of this file.

@@ -1,39 +1,23 @@
-// Shared by the embed's tests in all browsers: its addresses, and the run that each example shows.
+// Shared by the tests of embed.html in all browsers: a run, and the ways to open the file.
 
 import { readFileSync } from 'node:fs';
+import { escapeXml } from '../../../www/draw/svg.js';
 import { goldens } from '../../page/support/gallery.js';
-import { run } from '../../page/support/core.js';
 
-/** The notebook's four generals, two of them traitors. */
-export const NOTEBOOK = 'v=1&alg=om&n=4&t=2&rule=flat&tie=first';
+/** Four generals, two of them traitors. */
+export const FOUR = 'v=1&alg=om&n=4&t=2&rule=flat&tie=first';
 
-const DIST = new URL('../../../dist/', import.meta.url);
+/** The stored digest of that run. */
+export const FOUR_DIGEST = goldens().find(({ name }) => name === 'notebook-4-2')?.digest ?? '';
 
-/** @param {string} name @returns {string} the file's own address */
-export const fileOf = (name) => new URL(name, DIST).href;
+/** @param {string} name of a file of the built site @returns {string} its address on the disk */
+export const fileOf = (name) => new URL(`../../../dist/${name}`, import.meta.url).href;
 
-/** The examples whose first frame shows a run at once.
- * @returns {{ file: string, expected: string }[]} */
-export function examples() {
-  const files = ['iframe.html', 'element.html', 'mkdocs.html', 'quarto.html', 'moodle.html'];
-  return files.map((file) => {
-    const html = readFileSync(new URL(`examples/${file}`, DIST), 'utf8');
-    const scenario = /(?:#|scenario=")(v=1[^"]*)"/.exec(html)?.[1].replaceAll('&amp;', '&') ?? '';
-    return { file, expected: run(scenario).report.digest };
-  });
-}
+/** A frame that may only run scripts. @param {string} address */
+export const sandbox = (address) =>
+  `<iframe sandbox="allow-scripts" width="1200" height="680" src="${escapeXml(address)}"></iframe>`;
 
-/** The code blocks in this language that the guides and the npm package tell people to put into a
- * page.
- * @param {string} language @returns {string[]} */
-export const snippets = (language) =>
-  ['docs/embedding.md', 'docs/teaching.md', 'www/embed/npm/README.md'].flatMap((path) => {
-    const text = readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-    return [...text.matchAll(/^```(\w+)\n([^]*?)^```/gm)]
-      .filter(([, name]) => name === language)
-      .map(([, , code]) => code);
-  });
-
-/** @returns {string} */
-export const notebookDigest = () =>
-  goldens().find(({ name }) => name === 'notebook-4-2')?.digest ?? '';
+/** A frame that contains the page, as in a notebook. @param {string} request query and fragment */
+export const srcdoc = (request) =>
+  `<iframe sandbox="allow-scripts" width="720" height="480" name="${escapeXml(request)}"
+    srcdoc="${escapeXml(readFileSync(new URL(fileOf('embed.html')), 'utf8'))}"></iframe>`;

@@ -43,11 +43,6 @@ const DIALOGS = {
       await page.locator('[data-action=more]').click();
       await page.locator('[data-action=embed-too]').click();
     }
-    await page
-      .frameLocator('#dialog iframe')
-      .locator('#stage [role=option]')
-      .first()
-      .waitFor({ state: 'attached' });
   },
   glossary: async (page) => {
     await openView(page, 'algorithm');

@@ -1,7 +1,7 @@
 // Lessons with all that an author can write, and texts that try to run a script, to load something
 // or to block the browser.
 
-import { lessonText, prose } from './homework.js';
+import { lessonText, prose } from './lesson-texts.js';
 
 /** @param {string} svg */
 export const svgAddress = (svg) => `data:image/svg+xml;base64,${btoa(svg)}`;
@@ -10,7 +10,7 @@ export const svgAddress = (svg) => `data:image/svg+xml;base64,${btoa(svg)}`;
 export const svgOf = (content) =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="240" height="60">${content}</svg>`;
 
-export const CIRCLES = svgOf(
+const CIRCLES = svgOf(
   '<circle cx="100" cy="30" r="26" fill="none" stroke="black"/><circle cx="135" cy="30" r="26" fill="none" stroke="black"/>',
 );
 

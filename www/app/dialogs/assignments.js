@@ -3,15 +3,12 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { translated } from '../../store/assignment.js';
-import { hasPart } from '../../store/state.js';
 import { scrollToPanel } from '../panel.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Store } from '../../store/store.js' */
 
-/** @param {Store} store @param {Commands} commands */
-export async function assignmentList(store, { shippedAssignments, openAssignment }) {
-  if (!hasPart(store.state(), 'ownProgram')) return null;
+/** @param {Commands} commands */
+export async function assignmentList({ shippedAssignments, openAssignment }) {
   // If the worker is broken, the lessons are listed all the same.
   const all = await shippedAssignments().catch(() => []);
   return html`<h3 class="gallery-heading">${t('assignment-list')}</h3>

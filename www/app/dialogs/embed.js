@@ -1,14 +1,14 @@
-// The dialog that embeds this run in another page: the options, a preview, and the HTML to copy.
+// The dialog that embeds this run or lesson in another page: the options, and the HTML to copy.
 
 import { html } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../../i18n/index.js';
-import { LINK_MAX } from '../../store/link.js';
+import { escapeXml } from '../../draw/svg.js';
+import { addressOf, LINK_MAX, linkText } from '../../store/link.js';
 import { titleOf } from '../../ui/names.js';
-import { frameAddress, snippet } from '../../ui/embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { copyText } from '../../platform/browser.js';
+import { FRAME_PARAMETERS } from '../frame.js';
 import { THEMES } from '../theme.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -16,10 +16,25 @@ import { THEMES } from '../theme.js';
 
 /** @typedef {{ href: () => string }} ShareServices */
 
-/** The smallest useful size of a frame, and the largest that the preview shows. */
+/** The smallest and the largest useful size of a frame, in px. */
 const SIZES = { width: [320, 1600], height: [240, 1200] };
-const CONTROLS = ['full', 'basic', 'none'];
-const SWITCHES = /** @type {const} */ (['moment', 'autoplay', 'narration', 'links', 'seedlock']);
+/** The parameters that the dialog sets, with their defaults, which the HTML leaves out. */
+const DEFAULTS = { controls: 'full', view: 'stage', theme: 'auto', autoplay: 'off', slide: 'play' };
+const SANDBOX = 'allow-scripts allow-popups allow-downloads';
+
+/** @param {EmbedSettings} settings @param {string} home the page's own address
+ * @param {string} text the fragment @returns {string | null} null if no link can hold it */
+function frameAddress(settings, home, text) {
+  const chosen = Object.keys(DEFAULTS)
+    .map((key) => [key, Reflect.get(settings, key)])
+    .filter(([key, value]) => value !== Reflect.get(DEFAULTS, key));
+  return addressOf(new URL('embed.html', home).href, text, Object.fromEntries(chosen));
+}
+
+/** @param {EmbedSettings} settings @param {string} address @param {string} title */
+const iframeOf = ({ width, height }, address, title) => `<iframe src="${escapeXml(address)}"
+  title="${escapeXml(title)}" width="${width}" height="${height}" loading="lazy"
+  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`;
 
 /** @param {Store} store @param {Partial<EmbedSettings>} change */
 const change = (store, change) => store.dispatch({ type: 'embed', change });
@@ -40,7 +55,7 @@ function size(store, key) {
       .value=${String(store.state().embed[key])} @change=${write}></label>`;
 }
 
-/** @param {Store} store @param {'controls' | 'view' | 'theme' | 'form' | 'mode'} key
+/** @param {Store} store @param {'controls' | 'view' | 'theme'} key
  * @param {string[]} values @param {(value: string) => string} [nameOf] */
 function choice(store, key, values, nameOf = (value) => t(`embed-choice-${key}.${value}`)) {
   const now = store.state().embed[key];
@@ -52,12 +67,13 @@ function choice(store, key, values, nameOf = (value) => t(`embed-choice-${key}.$
     )}</select></label>`;
 }
 
-/** @param {Store} store @param {typeof SWITCHES[number]} key */
-function toggle(store, key) {
+/** @param {Store} store @param {'moment' | 'autoplay' | 'slide'} key
+ * @param {string[]} values without and with the check mark */
+function toggle(store, key, [off, on] = ['off', 'on']) {
   const write = (/** @type {Event} */ { target }) =>
-    change(store, { [key]: /** @type {HTMLInputElement} */ (target).checked ? 'on' : 'off' });
+    change(store, { [key]: /** @type {HTMLInputElement} */ (target).checked ? on : off });
   return html`<label class="check"><input type="checkbox" data-embed-key=${key}
-    .checked=${store.state().embed[key] === 'on'} @change=${write}>
+    .checked=${store.state().embed[key] === on} @change=${write}>
     ${t(`embed-option.${key}`)}</label>`;
 }
 
@@ -66,49 +82,27 @@ function options(store) {
   const views = viewsOf(store.state()).map(({ name }) => name);
   return html`<div class="embed-options">
     ${size(store, 'width')}${size(store, 'height')}
-    ${choice(store, 'controls', CONTROLS)}
+    ${choice(store, 'controls', FRAME_PARAMETERS.controls)}
     ${choice(store, 'view', views, viewTitle)}
     ${choice(store, 'theme', THEMES)}
-    ${choice(store, 'mode', ['explore', 'present'])}
-    <div class="embed-switches">${SWITCHES.map((key) => toggle(store, key))}</div></div>`;
+    <div class="embed-switches">${store.state().lesson ? null : toggle(store, 'moment')}
+      ${toggle(store, 'autoplay')}${toggle(store, 'slide', FRAME_PARAMETERS.slide)}</div></div>`;
 }
 
-/** @param {Store} store @param {string} home the page's own address */
-function framed(store, home) {
-  const state = store.state();
-  const text = shareText({ ...state, t: state.embed.moment === 'on' ? state.t : 0 });
-  const title = titleOf(state);
-  return {
-    title,
-    address: frameAddress(state.embed, home, text),
-    code: state.scenario ? snippet(state.embed, home, text, title) : null,
-  };
-}
-
-/** @param {Store} store @param {string} code @param {boolean | null} copied
+/** @param {string} address @param {string} code @param {boolean | null} copied
  * @param {() => void} copy */
-function codePart(store, code, copied, copy) {
+function codePart(address, code, copied, copy) {
   const status = copied === null ? null : copied ? t('embed-copied') : t('embed-not-copied');
-  return html`<div class="embed-code">${choice(store, 'form', ['iframe', 'element'])}
+  return html`<div class="embed-code">
     <textarea class="field" readonly rows="5" aria-label=${t('embed-code')} .value=${code}
       data-embed-code></textarea>
     <p class="small quiet">${t('embed-note')}</p>
     <div class="embed-end"><button class="primary" data-action="copy-embed" @click=${copy}>${t(
       'share-copy',
     )}</button>
+      <a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a>
       <span role="status" class="small">${status}</span></div></div>`;
 }
-
-/** A new address gets a new frame. If a frame changes its address while it loads, it may keep the
- * old one, and each change would add an entry to the browser's history.
- * @param {EmbedSettings} embed @param {string | null} address @param {string} title */
-const preview = ({ width, height }, address, title) =>
-  keyed(
-    address,
-    html`<iframe
-  data-embed-preview title=${t('embed-preview', { title })} sandbox="allow-scripts" width=${width}
-  height=${height} src=${address}></iframe>`,
-  );
 
 /**
  * @param {Store} store
@@ -131,16 +125,16 @@ export function embedDialog(store, { href }, redraw) {
       last = null;
     },
     body() {
-      const { embed, scenario } = store.state();
-      const { title, address, code } = framed(store, href().split(/[?#]/, 1)[0]);
-      if (code === null) {
-        const reason = scenario ? t('share-too-long', { max: LINK_MAX }) : t('panel-no-run');
-        return html`<p>${reason}</p>`;
-      }
+      const state = store.state();
+      const { embed, scenario, lesson } = state;
+      if (!scenario) return html`<p>${t('panel-no-run')}</p>`;
+      const moment = embed.moment === 'on' ? state.t : 0;
+      const text = lesson ? linkText(state) : shareText({ ...state, t: moment });
+      const address = frameAddress(embed, href(), text);
+      if (address === null) return html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`;
+      const code = iframeOf(embed, address, titleOf(state));
       const copied = last?.code === code ? last.copied : null;
-      return html`<div class="embed-parts">${options(store)}
-        <div class="embed-preview">${preview(embed, address, title)}</div>
-        ${codePart(store, code, copied, () => copy(code))}</div>`;
+      return [options(store), codePart(address, code, copied, () => copy(code))];
     },
   };
 }

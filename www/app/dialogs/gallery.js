@@ -2,6 +2,7 @@
 
 import { html } from 'lit';
 import { GALLERY } from '../../scenarios/gallery.js';
+import { THUMBNAILS } from '../../scenarios/thumbnails.js';
 import { t } from '../../i18n/index.js';
 import { paramsOf } from '../../trace/scenario.js';
 import { peersPicture, generalsPicture } from '../../ui/participants.js';
@@ -18,8 +19,9 @@ function participantsOf(text) {
   return { n, bad: named ?? Array.from({ length: faulty }, (_, index) => n - 1 - index) };
 }
 
-/** @param {GalleryEntry} galleryEntry @param {string | undefined} address */
-function thumbnail({ text, group }, address) {
+/** @param {GalleryEntry} galleryEntry */
+function thumbnail({ file, text, group }) {
+  const address = THUMBNAILS[file];
   if (address) {
     return html`<img src=${address} width="432" height="270" alt="" loading="lazy"
       decoding="async">`;
@@ -30,21 +32,18 @@ function thumbnail({ text, group }, address) {
   }</span>`;
 }
 
-/** @param {Commands} commands @param {GalleryEntry} galleryEntry
- * @param {string | undefined} address */
-function card({ openRun }, galleryEntry, address) {
+/** @param {Commands} commands @param {GalleryEntry} galleryEntry */
+function card({ openRun }, galleryEntry) {
   const { file, title, sentence, text } = galleryEntry;
   return html`<li><button class="gallery-card" data-scenario=${file}
     @click=${() => openRun(text)}>
-    ${thumbnail(galleryEntry, address)}
+    ${thumbnail(galleryEntry)}
     <span class="gallery-text"><span class="gallery-title">${title}</span>
     <span class="gallery-sentence">${sentence}</span></span></button></li>`;
 }
 
-/** @param {Commands} commands
- * @param {Record<string, string>} thumbnails the addresses of the pictures, by file; embed.html has
- * none */
-export function gallery(commands, thumbnails) {
+/** @param {Commands} commands */
+export function gallery(commands) {
   const groups = new Set(GALLERY.map(({ group }) => group));
   return html`<p class="dialog-intro">${t('gallery-intro')}</p>
     ${Array.from(
@@ -52,7 +51,7 @@ export function gallery(commands, thumbnails) {
       (group) => html`
       <h3 class="gallery-heading">${t(`gallery-group.${group}`)}</h3>
       <ul class="gallery-cards">${GALLERY.filter((one) => one.group === group).map((one) =>
-        card(commands, one, thumbnails[one.file]),
+        card(commands, one),
       )}</ul>`,
     )}`;
 }

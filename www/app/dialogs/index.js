@@ -3,9 +3,9 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
-import { hasPart } from '../../store/state.js';
 import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
+import { help } from '../keyboard.js';
 import { assignmentList } from './assignments.js';
 import { embedDialog } from './embed.js';
 import { exportDialog } from './export.js';
@@ -47,16 +47,15 @@ function onLeaving(el, isShown, close) {
  * @param {HTMLDialogElement} el
  * @param {Store} store
  * @param {ShareServices & ExportServices & DraftServices & { commands: Commands,
- *   thumbnails: Record<string, string>,
- *   lessonList: () => Promise<unknown>, keyboardHelp: () => unknown }} services
+ *   lessonList: () => Promise<unknown> }} services
  */
 export function mount(el, store, services) {
   const { commands } = services;
   const share = shareDialog(store, services, draw);
   /** @type {Record<string, Dialog>} */
   const dialogs = {
-    gallery: { title: t('gallery-title'), body: () => gallery(commands, services.thumbnails) },
-    help: { title: t('header-open.help'), body: services.keyboardHelp },
+    gallery: { title: t('gallery-title'), body: () => gallery(commands) },
+    help: { title: t('header-open.help'), body: help },
     share: { title: t('share-title'), ...share },
     export: { title: t('export-title'), ...exportDialog(store, services, draw) },
     embed: { title: t('embed-title'), ...embedDialog(store, services, draw) },
@@ -64,9 +63,9 @@ export function mount(el, store, services) {
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
-      body: () => html`${hasPart(store.state(), 'guides') ? tutorialLink() : nothing}
+      body: () => html`${tutorialLink()}
         ${until(services.lessonList(), nothing)}
-        ${until(assignmentList(store, commands), nothing)}`,
+        ${until(assignmentList(commands), nothing)}`,
     },
   };
   let shown = false;

@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
-import { programOf, hasPart } from '../../store/state.js';
+import { programOf } from '../../store/state.js';
 import { atTick } from '../../trace/scenario.js';
 import { titleOf } from '../../ui/names.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
@@ -93,14 +93,9 @@ export function shareDialog(store, services, redraw) {
             type: 'dialog',
             dialog: 'export',
           })}>${t('share-export')}</button>
-        ${
-          hasPart(store.state(), 'embed')
-            ? html`<button class="plain link"
-          data-action="embed-from-share"
+        <button class="plain link" data-action="embed-from-share"
           @click=${() => store.dispatch({ type: 'dialog', dialog: 'embed' })}>
-          ${t('embed-from-share')}</button>`
-            : null
-        }`;
+          ${t('embed-from-share')}</button>`;
     },
   };
 }

@@ -1,6 +1,5 @@
 header-frame-open-title = Diesen Lauf in einem eigenen Fenster öffnen
 header-frame-open = Ganze Seite öffnen
-header-frame-poster = Es gibt nicht genug Platz, um diesen Lauf zu zeigen.
 header-more = Mehr
 header-no-scenario = keines
 header-selection = { $name }: Details zeigen
@@ -20,10 +19,7 @@ header-open =
     .glossary = Glossar
     .help = Tastenkürzel
     .guides = Anleitungen (englisch)
-    .lessonEditor = Eine Lektion schreiben
     .drafts = Deine Entwürfe
-    .cards = Rollenkarten drucken
-    .notes = Deine Notizen öffnen
 
 keyboard-action =
     .next = Nächstes Ereignis
@@ -122,18 +118,15 @@ drafts-restored = Das ist dein Entwurf. Er wurde noch nicht ausgeführt. Der Lau
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
 drafts-intro =
-    Dieser Browser speichert deine Programme und Lektionen, während du tippst. Er kann sie löschen,
+    Dieser Browser speichert deine Programme, während du tippst. Er kann sie löschen,
     etwa wenn du ein privates Fenster schließt. Speichere Wichtiges auch als Datei.
+drafts-untitled = Programm
 drafts-none = Du hast keine Entwürfe.
 drafts-removed = „{ $title }“ ist gelöscht.
 drafts-undo = Rückgängig
 drafts-unsaved =
     Deine Arbeit ist nicht gespeichert, weil der Speicher dieses Browsers gesperrt oder voll ist.
     Speichere sie als Datei:
-drafts-kind =
-    .python = Programm
-    .lesson = Lektion
-    .answers = Antworten
 
 ## Dialogs.
 

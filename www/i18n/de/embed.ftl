@@ -4,9 +4,9 @@
 
 embed-title = Diesen Lauf in eine Seite einbetten
 embed-from-share = In die eigene Seite einbetten
-embed-preview = Vorschau: { $title }
+embed-preview = Vorschau
 embed-code = Kopiere diesen Code in deine Seite
-embed-note = Der Lauf braucht keinen anderen Server und speichert keine Daten. Wenn sich die Adresse
+embed-note = Der Lauf braucht keinen anderen Server. Wenn sich die Adresse
     dieser Seite ändert, musst du den Code ändern. Du kannst auch die Datei embed.html neben deine
     Seite kopieren.
 embed-copied = Kopiert.
@@ -17,13 +17,9 @@ embed-option =
     .controls = Bedienung
     .view = Ansicht
     .theme = Farben
-    .mode = Schriftgröße
-    .form = Einbetten als
     .moment = Zu diesem Zeitpunkt beginnen
     .autoplay = Automatisch abspielen
-    .narration = Sagen, was geschieht
-    .links = Knöpfe zum Öffnen, Teilen und Exportieren
-    .seedlock = Keinen anderen Seed erlauben
+    .slide = Auf einer Folie auf Bild ab warten
 embed-choice-controls =
     .full = alle Ansichten und Einstellungen
     .basic = Zeitleiste
@@ -32,27 +28,7 @@ embed-choice-theme =
     .auto = wie das System
     .light = hell
     .dark = dunkel
-embed-choice-mode =
-    .explore = normal
-    .present = groß
-embed-choice-form =
-    .iframe = iframe: geht überall
-    .element = Element: Skripte können es steuern
 
-## What the frame says about its parameters and commands.
+## What the frame says about its parameters.
 
-frame-an-origin = ein Ursprung wie https://example.org
-frame-no-run = Noch gibt es keinen Lauf.
-frame-bad-command = Die Seite kennt diesen Befehl nicht, oder ein Wert darin ist falsch.
-frame-too-long = Ein Befehl hat mehr als { $max } Byte.
-frame-too-many = Es gab mehr als { $max } Befehle in einer Sekunde.
-frame-too-large = Das Bild hat mehr als { $max } Byte, darum sendet die Seite es nicht.
-frame-superseded = Ein anderes Szenario wurde geöffnet, bevor dieses fertig war.
-frame-not-opened = Das Szenario konnte nicht geöffnet werden.
-frame-stopped = Der Lauf wurde angehalten.
-frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt: { $allowed }.
-frame-bad-value-replaced = { frame-bad-value } Die Seite verwendet { $used }.
-frame-number-from = eine ganze Zahl ab { $min }
-frame-number-between = eine ganze Zahl von { $min } bis { $max }
-frame-costs = Der Lauf sendet bis zu { $count } Nachrichten. Der Leser muss ihn bestätigen, oder er
-    wird abgelehnt.
+frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt: { $allowed }. { notice-ignored }

@@ -43,50 +43,9 @@ lesson-line = Zeile { $line }
 lesson-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
 lesson-damaged = Dieser Link zu einer Lektion ist unvollständig oder beschädigt. Lass ihn dir noch
     einmal geben.
-lesson-edit = Text verbessern
 lesson-answer-is = Die Antwort
-lesson-no-lesson = Es ist keine Lektion offen.
-lesson-first-counts = Deine erste Antwort zählt:
-lesson-was-reached = Du hast dieses Ziel schon erreicht. Das zählt.
-lesson-was-shown = Die Lösung wurde gezeigt, darum zählt diese Aufgabe nicht als richtig.
 lesson-play = Abspielen
 lesson-pause = Pause
-
-## Homework.
-
-homework-tasks-done = Du hast { $done } von { $all } Aufgaben bearbeitet.
-homework-your-name = Dein Name
-homework-make-code = Code erstellen
-homework-code = Code für die Lehrperson
-homework-start-again = Diese Antworten löschen und neu anfangen
-homework-code-note = Der Code enthält deinen Namen und deine Antworten. Die Seite sendet nichts:
-    Schicke den Code selbst.
-homework-check = Hausaufgaben prüfen
-homework-check-note = Füge die Codes der Studierenden ein. Die Seite bewertet jede Antwort neu. Sie
-    kann nicht erkennen, wer geantwortet oder geholfen hat.
-homework-codes = Codes
-homework-no-codes = In diesem Text ist kein Code.
-homework-file-read = Die Antworten aus der Datei sind in ihre Lektion übernommen.
-homework-file-empty = { $name } enthält keine Antworten. Die Seite öffnet nur JSON-Dateien, die sie
-    gespeichert hat.
-homework-same-name = { $count } verschiedene Codes haben diesen Namen.
-homework-counted = Codes, die zählen: { $counted } von { $all }.
-homework-save = Als CSV speichern
-homework-column =
-    .name = Name
-    .total = Summe
-    .note = Hinweis
-    .all = Alle
-homework-problem =
-    .copy = Dieser Code wurde schon abgegeben. Er zählt einmal.
-    .damaged = Dieser Code ist beschädigt.
-    .other = Dieser Code gehört zu einer anderen Lektion.
-homework-mark =
-    .right = richtig
-    .wrong = falsch
-    .missing = fehlt
-    .shown = Lösung gezeigt
-    .unchecked = nicht prüfbar
 
 ## The task “Be the traitor”.
 

@@ -2,7 +2,6 @@
 
 header-frame-open-title = Open this run in its own window
 header-frame-open = Open whole page
-header-frame-poster = There is not enough space to show this run.
 header-more = More
 header-no-scenario = none
 header-selection = { $name }: show details
@@ -22,10 +21,7 @@ header-open =
     .glossary = Glossary
     .help = Keyboard shortcuts
     .guides = Guides
-    .lessonEditor = Write a lesson
     .drafts = Your drafts
-    .cards = Print role cards
-    .notes = Open your notes
 
 ## Keyboard shortcuts.
 
@@ -126,18 +122,15 @@ drafts-restored = This is your draft. It has not run yet. The run and its result
 drafts-save-file = Save as a file
 drafts-remove = Delete
 drafts-intro =
-    This browser saves your programs and lessons while you type. It can delete them, for example
+    This browser saves your programs while you type. It can delete them, for example
     when you close a private window. Save important work as a file, too.
+drafts-untitled = Program
 drafts-none = You have no drafts.
 drafts-removed = “{ $title }” is deleted.
 drafts-undo = Undo
 drafts-unsaved =
     Your work is not saved, because the storage of this browser is blocked or full. Save it as a
     file:
-drafts-kind =
-    .python = Program
-    .lesson = Lesson
-    .answers = Answers
 
 ## Dialogs.
 

@@ -42,50 +42,9 @@ lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
 lesson-line = Line { $line }
 lesson-unknown-lesson = There is no lesson called “{ $name }”.
 lesson-damaged = This link to a lesson is incomplete or damaged. Ask for it again.
-lesson-edit = Correct the text
 lesson-answer-is = The answer
-lesson-no-lesson = No lesson is open.
-lesson-first-counts = Your first answer counts:
-lesson-was-reached = You have reached this goal before. That counts.
-lesson-was-shown = The solution was shown, so this task does not count as right.
 lesson-play = Play
 lesson-pause = Pause
-
-## Homework.
-
-homework-tasks-done = You have done { $done } of { $all } tasks.
-homework-your-name = Your name
-homework-make-code = Make the code
-homework-code = Code for your lecturer
-homework-start-again = Delete these answers and start again
-homework-code-note = The code holds your name and your answers. Nothing is sent: send the code
-    yourself.
-homework-check = Check homework
-homework-check-note = Paste the codes of your students. The page marks every answer again. It
-    cannot see who gave the answers, or who helped.
-homework-codes = Codes
-homework-no-codes = There is no code in this text.
-homework-file-read = The answers from the file are added to their lesson.
-homework-file-empty = { $name } contains no answers. The page opens only JSON files that it has
-    saved.
-homework-same-name = { $count } different codes have this name.
-homework-counted = Codes that count: { $counted } of { $all }.
-homework-save = Save as CSV
-homework-column =
-    .name = Name
-    .total = Total
-    .note = Note
-    .all = All students
-homework-problem =
-    .copy = This code was handed in before. It counts once.
-    .damaged = This code is damaged.
-    .other = This code is for another lesson.
-homework-mark =
-    .right = right
-    .wrong = wrong
-    .missing = not done
-    .shown = solution shown
-    .unchecked = could not be checked
 
 ## The task “Be the traitor”.
 

@@ -19,7 +19,7 @@ import { sleep } from '../../platform/browser.js';
 /** @import { Store } from '../store.js' */
 /** @import { DraftEditor } from '../../platform/documents.js' */
 
-/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers' | 'assignment', name: string,
+/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment', name: string,
  *   text: string }} OpenedFile */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 
@@ -30,11 +30,10 @@ import { sleep } from '../../platform/browser.js';
  * @param {Client} parts.otherClient runs the worlds of lessons
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
- * @param {(file: OpenedFile) => unknown} parts.openAnswers
  * @param {DraftEditor} parts.programDrafts
  */
 export function createCommands(parts) {
-  const { store, client, otherClient, pool, openLesson, openAnswers, programDrafts } = parts;
+  const { store, client, otherClient, pool, openLesson, programDrafts } = parts;
   const search = createSearch(store, client);
   const { openRun, stopRun } = createOpenRun(store, client, search.abort);
   const program = createEditProgram(store, client, openRun, programDrafts);
@@ -48,7 +47,6 @@ export function createCommands(parts) {
         python: () => program.openProgramText(file.text).then(program.showEditor),
         lesson: () => openLesson(file.text),
         assignment: () => assignments.openAssignmentFile(file),
-        answers: () => openAnswers(file),
       })[file.kind](),
     stopRun,
     editDraft: createEditDraft(store, client, openRun, sleep),

@@ -23,7 +23,6 @@ import { sleep } from '../../platform/browser.js';
  * @property {Notice | null} [notice] what was wrong with the text before the worker read it
  * @property {string | null} [moment] the name of the moment to show
  * @property {number} [at] the tick to show, whatever the text names
- * @property {number} [defaultAt] the tick to show if the text names no moment
  * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
@@ -122,11 +121,11 @@ function noticesAfterRun(request, preview, { digest, interventions = [] }) {
 
 /** Where the run is shown first.
  * @param {Store} store @param {Preview} preview @param {Request} request */
-function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
+function firstTick(store, preview, { moment, at }) {
   if (at !== undefined) return at;
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? defaultAt);
+  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? 0);
   const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
   const message = t('notice-no-moment', { moment, allowed });
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
@@ -218,12 +217,12 @@ export function createOpenRun(store, client, abortTasks) {
    * @param {Partial<Opened> & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, at, defaultAt, ...options } = {}) {
+  async function openRun(text, { confirmed, notice, at, ...options } = {}) {
     abortTasks();
     describe();
     dispatch({ type: 'open', from: 'gallery', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
-    await open({ ...opened, confirmed, notice, at, defaultAt });
+    await open({ ...opened, confirmed, notice, at });
     return store.state().opened === opened;
   }
 

@@ -17,7 +17,7 @@ import {
   showsCounterexample,
   withModel,
 } from '../../store/fault-model.js';
-import { CHECK_RUNS, clampTick, hasPart, programOf } from '../../store/state.js';
+import { CHECK_RUNS, clampTick, programOf } from '../../store/state.js';
 import { sameRun } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
 import { inputValue } from '../../ui/view.js';
@@ -58,8 +58,8 @@ function modelFields(store, { openRun }, editor) {
   return [numbers, choicesOf(editor).map(choice)];
 }
 
-/** Explains every value of the fields. @param {State} state @param {Editor | null} editor */
-function meanings(state, editor) {
+/** Explains every value of the fields. @param {Editor | null} editor */
+function meanings(editor) {
   /** @param {string} key */
   const group = (key) => html`<h3>${t(`check-model-${key}`)}</h3>
     <dl>${suffixesOf(`check-model-${key}.`).map(
@@ -70,7 +70,7 @@ function meanings(state, editor) {
     rel="noopener">${t('check-meaning.guide')}</a></p>`;
   return html`<details class="program-help check-meaning"><summary>${t('check-meaning')}</summary>
     <p>${t(editor ? 'check-meaning.counts' : 'check-meaning.faulty')}</p>
-    ${choicesOf(editor).map(group)}${hasPart(state, 'guides') ? guide : nothing}</details>`;
+    ${choicesOf(editor).map(group)}${guide}</details>`;
 }
 
 /** Nobody knows how many states there are. @param {Check} check */
@@ -116,7 +116,7 @@ function form(store, commands, editor) {
       <label>${t('check-runs')}<select class="field" name="check-runs" @change=${setRuns}>
         ${options(CHECK_RUNS.map(String), String(runs), (value) => formatNumber(Number(value)))}
       </select></label></fieldset>
-    ${meanings(store.state(), editor)}
+    ${meanings(editor)}
     <p class="check-start"><button class="primary" data-action="check"
       @click=${onClick}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
       ${

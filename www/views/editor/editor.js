@@ -28,8 +28,6 @@ import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { complete, helpAt } from './completion.js';
 
-export { tools } from './tools.js';
-
 /** @import { Diagnostic } from '@codemirror/lint' */
 /** @import { InputError } from '../../pkg/types.js' */
 /** @typedef {{ ran: number[], fault: number | null }} Marks lines, from 1 */

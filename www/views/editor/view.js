@@ -7,6 +7,7 @@ import { programOf } from '../../store/state.js';
 import { defineView } from '../../ui/view.js';
 import { API } from './api.js';
 import { failure, locationOf, printed, printedCount, refusal, variables } from './output.js';
+import { tools } from './tools.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Mount } from '../../ui/view.js' */
@@ -37,7 +38,6 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   const container = document.createElement('div');
   container.className = 'program-editor';
   let editor = /** @type {Editor | null} */ (null);
-  let toolsOf = /** @type {typeof import('./editor.js').tools | null} */ (null);
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
@@ -69,7 +69,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   }
 
   import('./editor.js')
-    .then(({ createEditor, tools }) => {
+    .then(({ createEditor }) => {
       if (signal.aborted) return;
       editor = createEditor(container, {
         label: t('editor-editor'),
@@ -77,7 +77,6 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
         typed,
         lint: commands.lintProgram,
       });
-      toolsOf = tools;
       update();
     })
     .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container));
@@ -101,14 +100,14 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
       }
       const [program, result] = [programOf(state), store.run()];
       const fault = result?.report.output?.fault;
-      const tools = editor && toolsOf?.(store, commands, { editor, run, isRun: text === program });
-      return html`<div class="program ${fault ? 'program-failed' : ''}">${tools?.above}${container}
+      const around = editor && tools(store, commands, { editor, run, isRun: text === program });
+      return html`<div class="program ${fault ? 'program-failed' : ''}">${around?.above}${container}
         ${error ? refusal(error, editor) : fault ? failure(fault, result, store, editor) : nothing}
         ${uncalled(program)}
         <div class="program-columns">
           <div class="program-state">${
             result ? [printed(state, result), variables(state, result)] : nothing
-          }</div>${tools?.below}</div></div>`;
+          }</div>${around?.below}</div></div>`;
     },
     updated(state) {
       markLines(state);

@@ -4,7 +4,6 @@
 import { html } from 'lit';
 import { searchText } from '../../i18n/core.js';
 import { formatNumber, t } from '../../i18n/index.js';
-import { hasPart } from '../../store/state.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { sameRun, withParams } from '../../trace/scenario.js';
 import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
@@ -113,7 +112,7 @@ function majority({ run }, { flat, recursive }) {
 /** The search for the lies that do the most harm. @param {Context} context */
 function worstLies({ state, commands }) {
   const { search, scenario } = state;
-  if (!hasPart(state, 'search') || state.bad.length === 0) return null;
+  if (state.bad.length === 0) return null;
   const found = search.report?.scenario;
   const isOpened = Boolean(found && sameRun(found, scenario));
   const { report, message } =

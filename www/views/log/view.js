@@ -3,7 +3,6 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { hasPart } from '../../store/state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { plainText } from '../../ui/values.js';
@@ -133,13 +132,13 @@ export const mount = defineView(({ el, store, query, update }) => {
   return {
     reads: ['t', 'preview', 'phase', 'why'],
     responsive: true,
-    render(state) {
+    render() {
       const run = store.run();
       const { first, last } = measure();
       const rows =
         run &&
         Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.row));
-      return html`${hasPart(state, 'findInLog') ? searchBar(store, search, setSearch) : null}
+      return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : html`<p class="quiet pad">${t('inspector-no-run')}</p>`}
           <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>

@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
-import { hasPart } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
@@ -26,20 +25,11 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
     return run !== null && showsBlockTree(run, state);
   };
   return {
-    reads: [
-      'phase',
-      isTree,
-      'followedItem',
-      'names',
-      'scenario',
-      'selection',
-      'hiddenParts',
-      'lesson',
-    ],
+    reads: ['phase', isTree, 'followedItem', 'names', 'scenario', 'selection', 'lesson'],
     render(state) {
       const run = store.run();
       if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
-      if (hasRoundTable(run)) return hasPart(state, 'undo') ? tools(run) : nothing;
+      if (hasRoundTable(run)) return state.lesson ? nothing : tools(run);
       if (!run.index.items) return nothing;
       const items = isTree(state) ? [] : run.index.items.list;
       return html`${layoutButtons(store, run, isTree(state))}${itemMenu(store, items)}`;

@@ -5,7 +5,6 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t } from '../../i18n/index.js';
 import { invitesActions } from '../../store/lesson-state.js';
-import { hasPart } from '../../store/state.js';
 import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
 import { placeActions } from './actions.js';
@@ -58,9 +57,7 @@ export const mount = defineView((host, options) => {
 
   /** @param {MouseEvent} event */
   const targetAt = ({ target, offsetX, offsetY }) =>
-    frame && target === query('.stage-canvas')
-      ? hitTest(frame, offsetX, offsetY)
-      : null;
+    frame && target === query('.stage-canvas') ? hitTest(frame, offsetX, offsetY) : null;
   trackHover(host, targetAt);
 
   return {
@@ -71,11 +68,11 @@ export const mount = defineView((host, options) => {
   };
 });
 
-/** Frames without a panel do not let the reader change a run, and lessons only where they say so.
+/** A lesson lets the reader change a run only where it says so.
  * @param {Store} store @param {Commands} commands @param {Host['query']} query */
 function actions(store, commands, query) {
   const [state, run] = [store.state(), store.run()];
-  const isAllowed = state.lesson ? invitesActions(state) : hasPart(state, 'panel');
+  const isAllowed = !state.lesson || invitesActions(state);
   if (!run || state.selection?.kind !== 'node' || !isAllowed) return nothing;
   const onKey = (/** @type {KeyboardEvent} */ { key }) =>
     key === 'Escape' && query('canvas').focus();
@@ -89,10 +86,7 @@ function moveActions(bar, canvas, { layout, selection }) {
   const size = { width: bar.offsetWidth, height: bar.offsetHeight };
   const { x, y, side, tip } = placeActions(layout, selection.id, size);
   bar.dataset.side = side;
-  bar.style.setProperty(
-    'translate',
-    `${Math.round(x)}px ${Math.round(canvas.offsetTop + y)}px`,
-  );
+  bar.style.setProperty('translate', `${Math.round(x)}px ${Math.round(canvas.offsetTop + y)}px`);
   bar.style.setProperty('--tip', `${Math.round(tip)}px`);
 }
 

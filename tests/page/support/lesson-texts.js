@@ -1,4 +1,4 @@
-// The steps of a small homework. By Lamport, Shostak and Pease (1982), General 1 of three follows
+// The steps of a small lesson. By Lamport, Shostak and Pease (1982), General 1 of three follows
 // the traitor and retreats, and four generals are enough.
 
 export const THREE = 'v=1&alg=om&n=3&t=1&messengers=each';
@@ -24,7 +24,7 @@ export const goal = (scenario = THREE) => `## Goal
 
 ::run{scenario="${scenario}"}
 
-:::goal{want="unbreakable" solution="n=4"}
+:::goal{want="validity is held" solution="n=4"}
 Add generals.
 
 - \`n=3..5\` Generals
@@ -36,8 +36,6 @@ Enough.
 `;
 
 export const prose = (scenario = THREE) => `## Text\n\n::run{scenario="${scenario}"}\n`;
-export const NOTES = ':::notes\nSecret\n:::\n';
-export const SEND = '## Send\n\n::homework\n';
 
 /** @param {string[]} parts */
-export const lessonText = (...parts) => ['# Homework\n', ...parts].join('\n');
+export const lessonText = (...parts) => ['# A lesson\n', ...parts].join('\n');

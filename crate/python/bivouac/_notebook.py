@@ -1,0 +1,48 @@
+"""Shows a run in a notebook: as a picture, which the saved notebook keeps, and as the page."""
+
+from base64 import b64encode
+from functools import cache
+from html import escape
+from pathlib import Path
+from uuid import uuid4
+
+from IPython import get_ipython
+from IPython.display import display
+from ipywidgets import HTML
+
+from ._picture import picture
+
+
+@cache
+def _page():
+    return escape((Path(__file__).parent / "pkg/embed.html").read_text(encoding="utf-8"))
+
+
+def frame(scenario):
+    """The page with this run. A notebook has no address for it, so the iframe contains it."""
+    return (
+        f'<iframe name="?controls=basic#{escape(scenario)}" title="Bivouac" width="720" '
+        'height="480" sandbox="allow-scripts" style="max-width: 100%; border: 0" '
+        f'srcdoc="{_page()}"></iframe>'
+    )
+
+
+def show(run):
+    """Shows a picture of the run's end, and a widget, which hides the picture while it works.
+
+    They are two outputs. Of a single one, Jupyter would show the widget even without a kernel. The
+    page is in a widget because a notebook does not save the state of widgets unless it is asked to.
+    """
+    verdicts = ", ".join(f"{name} {word}" for name, word in run.report["verdict"].items())
+    svg = picture(run.report, verdicts.capitalize())
+    # A notebook that is not trusted shows no SVG, but it shows an img element.
+    source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"
+    name = f"bivouac-{uuid4().hex}"
+    image = f'<img class="{name}" alt="{verdicts.capitalize()}" src="{source}">'
+    display({"text/html": image, "image/svg+xml": svg, "text/plain": repr(run)}, raw=True)
+    if not hasattr(get_ipython(), "kernel"):
+        return
+    widget = HTML(f"<style>img.{name} {{ display: none }}</style>{frame(run.scenario)}")
+    view = {"version_major": 2, "version_minor": 0, "model_id": widget.model_id}
+    text = "Run the cell to play this run."
+    display({"application/vnd.jupyter.widget-view+json": view, "text/plain": text}, raw=True)

@@ -1,0 +1,163 @@
+// The page in a frame of another page: the parameters of its address, and when it plays by itself.
+// It is the same page as outside a frame. `controls` only hides parts of it, in style/embed.css.
+
+import { LANGUAGES } from '../i18n/catalogs.js';
+import { t } from '../i18n/index.js';
+import { supportedLanguage } from '../i18n/preference.js';
+import { isFramed } from '../platform/browser.js';
+import { VIEWS, viewsOf } from '../views/index.js';
+import { THEMES } from './theme.js';
+
+/** @import { Store } from '../store/store.js' */
+/** @import { Notice, State } from '../store/state.js' */
+
+/** The values of the parameters that are meant for frames. The first is the default. */
+export const FRAME_PARAMETERS = {
+  controls: ['full', 'basic', 'none'],
+  autoplay: ['off', 'on'],
+  slide: ['play', 'hold'],
+};
+/** An error shows at most so many characters of a value. */
+const GOT_MAX = 40;
+
+/** @param {URLSearchParams} query @returns {boolean} whether the address hides some controls */
+export const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
+
+/** A notice for each parameter whose value is not allowed. With few controls the reader cannot
+ * choose a view, so the run must have the one that is named.
+ * @param {URLSearchParams} query @param {Pick<State, 'preview'>} state @returns {Notice[]} */
+export function noticesOfParameters(query, state) {
+  const choices = {
+    ...FRAME_PARAMETERS,
+    view: (hasFewControls(query) ? viewsOf(state) : VIEWS).map(({ name }) => name),
+    theme: /** @type {string[]} */ (THEMES),
+    lang: Object.keys(LANGUAGES),
+  };
+  return Object.entries(choices).flatMap(([key, values]) => {
+    const text = query.get(key);
+    if (text === null || values.includes(text)) return [];
+    if (key === 'lang' && supportedLanguage(text)) return [];
+    const got = text.length > GOT_MAX ? `${text.slice(0, GOT_MAX)}…` : text;
+    const message = t('frame-bad-value', { key, got, allowed: values.join(', ') });
+    return { code: 'PARAMETER', key, message };
+  });
+}
+
+/** A new scenario removes all notices, so this waits until the first one is read.
+ * @param {Store} store @param {URLSearchParams} query */
+function showNotices(store, query) {
+  const stop = store.subscribe((state) => {
+    if (!state.preview && state.phase !== 'failed') return;
+    stop();
+    for (const notice of noticesOfParameters(query, state)) {
+      store.dispatch({ type: 'notice', notice });
+    }
+  });
+}
+
+/** The address for links that leave the frame: they open the page with all controls.
+ * @param {string} href @returns {string} */
+export function withoutFrameParameters(href) {
+  const address = new URL(href);
+  for (const key of Object.keys(FRAME_PARAMETERS)) address.searchParams.delete(key);
+  return address.href;
+}
+
+/**
+ * Starts when half of an element is visible, pauses when it is not, and continues when it is again.
+ * If the reader stopped the run, or if it is over, it does not start again.
+ * @param {Store} store
+ * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} watcher
+ * calls `seen` whenever half of the element becomes visible or invisible
+ * @param {Element} el
+ */
+export function playInView(store, watcher, el) {
+  let isVisible = false;
+  let shouldResume = true;
+  const play = () => {
+    if (!isVisible || !shouldResume || store.state().phase !== 'ready') return;
+    shouldResume = false;
+    store.dispatch({ type: 'play', on: true });
+  };
+  store.subscribe(play);
+  watcher((entries) => {
+    isVisible = (entries.at(-1)?.intersectionRatio ?? 0) >= 0.5;
+    if (isVisible) return play();
+    shouldResume ||= store.state().playing;
+    store.dispatch({ type: 'play', on: false });
+  }).observe(el);
+}
+
+/** @type {Record<string, 1 | -1>} */
+const CLICKER_KEYS = { PageDown: 1, PageUp: -1 };
+
+/** Plays a run that waits, and ends one that plays.
+ * @param {Store} store @returns {boolean} false if it has been shown to its end */
+function advance(store) {
+  const { phase, t, ticks, playing } = store.state();
+  if (phase !== 'ready' || t >= ticks) return false;
+  store.dispatch(playing ? { type: 'seek', t: ticks } : { type: 'play', on: true });
+  return true;
+}
+
+/**
+ * A frame on a slide of reveal.js, which says when the slide begins and ends. The keys of a clicker
+ * that the frame does not use turn the slides.
+ * @param {Store} store @param {boolean} holds it waits for Page Down, and does not play at once
+ */
+function followSlide(store, holds) {
+  const { dataset } = document.documentElement;
+  let isShown = false;
+  /** Whether the run should play when it is ready. */
+  let isDue = false;
+  store.subscribe(({ phase }) => {
+    if (!isDue || phase !== 'ready') return;
+    isDue = false;
+    store.dispatch({ type: 'play', on: true });
+  });
+  window.addEventListener('message', ({ source, data }) => {
+    if (source !== window.parent || (data !== 'slide:start' && data !== 'slide:stop')) return;
+    dataset.inDeck = '';
+    isShown = data === 'slide:start';
+    isDue = isShown && !holds && store.state().phase !== 'ready';
+    if (isShown && holds) window.focus();
+    else store.dispatch({ type: 'play', on: isShown });
+  });
+  // The listener of a lesson is called before this one.
+  window.addEventListener('keydown', (event) => {
+    const by = CLICKER_KEYS[event.key];
+    if (!by || !('inDeck' in dataset) || event.defaultPrevented) return;
+    event.preventDefault();
+    if (isShown && by === 1 && !store.state().lesson && advance(store)) return;
+    window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
+  });
+}
+
+/** A sandbox without `allow-forms` sends no event `submit`, although our forms never leave the page.
+ * So it is sent from here. Enter in a field counts as a click on the form's button. */
+function submitFormsByScript() {
+  document.addEventListener('click', (event) => {
+    const submitter = event.target instanceof Element ? event.target.closest('button') : null;
+    if (submitter?.type !== 'submit' || !submitter.form || event.defaultPrevented) return;
+    event.preventDefault();
+    if (!submitter.form.noValidate && !submitter.form.reportValidity()) return;
+    const options = { submitter, bubbles: true, cancelable: true };
+    submitter.form.dispatchEvent(new SubmitEvent('submit', options));
+  });
+}
+
+/** Does what the parameters ask for. @param {Store} store @param {URLSearchParams} query */
+export function followParameters(store, query) {
+  showNotices(store, query);
+  if (hasFewControls(query)) {
+    const [controls, view] = [query.get('controls'), query.get('view') ?? 'stage'];
+    Object.assign(document.documentElement.dataset, { few: '', controls, view });
+  }
+  if (query.get('autoplay') === 'on' && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    const run = /** @type {Element} */ (document.querySelector('.run-column'));
+    playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }), run);
+  }
+  if (!isFramed()) return;
+  followSlide(store, query.get('slide') === 'hold');
+  submitFormsByScript();
+}
