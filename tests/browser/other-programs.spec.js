@@ -36,19 +36,20 @@ test('verdicts and sentences still change after the browser has translated them'
   await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity broken');
 });
 
-for (const [name, address, part, control] of [
-  ['details', '#v=1&alg=om&n=7&t=2&rule=flat', '#panel-body', '[type=checkbox]'],
-  ['tables', '?view=table#v=1&alg=gossip&n=7&produce_count=2', '#panel-body', 'button'],
+for (const [name, address] of [
+  ['details', '#v=1&alg=om&n=7&t=2&rule=flat'],
+  ['tables', '?view=table#v=1&alg=gossip&n=7&produce_count=2'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);
-    const focused = page.locator(part).locator(control).first();
-    const text = async () => (await page.locator(part).textContent())?.replace(/[[\]\s]/g, '');
+    const panel = page.locator('#panel-body');
+    const focused = panel.locator('button').first();
+    const text = async () => (await panel.textContent())?.replace(/[[\]\s]/g, '');
     await focused.waitFor();
     const atStart = await text();
     await page.keyboard.press('End');
     await expect.poll(text).not.toBe(atStart);
-    await page.locator(part).evaluateAll(translate);
+    await panel.evaluateAll(translate);
     await focused.press('Home');
     await expect.poll(text).toBe(atStart);
     await expect(focused).toBeFocused();

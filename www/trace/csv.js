@@ -42,10 +42,6 @@ function writerOf({ header }, key, column) {
 }
 
 /**
- * @typedef {(string | number | null)[][]} Cells  a table of plain values, with the heading first
- */
-
-/**
  * Writes a cell, in quotes if it contains a separator. A text that a spreadsheet would take for a
  * formula gets an apostrophe in front.
  * @param {string | number | null} cell
@@ -56,14 +52,4 @@ function written(cell) {
   const formula = /^[=+\-@\t\r]/.test(plain) && !Number.isFinite(Number(plain));
   const text = formula ? `'${plain}` : plain;
   return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
-
-/** @param {Cells} cells @returns {Generator<string, void>} some lines at a time */
-export function* csvOfCells(cells) {
-  for (let first = 0; first < cells.length; first += LINES) {
-    yield cells
-      .slice(first, first + LINES)
-      .map((line) => `${line.map(written).join(',')}\n`)
-      .join('');
-  }
 }
