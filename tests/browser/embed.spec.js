@@ -105,7 +105,9 @@ test('the dialog writes a frame with the chosen options, which links to the whol
   await shown(page).waitFor();
   await page.locator('[data-action=embed]').click();
   await page.locator('[data-embed-key=theme]').selectOption('dark');
-  await page.locator('[data-embed-key=width]').fill('100');
+  await page.locator('[data-embed-key=width]').focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('100');
   await page.keyboard.press('Tab');
   const code = page.locator('[data-embed-code]');
   await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=1.*width="320" height="480"/s);

@@ -21,7 +21,7 @@ export const FRAME_PARAMETERS = {
 const GOT_MAX = 40;
 
 /** @param {URLSearchParams} query @returns {boolean} whether the address hides some controls */
-export const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
+const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
 
 /** A notice for each parameter whose value is not allowed. With few controls the reader cannot
  * choose a view, so the run must have the one that is named.

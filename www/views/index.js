@@ -1,4 +1,4 @@
-// The list of views, and the five tabs that hold them. The panel, the embed's parameters and the
+// The list of views, and the five tabs that hold them. The panel, the parameters of a frame and the
 // keyboard read it. CONTRIBUTING.md explains how to add a view.
 
 import { t } from '../i18n/index.js';

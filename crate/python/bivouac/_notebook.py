@@ -18,7 +18,7 @@ def _page():
     return escape((Path(__file__).parent / "pkg/embed.html").read_text(encoding="utf-8"))
 
 
-def frame(scenario):
+def _frame(scenario):
     """The page with this run. A notebook has no address for it, so the iframe contains it."""
     return (
         f'<iframe name="?controls=basic#{escape(scenario)}" title="Bivouac" width="720" '
@@ -42,7 +42,7 @@ def show(run):
     display({"text/html": image, "image/svg+xml": svg, "text/plain": repr(run)}, raw=True)
     if not hasattr(get_ipython(), "kernel"):
         return
-    widget = HTML(f"<style>img.{name} {{ display: none }}</style>{frame(run.scenario)}")
+    widget = HTML(f"<style>img.{name} {{ display: none }}</style>{_frame(run.scenario)}")
     view = {"version_major": 2, "version_minor": 0, "model_id": widget.model_id}
     text = "Run the cell to play this run."
     display({"application/vnd.jupyter.widget-view+json": view, "text/plain": text}, raw=True)

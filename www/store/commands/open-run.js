@@ -22,7 +22,6 @@ import { sleep } from '../../platform/browser.js';
  * @property {boolean} [confirmed] the reader has seen the cost
  * @property {Notice | null} [notice] what was wrong with the text before the worker read it
  * @property {string | null} [moment] the name of the moment to show
- * @property {number} [at] the tick to show, whatever the text names
  * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
@@ -33,7 +32,7 @@ const EXTERNAL = ['link', 'file'];
 /** In a lesson, the armies march for this share of the run's time after the last decision. */
 const MARCH = 0.25;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
-export const HARMLESS = [
+const HARMLESS = [
   'UNKNOWN',
   'REPAIRED',
   'APART',
@@ -121,8 +120,7 @@ function noticesAfterRun(request, preview, { digest, interventions = [] }) {
 
 /** Where the run is shown first.
  * @param {Store} store @param {Preview} preview @param {Request} request */
-function firstTick(store, preview, { moment, at }) {
-  if (at !== undefined) return at;
+function firstTick(store, preview, { moment }) {
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
   if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? 0);
@@ -217,12 +215,12 @@ export function createOpenRun(store, client, abortTasks) {
    * @param {Partial<Opened> & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, at, ...options } = {}) {
+  async function openRun(text, { confirmed, notice, ...options } = {}) {
     abortTasks();
     describe();
     dispatch({ type: 'open', from: 'gallery', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
-    await open({ ...opened, confirmed, notice, at });
+    await open({ ...opened, confirmed, notice });
     return store.state().opened === opened;
   }
 
