@@ -45,8 +45,9 @@ fn protocol(folder: &Path) -> String {
     } else {
         "None".into()
     };
+    let like = if json("algorithm.json")["generals"] == true { "OF_GENERALS" } else { "ALGORITHM" };
     format!(
-        "InPython {{ algorithm: &Algorithm {{ name: {name:?}, ..ALGORITHM }}, \
+        "InPython {{ algorithm: &Algorithm {{ name: {name:?}, ..{like} }}, \
          title: Some({title:?}), defaults: &{defaults:?}, text: {text:?}, votes: {votes} }}"
     )
 }

@@ -76,10 +76,9 @@ class Settings(unittest.TestCase):
 
     def test_a_sweep_varies_shares_and_keys_together(self):
         vary = {("n", "t"): [(4, 1), (7, 2)], "loss": numpy.linspace(0, 0.3, 2)}
-        for each in ("cell", "run"):
-            table = bivouac.sweep("om", vary=vary, seeds=1.0, each=each)
-            cells = [[4, 1, 0], [4, 1, 0.3], [7, 2, 0], [7, 2, 0.3]]
-            self.assertEqual(table[["n", "t", "loss"]].to_numpy().tolist(), cells)
+        table = bivouac.sweep("om", vary=vary, seeds=1.0)
+        cells = [[4, 1, 0], [4, 1, 0.3], [7, 2, 0], [7, 2, 0.3]]
+        self.assertEqual(table[["n", "t", "loss"]].to_numpy().tolist(), cells)
         self.assertIn("loss_pm=300", bivouac.run(table.scenario.iloc[-1]).scenario)
         self.assertEqual(bivouac.run("om", loss=0.07), bivouac.run("om", loss_pm=70))
         for wrong, message in [
@@ -111,10 +110,14 @@ class Settings(unittest.TestCase):
 class LongWork(unittest.TestCase):
     def test_an_executor_gives_the_same_table(self):
         executor = self.enterContext(ProcessPoolExecutor(2))
-        for each in ("cell", "run"):
-            grid = {"vary": {"loss": ["0%", "2.5%"]}, "seeds": 150, "each": each, "t": 1}
-            spread = bivouac.sweep(SPLIT, **grid, executor=executor, tasks=4)
-            pandas.testing.assert_frame_equal(spread, bivouac.sweep(SPLIT, **grid))
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "first.py"
+        path.write_text("def start(me): me.decide(me.input)")
+        for scenario in (SPLIT, path):
+            grid = {"vary": {"loss": ["0%", "2.5%"]}, "seeds": 150, "t": 1}
+            spread = bivouac.sweep(scenario, **grid, executor=executor, tasks=4)
+            pandas.testing.assert_frame_equal(spread, bivouac.sweep(scenario, **grid))
+        with self.assertWarnsRegex(UserWarning, "^100 of 200 runs were refused$"):
+            bivouac.sweep(SPLIT, vary={"t": [0, 7]}, executor=executor, tasks=4)
         with self.assertRaisesRegex(bivouac.BivouacError, "traitors"):
             bivouac.sweep(SPLIT, traitors=1, executor=executor)
 
@@ -134,18 +137,16 @@ class LongWork(unittest.TestCase):
 
 
 class ThePackage(unittest.TestCase):
-    def test_a_sweep_is_the_commands_table(self):
-        words = ["sweep", SPLIT, "--vary", "t=0.1.2", "--seeds", "20", "--format", "csv"]
+    def test_a_sweep_has_the_commands_rows(self):
+        words = ["sweep", SPLIT, "--vary", "t=0.1.2", "--seeds", "20", "--each", "run"]
         printed = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
         table = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20)
-        pandas.testing.assert_frame_equal(table, pandas.read_csv(io.BytesIO(printed)))
-        runs = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20, each="run")
-        agreed = (runs.agreement == "held").groupby(runs.t).sum()
-        self.assertEqual(agreed.tolist(), table.agreed.tolist())
+        rows = pandas.read_csv(io.BytesIO(printed), dtype=table.dtypes.to_dict())
+        pandas.testing.assert_frame_equal(table, rows)
 
     def test_a_table_of_runs_has_exact_seeds_categories_and_missing_values(self):
         with self.assertWarnsRegex(UserWarning, "2 of 4 runs were refused"):
-            runs = bivouac.sweep(SPLIT, vary={"t": [0, 7]}, seeds=2, each="run")
+            runs = bivouac.sweep(SPLIT, vary={"t": [0, 7]}, seeds=2)
         types = ["int64", "int64", "int64", "category", "uint64", "bool", "category"]
         self.assertEqual(list(map(str, runs.dtypes))[:7], types)
         self.assertEqual(runs.seed.tolist()[0], 16885718550908929278)  # As in docs/sweeps.md.
@@ -183,7 +184,7 @@ class ThePackage(unittest.TestCase):
         text = "def start(me):\n    me.decide(me.input)\n"
         self.assertEqual(scenario, bivouac.program(text, n=2, inputs=["a", "b"]))
         self.assertEqual(bivouac.run(scenario).decisions, ["a", "b"])
-        self.assertEqual(bivouac.sweep(scenario, seeds=5).disagreed.tolist(), [5])
+        self.assertEqual(list(bivouac.sweep(scenario, seeds=5).agreement), ["violated"] * 5)
         model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
         found = bivouac.check(bivouac.program(start, n=2), **model)
         self.assertEqual(found.violation.property, "agreement")
@@ -214,8 +215,7 @@ class ThePackage(unittest.TestCase):
             bivouac.run(scenario)
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
         with self.assertWarnsRegex(UserWarning, "failed in 5 of 5 runs"):
-            self.assertEqual(bivouac.sweep(scenario, seeds=5).errors.tolist(), [5])
-            self.assertEqual(bivouac.sweep(scenario, seeds=5, each="run").error.sum(), 5)
+            self.assertEqual(bivouac.sweep(scenario, seeds=5).error.sum(), 5)
 
     def test_each_value_that_varies_is_one_cell(self):
         for values, cells in [
@@ -224,12 +224,11 @@ class ThePackage(unittest.TestCase):
             ("5.6", ["5.6"]),
             (range(2), [0, 1]),
         ]:
-            for each in ("cell", "run"):
-                table = bivouac.sweep("alg=om&n=11", vary={"bad": values}, seeds=1, each=each)
-                self.assertEqual(table.bad.tolist(), cells)
+            table = bivouac.sweep("alg=om&n=11", vary={"bad": values}, seeds=1)
+            self.assertEqual(table.bad.tolist(), cells)
 
     def test_no_setting_is_silently_ignored(self):
-        for function in (bivouac.run, bivouac.sweep, bivouac.search):
+        for function in (bivouac.run, bivouac.sweep):
             with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* key is t\."):
                 function("alg=om&n=3&traitors=1")
         with self.assertWarnsRegex(bivouac.BivouacWarning, "part_from: .* changes nothing") as said:

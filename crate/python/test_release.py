@@ -22,6 +22,7 @@ from pathlib import Path
 import bivouac
 import nbformat
 import pandas
+from bivouac._command import executable
 from distributed import Client
 from nbclient import NotebookClient
 from playwright.sync_api import expect, sync_playwright
@@ -73,20 +74,33 @@ class TheWheelAlone(unittest.TestCase):
 
 
 class OnDask(unittest.TestCase):
-    def test_the_table_is_that_of_the_command_although_a_worker_is_killed(self):
+    def setUp(self):
         options = {"dashboard_address": None, "silence_logs": logging.CRITICAL}
-        client = self.enterContext(Client(n_workers=2, threads_per_worker=1, **options))
-        words = ["sweep", "benor", "n=9", "adv=split", "--vary", "t=0..1", "--seeds", "20000"]
-        csv = subprocess.run([SCRIPTS / "bivouac", *words], capture_output=True, check=True).stdout
-        grid = {"n": 9, "adv": "split", "vary": {"t": [0, 1]}, "seeds": 20_000}
-        workers = client.run(os.getpid)
-        client_thread = self.enterContext(ThreadPoolExecutor())
-        table = client_thread.submit(bivouac.sweep, "benor", **grid, executor=client.get_executor())
-        while not (busy := [worker for worker, tasks in client.processing().items() if tasks]):
+        self.client = self.enterContext(Client(n_workers=2, threads_per_worker=1, **options))
+
+    def sweep(self):
+        grid = {"n": 9, "adv": "split", "vary": {"t": [0, 1]}, "seeds": 2_000}
+        return bivouac.sweep("benor", **grid, executor=self.client.get_executor(), progress=False)
+
+    def assert_has_the_commands_rows(self, table):
+        words = shlex.split("sweep benor n=9 adv=split --vary t=0..1 --seeds 2000 --each run")
+        csv = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
+        rows = pandas.read_csv(io.BytesIO(csv), dtype=table.dtypes.to_dict())
+        self.assertEqual(len(rows), 4_000)
+        pandas.testing.assert_frame_equal(table, rows)
+
+    def test_two_workers_give_the_rows_of_the_command(self):
+        self.assert_has_the_commands_rows(self.sweep())
+
+    def test_they_do_so_if_one_is_killed_at_work(self):
+        workers = self.client.run(os.getpid)
+        table = self.enterContext(ThreadPoolExecutor()).submit(self.sweep)
+        while not (busy := [name for name, tasks in self.client.processing().items() if tasks]):
             self.assertFalse(table.done(), "no worker was seen at work")
         os.kill(workers[busy[0]], signal.SIGKILL)
-        pandas.testing.assert_frame_equal(table.result(), pandas.read_csv(io.BytesIO(csv)))
-        self.assertNotIn(workers[busy[0]], client.run(os.getpid).values())
+        self.assertFalse(table.done(), "the sweep was over before the worker was killed")
+        self.assert_has_the_commands_rows(table.result())
+        self.assertNotIn(workers[busy[0]], self.client.run(os.getpid).values())
 
 
 class TheGuideToSweeps(unittest.TestCase):

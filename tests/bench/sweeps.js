@@ -36,7 +36,7 @@ const timeOfMessage = (scenario, seeds) => () => {
   return ms / seeds / messages;
 };
 await compare(
-  'Processor time of a sweep of Ben-Or as a Python program, against the built-in one without a network',
+  'Processor time of a sweep of Ben-Or as a Python program, against the built-in one',
   timeOfMessage(written, 100),
   timeOfMessage('v=1&alg=benor&n=16', 2000),
 );

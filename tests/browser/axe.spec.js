@@ -18,10 +18,6 @@ const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&t=
 /** What a reader does to reach each state. @type {Record<string, (page: Page) => Promise<void>>} */
 const STATES = {
   'at the start': async () => {},
-  'with the worst lie found': async (page) => {
-    await page.locator('[data-action=search-most]').click();
-    await expect(page.locator('[data-action=search-open]')).toBeVisible();
-  },
   'paused in the middle': async (page) => {
     await page.locator('[role=slider]').click();
   },
@@ -54,15 +50,6 @@ const STATES = {
   'in a frame with few controls': async (page) => {
     await page.goto(`./embed.html?controls=basic&view=graph#${SEVEN}`);
     await page.locator('#panel svg').first().waitFor();
-  },
-  'with the map drawn and a broken cell chosen': async (page) => {
-    await openView(page, 'map');
-    await page.locator('.map-settings summary').click();
-    await page.locator('[data-seeds]').fill('40');
-    await page.locator('[data-values=across]').fill('0..2');
-    await page.locator('[data-values=down]').fill('4..7');
-    await page.locator('[data-map=idle]').waitFor();
-    await page.locator('[role=gridcell][aria-label^="n = 6, t = 2."][data-kind=some]').focus();
   },
   'with the map of a vote and its histogram': async (page) => {
     await page.goto(`./#${VOTE}`);

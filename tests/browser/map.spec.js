@@ -40,20 +40,14 @@ async function redraw(page, down, across, seeds) {
 }
 
 // Seed row 24.
-test('one click shows for which n and t agreement holds, and a broken cell opens its run', async ({
+test('one click shows for which n and t validity holds, and a broken cell opens its run', async ({
   page,
 }) => {
   await openMap(page, GENERALS);
-  await expect(page.locator('[role=gridcell]')).toHaveCount(84);
-  await expect(cell(page, 'n = 4, t = 1')).toHaveAttribute('data-kind', 'theorem');
-  await expect(cell(page, 'n = 4, t = 1')).toHaveAttribute('aria-label', /Safe: n is at least 3m/);
-  await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('data-kind', /some|most/);
-  await expect(cell(page, 'n = 4, t = 5')).toHaveAttribute('data-kind', 'none');
-  await redraw(page, '4..7', '1, 2', '40');
-  await isDrawn(page);
-  await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('aria-label', /In \d+ of [\d,]+ runs/);
+  await expect(cell(page, 'n = 7, t = 2')).toHaveAttribute('aria-label', /Validity: in 100 of 100/);
+  await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('aria-label', /Validity: in 0 of 100/);
   await cell(page, 'n = 6, t = 2').click();
-  await expect(page).toHaveURL(/n=6.*adv=scripted.*say=/);
+  await expect(page).toHaveURL(/n=6&t=2.*seed=/);
   const validity = page.locator('[data-verdict-name=validity]');
   await expect(page.locator('[role=slider]')).toHaveAttribute('aria-valuenow', '0');
   await expect(async () => {
@@ -62,20 +56,6 @@ test('one click shows for which n and t agreement holds, and a broken cell opens
   }).toPass();
   // The map has not changed, and marks the cell that was opened.
   await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('aria-selected', 'true');
-  await expect(page.locator('[data-opened]')).toBeVisible();
-});
-
-test('the map follows the rule, and shows agreement and validity separately', async ({ page }) => {
-  await openMap(page, GENERALS);
-  await redraw(page, '4, 7', '1, 2', '50');
-  await isDrawn(page);
-  await expect(page.locator('[role=gridcell]')).toHaveCount(4);
-  await expect(cell(page, 'n = 7, t = 2')).toHaveAttribute('data-kind', 'theorem');
-  await page.goto(`./#${GENERALS}&rule=flat`);
-  await expect(cell(page, 'n = 7, t = 2')).toHaveAttribute('data-kind', /some|most/);
-  await page.locator('[data-show]').selectOption('agreement');
-  await expect(cell(page, 'n = 4, t = 2')).toHaveAttribute('aria-label', /agreement/);
-  await expect(cell(page, 'n = 4, t = 1')).toHaveAttribute('data-kind', 'exhausted');
 });
 
 // Seed row 54.
@@ -143,15 +123,15 @@ test('by keyboard alone the reader reaches a cell and opens the run that breaks 
     /^[0-9a-f]{16}$/,
   );
   await page.keyboard.press('5');
-  await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('data-kind', /some|most/);
+  await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('data-kind', 'share');
   await page.locator('[role=gridcell][tabindex="0"]').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('End');
-  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
   await expect(cell(page, 'n = 6, t = 2')).toBeFocused();
-  await expect(page.locator('[data-cell-says]')).toContainText('Not safe');
+  await expect(page.locator('[data-cell-says]')).toContainText('in 0 of 100 runs');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/n=6.*adv=scripted/);
+  await expect(page).toHaveURL(/n=6&t=2/);
 });
 
 test('the map can fill the whole page until a run opens', async ({ page }) => {
@@ -159,8 +139,6 @@ test('the map can fill the whole page until a run opens', async ({ page }) => {
   await redraw(page, '4, 6', '1, 2', '50');
   await isDrawn(page);
   await page.locator('[data-action=map-wide]').click();
-  await expect(page.locator('#stage')).toBeHidden();
-  await cell(page, 'n = 4, t = 1').click();
   await expect(page.locator('#stage')).toBeHidden();
   await cell(page, 'n = 6, t = 2').click();
   await expect(page.locator('#stage')).toBeVisible();
@@ -170,10 +148,10 @@ for (const width of [320, 390]) {
   test(`at ${width} px the map has room and nothing scrolls sideways`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await openMap(page, GENERALS);
-    await expect(cell(page, 'n = 16, t = 5')).toHaveAttribute('data-kind', 'theorem');
+    await expect(cell(page, 'n = 10, t = 3')).toHaveAttribute('data-kind', 'share');
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide).toBeLessThanOrEqual(width);
-    const box = await cell(page, 'n = 16, t = 5').boundingBox();
+    const box = await cell(page, 'n = 10, t = 3').boundingBox();
     expect(box && box.x + box.width).toBeLessThanOrEqual(width);
     expect(box?.width).toBeGreaterThanOrEqual(32);
     expect(box?.height).toBeGreaterThanOrEqual(32);

@@ -19,7 +19,7 @@ fn refused(arguments: &[&str], code: i32, sentence: &str) {
 #[test]
 fn output_that_cannot_be_written_is_an_error() {
     use std::process::{Command, Stdio};
-    for arguments in [&["describe"][..], &["search", FOUR], &["run", FOUR], &["sweep", FOUR]] {
+    for arguments in [&["describe"][..], &["run", FOUR], &["sweep", FOUR]] {
         let full = fs::File::options().write(true).open("/dev/full").expect("there is one");
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
         let command = command.args(arguments).stdout(full).stderr(Stdio::piped());
@@ -35,7 +35,7 @@ fn the_name_of_a_file_instead_of_a_text_is_recognised() {
     let folder = Folder::new("careless-name");
     let path = folder.file("four.bivouac");
     fs::write(&path, FOUR).expect("it can be written");
-    for verb in ["run", "sweep", "search"] {
+    for verb in ["run", "sweep"] {
         refused(&[verb, &path], 2, &format!("{path} is a file. To run the scenario in it, write"));
     }
 }
@@ -68,7 +68,7 @@ fn a_refused_run_leaves_an_earlier_file_as_it_was() {
     let path = folder.file("out.json");
     fs::write(&path, "earlier").expect("it can be written");
     let out = path.as_str();
-    for format in ["text", "json", "csv", "trace"] {
+    for format in ["text", "json", "csv"] {
         refused(&["run", "v=1&alg=om&n=0", "--format", format, "--out", out], 2, "n: “0”");
         assert_eq!(fs::read_to_string(&path).expect("it is there"), "earlier", "{format}");
     }
@@ -96,15 +96,4 @@ fn the_error_about_a_number_names_its_bounds() {
     ] {
         refused(&["sweep", FOUR, flag, value], 2, sentence);
     }
-}
-
-#[test]
-fn a_wrong_shard_is_named_and_a_missing_file_is_not_wrong_input() {
-    let folder = Folder::new("careless-shard");
-    let (empty, bytes) = (folder.file("empty"), folder.file("bytes"));
-    fs::write(&empty, "").expect("it can be written");
-    fs::write(&bytes, [0xff; 9]).expect("it can be written");
-    refused(&["merge", &folder.file("absent")], 1, "absent: ");
-    refused(&["merge", &empty], 2, "is not a shard of a sweep: it is empty");
-    refused(&["merge", &bytes], 2, "bytes is not a shard of a sweep: ");
 }

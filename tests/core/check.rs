@@ -371,7 +371,7 @@ fn what_the_model_forbids_is_refused() {
 fn the_command_reports_each_file_whatever_the_number_of_threads() {
     let files =
         ["tests/data/corpus/right-floodset.py", "tests/data/corpus/wrong-2pc-ask-then-abort.py"];
-    let options = ["--runs", "500", "--seed", "7", "--format", "json", "--threads"];
+    let options = ["--runs", "500", "seed=7", "--format", "json", "--threads"];
     let with = |threads| call(&[&["check"][..], &files, &options, &[threads]].concat(), "");
     let (one, many) = (with("1"), with("5"));
     assert_eq!((one.code, &one.out), (1, &many.out));
@@ -383,11 +383,33 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
     assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
 }
 
-/// Ben-Or 1983 tolerates one liar among six; Pease, Shostak and Lamport 1980 one among four.
+/// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors. Seed rows 12, 24.
 #[test]
-fn built_in_algorithms_count_senders_and_not_messages() {
+fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
+    for t in 1..=4 {
+        let checker = Checker::new(&format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
+        let finding = checker.search(0..12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
+        let case = checker.case(finding.run).0;
+        let property = checker.violation(&case).map(|it| it.property);
+        assert!(matches!(property, Some(PropertyKind::Agreement | PropertyKind::Validity)), "{t}");
+        assert!(case.byzantine.len() <= t);
+    }
+}
+
+/// A lesson relies on this, with this seed. OM(m) tolerates t traitors if m >= t and n > 2t + m (Lemma 1).
+#[test]
+fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
+    for (n, m) in (4..=9).flat_map(|n| (0..=3.min(n - 2)).map(move |m| (n, m))) {
+        let text = format!("v=1&alg=om&n={n}&t=2&m={m}&messengers=each&seed=371");
+        let breaks = bivouac::questions::answer("breaks in 100 tries", &text).unwrap();
+        assert_eq!(breaks.answer == "no", m >= 2 && n > 4 + m, "{text}");
+    }
+}
+
+/// Ben-Or 1983 tolerates one liar among six.
+#[test]
+fn ben_or_counts_senders_and_not_messages() {
     assert_eq!(violated("alg=benor&n=6&f=1", 300), "");
-    assert_eq!(violated("alg=consistency&n=4&f=1", 1_000), "");
 }
 
 /// In a run where the sender has a, no honest node says `is_b`. A twin has the wrong neighbours for

@@ -64,7 +64,7 @@ fn rounds_are_only_printed_for_algorithms_that_have_them() {
     for (alg, has_rounds) in
         [("raft", false), ("paxos", false), ("floodset", true), ("majority", true), ("benor", true)]
     {
-        let out = call(&["run", "--alg", alg, "n=4"], "").out;
+        let out = call(&["run", alg, "n=4"], "").out;
         assert_eq!(out.lines().last().expect(alg).contains(" round"), has_rounds, "{out}");
     }
 }
@@ -95,7 +95,7 @@ fn settings_take_units() {
         let text = |settings| Scenario::parse(&format!("alg=om&n=4&{settings}")).unwrap().text();
         assert_eq!(text(with_units), text(plain));
     }
-    let replaced = call(&["run", "alg=om&n=4&loss_pm=1", "--loss", "5%"], "").out;
+    let replaced = call(&["run", "alg=om&n=4&loss_pm=1", "loss=5%"], "").out;
     assert!(replaced.starts_with("v=1&alg=om&n=4&loss_pm=50\n"), "{replaced}");
     let sweep = |axis| call(&["sweep", "om", "--seeds=1", "--vary", axis], "");
     assert!(sweep("delay=1.5ms").err.contains("comma"));
@@ -156,12 +156,11 @@ fn all_subcommands_take_the_same_arguments() {
         };
         let generals = out(&["alg=om&n=3&t=1"]);
         assert_eq!(out(&["alg=om", "n=3", "t=1"]), generals);
-        assert_eq!(out(&["--alg", "om", "--n=3", "t=1"]), generals);
         assert_eq!(out(&["https://example.org/#v=1&alg=om&n=9&t=1", "n=3"]), generals);
         let program = out(&[LEADER, "n=4", "bad=0"]);
-        assert_eq!(out(&["--bad", "0", LEADER]), program);
+        assert_eq!(out(&["bad=0", LEADER]), program);
         assert_eq!(out(&[LEADER, "v=1&alg=program&n=4&bad=0"]), program);
-        for wrong in [&[LEADER, "--n"][..], &[LEADER, LEADER], &["n=3", "n=4", "alg=om"]] {
+        for wrong in [&[LEADER, "n"][..], &[LEADER, LEADER], &["n=3", "n=4", "alg=om"]] {
             assert_eq!(call(&[&verb, wrong].concat(), "").code, 2, "{verb:?} {wrong:?}");
         }
     }
@@ -197,7 +196,7 @@ fn a_scenario_for_a_newer_version_is_refused() {
 fn a_misspelt_algorithm_is_unknown_and_not_of_a_newer_version() {
     let library = bivouac::describe().library.into_keys().collect::<Vec<_>>().join(", ");
     let known = format!(
-        "Known: om, majority, neighbours, consistency, benor, program, gossip, lottery, \
+        "Known: om, majority, neighbours, benor, program, gossip, lottery, \
          {library}; the most similar is"
     );
     for (text, got, nearest) in
@@ -212,7 +211,7 @@ fn a_misspelt_algorithm_is_unknown_and_not_of_a_newer_version() {
 #[test]
 fn a_refused_run_prints_nothing_on_standard_output() {
     for text in ["om&n=4&t=5", "alg=om&n=4&t=5", "alg=om&n=15&t=10", "alg=om&n=4&seed=x"] {
-        for format in ["text", "json", "csv", "trace"] {
+        for format in ["text", "json", "csv"] {
             assert_eq!(call(&["run", text, "--format", format], "").out, "", "{text} {format}");
         }
     }
@@ -396,13 +395,6 @@ fn the_trace_comes_as_csv_and_as_its_buffer() {
     let heading = "row,time,kind,node,peer,message,cause,value,round,message_kind,fields";
     assert!(csv.starts_with(&format!("{heading}\n0,0,send,0,1,")));
     assert_eq!(csv.lines().filter(|line| line.contains(",arrive,")).count(), 9);
-    let file = std::env::temp_dir().join(format!("bivouac-{}.trace", std::process::id()));
-    let path = file.to_str().expect("a plain path");
-    let answer = call(&["run", "alg=om&n=4&t=1", "--format", "trace", "--out", path], "");
-    let bytes = std::fs::read(&file).expect("the trace was written");
-    std::fs::remove_file(&file).expect("the trace can go");
-    assert_eq!(answer.code, 0, "{}", answer.err);
-    assert!(bytes.starts_with(b"BIVOUAC1"));
 }
 
 #[test]

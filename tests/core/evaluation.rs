@@ -5,8 +5,8 @@
 //! text of the scenario, which can be pasted into the page.
 
 use bivouac::protocols::om::evaluation::{Evaluator, decisions, evaluate};
-use bivouac::protocols::om::{self, OmConfig, Rule};
-use bivouac::{Report, Run, Scenario, Value, path_messages};
+use bivouac::protocols::om::{self, OmConfig};
+use bivouac::{Report, Run, Scenario, Value};
 
 use crate::support::scenarios::{Pick, random_scenario, random_script};
 
@@ -109,7 +109,7 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
                 let order = pick.one_of(&["a", "r"]);
                 let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}");
                 let scenario = parse(&text);
-                let decisions = decisions(&scenario, Rule::Recursive, u128::MAX);
+                let decisions = decisions(&scenario, u128::MAX);
                 assert_eq!(decisions, Some(of_the_loyal(&scenario)), "{text}");
             }
         }
@@ -121,47 +121,13 @@ fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
     for seed in 0..2_400 {
         let text = any_generals(seed);
         let scenario = parse(&text);
-        assert_eq!(
-            decisions(&scenario, Rule::Recursive, u128::MAX),
-            Some(of_the_loyal(&scenario)),
-            "{text}"
-        );
+        assert_eq!(decisions(&scenario, u128::MAX), Some(of_the_loyal(&scenario)), "{text}");
     }
-    let paths = |scenario| Some(Evaluator::new(scenario)?.cost(Rule::Recursive));
+    let paths = |scenario| Some(Evaluator::new(scenario)?.cost());
     let large = parse("alg=om&n=64&t=5&m=11&adv=random");
     assert!(paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
     let traitor = parse("alg=om&n=16&bad=0.12.13.14.15&m=5&adv=random");
     assert_eq!(paths(&traitor), Some(1 + 4 + 12 + 24 + 24), "paths of traitors alone");
-}
-
-#[test]
-fn the_messages_along_each_path_are_those_of_the_trace() {
-    for seed in 0..900 {
-        let text = any_generals(seed);
-        let scenario = parse(&text);
-        let run = Run::begin(&text).expect("a valid text").finish();
-        let messages = run.trace().messages();
-        let mut rounds = vec![Vec::new(); 12];
-        for message in 0..messages.to.len() {
-            let path: Vec<u32> =
-                run.trace().path(message as u32).iter().map(|&id| id.into()).collect();
-            let value = || scenario.alphabet().name(Value(messages.value[message]));
-            let says = (messages.outcome[message] == 0).then(value);
-            rounds[path.len() - 1].push((path, messages.to[message], says));
-        }
-        for round in &mut rounds {
-            round.sort_unstable();
-            let mut number = 1;
-            for sent in round.chunk_by(|one, other| one.0 == other.0) {
-                let found = path_messages(&scenario, &sent[0].0).expect("a path");
-                let rows = found.rows.iter().map(|row| (found.path.clone(), row.to, row.says));
-                assert_eq!(rows.collect::<Vec<_>>(), sent, "{text}");
-                assert_eq!(found.first, number.to_string(), "{text}");
-                assert_eq!(found.messages, round.len().to_string(), "{text}");
-                number += sent.len();
-            }
-        }
-    }
 }
 
 #[test]

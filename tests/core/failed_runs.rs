@@ -6,7 +6,6 @@ use bivouac::scenario::escape;
 use serde_json::Value;
 
 use crate::support::command::{call, reports};
-use crate::support::folder;
 
 const ALWAYS: &str = "def start(me):\n    print(1)\n    me.decide('a')\n    1//0\n";
 const DECIDES: &str = "def start(me):\n    me.decide(me.input)\n";
@@ -62,13 +61,6 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));
-
-    let folder = folder::Folder::new("failed-runs");
-    let (shard, table) = (folder.file("shard"), folder.file("table"));
-    assert_eq!(sweep(&["--each=run", "--shard=1/1", "--out", &shard]).code, 0);
-    let merged = call(&["merge", &shard, "--out", &table], "");
-    assert_eq!((merged.code, merged.err), (1, each.err));
-    assert_eq!(folder.names().len(), 2, "the table is written all the same");
 
     let parts = [50..100, 0..50].map(|runs| bivouac::sweep::sample(&sometimes(), runs));
     let outcome = bivouac::sweep::outcome(&sometimes(), &parts);

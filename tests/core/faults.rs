@@ -176,7 +176,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         };
         let before = sent(&schedule.run);
         let fired = schedule.add("7-fire-1", "fire_early").map(|_| sent(&schedule.run) != before);
-        let no_timers = ["om", "consistency", "benor"].contains(&alg);
+        let no_timers = ["om", "benor"].contains(&alg);
         assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().text();
@@ -578,10 +578,9 @@ fn the_command_names_interventions_without_effect() {
     assert!(none.get("interventions").is_none());
 }
 
-/// Scenarios with interventions are always run by the engine. They have no closed form, and the
-/// search for lies refuses them.
+/// Scenarios with interventions are always run by the engine. They have no closed form.
 #[test]
-fn sweeps_and_searches_consider_interventions() {
+fn sweeps_consider_interventions() {
     let text = "alg=om&n=4&m=1&t=1&do=drop-0-1-1.6-turn-1";
     let swept = call(&["sweep", text, "--seeds", "6", "--format", "json"], "");
     assert_eq!(swept.code, 0, "{}", swept.err);
@@ -594,6 +593,4 @@ fn sweeps_and_searches_consider_interventions() {
     assert_eq!(cell["verdicts"]["invalid"]["count"], wrong.count(), "{cell}");
     let forecast = |text| preview(text, Source::File).valid.expect("a scenario").forecast;
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());
-    let search = call(&["search", text], "");
-    assert!(search.err.contains("Allowed: a scenario without this key"), "{}", search.err);
 }

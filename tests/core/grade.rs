@@ -263,7 +263,7 @@ fn a_link_to_another_submission_is_not_read() {
 #[test]
 fn each_format_has_the_points_and_escapes_what_a_submission_says() {
     let source = format!("{HEAD}{CASE}");
-    let programs = ["def start(me):\n    raise ValueError('</failure>\\x1b\\n::error::\"')\n"];
+    let programs = ["def start(me):\n    raise ValueError('\\x1b\\n::error::\"')\n"];
     let output = |format| grade_by("formats", &source, &programs, format).out;
 
     let table = output("table");
@@ -271,12 +271,6 @@ fn each_format_has_the_points_and_escapes_what_a_submission_says() {
     let csv = output("csv");
     assert!(csv.starts_with("file,points,max_points,\"1. A <case>, \"\"one\"\"\",feedback\n"));
     assert!(csv.contains("0.py,0,3,0,\"Case 1.") && csv.contains("::error::\"\""), "{csv}");
-    let xml = output("junit");
-    assert!(
-        xml.contains(r#"name="1. A &lt;case&gt;, &quot;one&quot;"><failure message="Violated"#)
-    );
-    assert!(xml.contains(r#"tests="1" failures="1""#) && !xml.contains('\x1b'));
-    assert_eq!(xml.matches("</failure>").count(), 1);
 
     let results: Value = serde_json::from_str(&output("gradescope")).expect("JSON");
     let test = &results["tests"][0];

@@ -3,10 +3,10 @@
 
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
+use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
 
-use crate::support::cores;
 use crate::support::long;
 
 /// The property that the checker reports, or `null`.
@@ -15,9 +15,8 @@ fn violated(text: &str, runs: u32) -> Value {
     // As in the checker, the search goes on until it finds a violation of safety.
     let mut least = None;
     for start in (0..runs).step_by(200) {
-        let search = |offset| checker.search(start + offset as u32..start + offset as u32 + 1);
-        let findings = cores::filter_map(200.min(runs - start) as usize, search);
-        least = findings.into_iter().chain(least).min();
+        let some = (start..runs.min(start + 200)).into_par_iter();
+        least = some.filter_map(|run| checker.search(run..run + 1)).chain(least).min();
         if least.is_some_and(|finding| !finding.is_liveness) {
             break;
         }

@@ -85,7 +85,7 @@ fn canonical_texts_do_not_change_when_read_and_written() {
 #[test]
 fn the_table_has_every_algorithm_and_every_verdict() {
     let lines = lines();
-    for algorithm in ["om", "majority", "neighbours", "consistency", "benor", "gossip", "lottery"] {
+    for algorithm in ["om", "majority", "neighbours", "benor", "gossip", "lottery"] {
         let key = format!("alg={algorithm}&");
         let count = lines.iter().filter(|line| line.contains(&key)).count();
         assert!(count >= 5, "{algorithm}: {count}");

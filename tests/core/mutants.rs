@@ -6,11 +6,11 @@ use bivouac::check::{Checker, complete};
 use bivouac::scenario::escape;
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario};
+use rayon::prelude::*;
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
 
-use crate::support::cores;
 use crate::support::long;
 
 /// Within so many runs a harmful mutant must be found.
@@ -148,14 +148,15 @@ fn only_harmless_mutants_survive(name: &str) {
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");
     }
-    let wrong = cores::filter_map(long::cases(mutants.len() as u32) as usize, |index| {
-        let Mutant { name, program } = &mutants[index];
+    let tried = mutants[..long::cases(mutants.len() as u32) as usize].par_iter().with_max_len(1);
+    let wrong = tried.filter_map(|Mutant { name, program }| {
         let is_harmless = harmless.contains(name);
         let found =
             first_finding(program, if is_harmless { long::cases(HARMLESS_RUNS) } else { RUNS });
         println!("{found:?}\t{name}");
         (found.is_some() == is_harmless).then(|| format!("{name}: finding {found:?}"))
     });
+    let wrong: Vec<String> = wrong.collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 

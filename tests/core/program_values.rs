@@ -221,7 +221,8 @@ def wake(me, name): print(time.time(), str(name)[14], name)";
 
 #[test]
 fn the_library_runs_with_numbers_as_with_letters() {
-    for name in bivouac::describe().library.keys() {
+    // The two generals have values of their own.
+    for name in bivouac::describe().library.keys().filter(|name| **name != "two-generals") {
         let digest = |inputs| {
             run(&format!("alg={name}&n=6&bad=0&rounds=20&inputs={inputs}")).report().digest
         };

@@ -293,6 +293,33 @@ fn raft_without_a_majority_ends_at_its_time_limit() {
     }
 }
 
+/// Gray 1978. The loss of any other message keeps both from attacking.
+#[test]
+fn one_of_two_generals_attacks_alone_if_the_last_message_is_lost_however_many_there_are() {
+    for messages in 2..=12 {
+        let text = format!("alg=two-generals&n=2&rounds={messages}");
+        let whole = report(&text);
+        assert_eq!((whole.messages.sent, whole.decisions), (messages, vec![Some("a".into()); 2]));
+        for lost in 1..=messages {
+            let (from, to) = (1 - lost % 2, lost % 2);
+            let mut expected = vec![Some("r".into()); 2];
+            if lost == messages {
+                expected[from as usize] = Some("a".into());
+            }
+            let text = format!("{text}&do=drop-{from}-{to}-{}", lost.div_ceil(2));
+            assert_eq!(report(&text).decisions, expected, "{text}");
+        }
+    }
+}
+
+/// Pease, Shostak and Lamport 1980. Node 3 says b to node 1 and a to the others, so a counts.
+#[test]
+fn interactive_consistency_gives_all_honest_nodes_one_vector_with_their_inputs() {
+    let lies = "say=1-1-3-0-a.1-1-3-1-b.1-1-3-2-a.2-1-3-0-a.2-1-3-1-c";
+    let report = report(&format!("alg=consistency&n=4&bad=3&values=3&inputs=a.b.c.c&{lies}"));
+    assert_eq!(report.decisions[..3], vec![Some("('a', 'b', 'c', 'a')".into()); 3]);
+}
+
 /// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.
 #[test]
 fn pbft_replaces_a_faulty_primary() {

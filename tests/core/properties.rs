@@ -271,7 +271,6 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
         "alg=benor&n=9&t=2&mode=seed&adv=cell&miss=2",
         "alg=majority&n=9&t=2&values=4&adv=equivocate&loss_pm=100",
         "alg=neighbours&n=20&t=3&values=3&stop=local",
-        "alg=consistency&n=7&t=1&values=8",
     ] {
         let scenario = Scenario::parse(text).expect("a valid text");
         let mut sums = Run::of(scenario, Record::Sums).expect("a run");

@@ -1,7 +1,4 @@
-//! Sweeps. Their output has the same bytes with any number of threads or shards.
-
-use std::fs;
-use std::path::PathBuf;
+//! Sweeps. Their output has the same bytes with any number of threads.
 
 use crate::support::command::{self, call};
 
@@ -12,11 +9,6 @@ fn sweep(more: &[&str]) -> command::Answer {
     call(&[&["sweep", SCENARIO], GRID.as_slice(), more].concat(), "")
 }
 
-/// The path of a temporary file that no other process uses.
-fn file(name: &str) -> PathBuf {
-    std::env::temp_dir().join(format!("bivouac-{}-{name}", std::process::id()))
-}
-
 #[test]
 fn any_number_of_threads_gives_the_same_bytes() {
     let one = sweep(&["--threads", "1"]);
@@ -25,30 +17,6 @@ fn any_number_of_threads_gives_the_same_bytes() {
         assert_eq!(sweep(&["--threads", threads]).out, one.out, "{threads} threads");
     }
     assert_eq!(one.out.lines().count(), 3, "a head and two cells");
-}
-
-#[test]
-fn merged_shards_equal_an_undivided_sweep() {
-    for format in ["csv", "json"] {
-        let whole = sweep(&["--format", format]).out;
-        let files: Vec<PathBuf> = (1..=3).map(|part| file(&format!("{format}-{part}"))).collect();
-        for (index, path) in files.iter().enumerate() {
-            let shard = format!("{}/3", index + 1);
-            let path = path.to_str().expect("a plain path");
-            assert_eq!(sweep(&["--shard", &shard, "--out", path]).code, 0);
-        }
-        let names: Vec<&str> = files.iter().rev().map(|path| path.to_str().unwrap()).collect();
-        let merge = |names: &[&str]| call(&[&["merge", "--format", format], names].concat(), "");
-        assert_eq!(merge(&names).out, whole);
-        let missing = merge(&names[..2]);
-        assert_eq!(missing.code, 2);
-        assert!(missing.err.contains("shard 1/3 is missing"), "{}", missing.err);
-        let twice = merge(&[names[0], names[0]]);
-        assert!(twice.err.contains("is given twice"), "{}", twice.err);
-        for path in &files {
-            fs::remove_file(path).expect("the file can go");
-        }
-    }
 }
 
 /// Most of these cells are computed without the engine. With `--by-engine`, the table has the same
@@ -62,7 +30,6 @@ fn the_fast_evaluation_and_the_engine_give_the_same_table() {
         ("v=1&alg=majority&n=9&t=2&values=3", "adv=equivocate.crash.same", "70"),
         ("v=1&alg=neighbours&n=20&t=3&topo_seed=5", "update=sync.in_place", "70"),
         ("v=1&alg=neighbours&n=16&t=2&update=sync&topo=grid", "tie=first.own.random.lowest", "90"),
-        ("v=1&alg=benor&n=6&t=1", "adv=split.flip", "20"),
     ] {
         for format in ["csv", "json"] {
             let call = |more: &[&str]| {

@@ -1,11 +1,9 @@
 //! The table with one row for each run. Each row can be replayed, and the rows of a cell add up to
-//! its row in the table of cells. Incomplete or damaged files are never read as complete ones.
+//! its row in the table of cells.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use crate::support::command::{self, call, reports};
 use crate::support::folder::Folder;
@@ -85,71 +83,17 @@ fn the_rows_of_a_cell_add_up_to_its_row() {
     }
 }
 
+/// The grid has 18 blocks, so some of 25 shards are empty.
 #[test]
-fn merged_shards_of_runs_equal_an_undivided_table() {
-    let folder = Folder::new("runs");
+fn the_shards_in_their_order_are_the_table_of_runs() {
     let grid = ["--vary", "n-t=3-1.6-2", "--vary", "adv=flip.random.silent", "--seeds", "150"];
-    let shard = |part: usize| {
-        let path = folder.file(&format!("{part}.jsonl"));
-        let shard = format!("{part}/4");
-        sweep(GENERALS, &[&grid[..], &["--shard", &shard, "--out", &path]].concat());
-        path
-    };
-    let files: Vec<String> = (1..=4).rev().map(shard).collect();
-    let files: Vec<&str> = files.iter().map(String::as_str).collect();
-    for format in ["csv", "json"] {
-        let (whole, merged) = (folder.file("whole"), folder.file("merged"));
-        sweep(GENERALS, &[&grid[..], &["--format", format, "--out", &whole]].concat());
-        let merge = ["merge", "--format", format, "--out", &merged];
-        let answer = call(&[&merge[..], &files].concat(), "");
-        assert_eq!(answer.code, 0, "{}", answer.err);
-        assert!(fs::read(whole).unwrap() == fs::read(merged).unwrap(), "{format} differs");
-    }
-    for (files, said) in [
-        (&files[..3], "shard 1/4 is missing"),
-        (&files[..2], "shard 1/4 and 1 more are missing"),
-        (&[files[0], files[0]], "4/4 is given twice"),
-    ] {
-        let answer = call(&[&["merge"], files].concat(), "");
-        assert_eq!(answer.code, 2);
-        assert!(answer.err.contains(said), "{}", answer.err);
-    }
-}
-
-/// A shard that was cut off is refused. One with a changed byte is refused or, if only a value
-/// changed, read. The command never panics.
-#[test]
-fn damaged_shards_are_refused() {
-    let folder = Folder::new("damaged");
-    let (shard, broken) = (folder.file("shard"), folder.file("broken"));
-    sweep(GENERALS, &["--vary", "t=0..1", "--seeds", "70", "--shard", "1/1", "--out", &shard]);
-    let bytes = fs::read(&shard).expect("the shard was written");
-    assert_eq!(call(&["merge", &shard], "").code, 0);
-    let indices = || (0..bytes.len()).step_by(bytes.len() / 100);
-    for length in indices() {
-        fs::write(&broken, &bytes[..length]).expect("it can be written");
-        let answer = call(&["merge", &broken], "");
-        assert_eq!(answer.code, 2, "cut at {length}: {}", answer.err);
-        let expected = ["not a shard", "the shard is incomplete"];
-        assert!(expected.iter().any(|it| answer.err.contains(it)), "{}", answer.err);
-    }
-    let text = fs::read_to_string(&shard).expect("JSON lines");
-    for (changed, expected) in [
-        (text.repeat(2), "line 6: the shard has more lines"),
-        (text.replace("\"from\":64", "\"from\":0"), "line 3: this is not the next block"),
-        (text.replace("held", "hold"), "line 2: this is not the next block"),
-    ] {
-        fs::write(&broken, changed).expect("it can be written");
-        let answer = call(&["merge", &broken], "");
-        assert!(answer.code == 2 && answer.err.contains(expected), "{}", answer.err);
-    }
-    for index in indices() {
-        let mut bytes = bytes.clone();
-        bytes[index] ^= 0x55;
-        fs::write(&broken, &bytes).expect("it can be written");
-        let answer = call(&["merge", &broken], "");
-        assert!([0, 2].contains(&answer.code), "changed at {index}: {}", answer.err);
-        assert!(!answer.err.contains("panicked"), "changed at {index}: {}", answer.err);
+    for (format, shards) in [("csv", 4), ("csv", 25), ("json", 4)] {
+        let arguments = [&["sweep", GENERALS, "--format", format], &grid[..]].concat();
+        let with = |more: &str| call(&[&arguments[..], &[more]].concat(), "").out;
+        let joined: String =
+            (1..=shards).map(|it| with(&format!("--shard={it}/{shards}"))).collect();
+        assert_eq!(joined.lines().count(), 900 + usize::from(format == "csv"));
+        assert!(joined == with("--each=run"), "{shards} shards as {format}");
     }
 }
 
@@ -163,52 +107,8 @@ fn a_run_of_an_invalid_scenario_is_a_row_marked_as_refused() {
     assert!(rows[2]["agreement"].is_null() && rows[2]["messages"].is_null());
     assert!(rows[2]["seed"].is_u64());
     let shard = ["--vary", "t=3..4", "--seeds", "2", "--shard", "2/2"];
-    for each in ["run", "cell"] {
-        let part = ["sweep", "v=1&alg=om&n=3", "--each", each];
-        assert_eq!(
-            Command::new(env!("CARGO_BIN_EXE_bivouac"))
-                .args([&part[..], &shard].concat())
-                .stdout(Stdio::null())
-                .status()
-                .expect("the command starts")
-                .code(),
-            Some(0)
-        );
-    }
-}
-
-/// Only a complete table gets the requested name. A stopped sweep leaves a file with another name.
-#[cfg(unix)]
-#[test]
-fn a_stopped_sweep_keeps_its_complete_rows() {
-    let folder = Folder::new("stopped");
-    for each in ["cell", "run"] {
-        let path = folder.file(each);
-        let scenario = "v=1&alg=benor&n=9&t=1&adv=split";
-        let child = Command::new(env!("CARGO_BIN_EXE_bivouac"))
-            .args(["sweep", scenario, "--vary", "n=7..9", "--seeds", "10000000"])
-            .args(["--each", each, "--format", "csv", "--out", &path])
-            .stderr(Stdio::piped())
-            .spawn()
-            .expect("the command starts");
-        std::thread::sleep(Duration::from_millis(700));
-        let id = child.id().to_string();
-        assert!(Command::new("kill").args(["-INT", &id]).status().expect("kill").success());
-        let output = child.wait_with_output().expect("it ends");
-        let err = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(130), "{err}");
-        assert!(!fs::exists(&path).expect("a readable folder"), "nothing is whole");
-        let (_, kept) = err.trim().split_once(" are complete in ").expect(&err);
-        let text = fs::read_to_string(kept).expect("it was kept");
-        let rows = text.lines().count() - 1;
-        if each == "cell" {
-            let runs = text.lines().nth(1).and_then(|row| row.split(',').nth(1)).expect("a row");
-            assert!(rows == 1 && runs.parse::<u64>().expect("a number") % 64 == 0, "{text}");
-        } else {
-            assert!(rows > 0 && rows % 64 == 0, "{rows} rows");
-            assert!(text.ends_with('\n'));
-        }
-    }
+    assert_eq!(self::rows("v=1&alg=om&n=3", &shard), rows[2..]);
+    assert_eq!(call(&[&["sweep", "v=1&alg=om&n=0"], &shard[..]].concat(), "").code, 2);
 }
 
 #[test]
@@ -283,7 +183,7 @@ fn measures_name_every_algorithm_that_has_them() {
 #[test]
 fn contradicting_arguments_are_refused() {
     for (more, said) in [
-        (&["--shard", "1/2", "--format", "csv"][..], "cannot be used with"),
+        (&["--shard", "1/2", "--each", "cell"][..], "A shard has a row for each run"),
         (&["--vary", "n=4..5", "--vary", "n=6..7"], "vary: “n” is not allowed"),
         (&["--each", "block"], "cell"),
     ] {

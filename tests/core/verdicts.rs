@@ -114,7 +114,6 @@ fn the_last_verdicts_are_those_of_the_report() {
         "alg=om&n=5&t=2&adv=random",
         "alg=om&n=4&bad=0&loss_pm=300",
         "alg=benor&n=5&t=2&adv=random&rounds=4",
-        "alg=consistency&n=4&t=2&adv=random",
         "alg=majority&n=7&t=3&adv=random&stop=local&rounds=8",
         "alg=neighbours&n=9&t=3&adv=random&after=3&rounds=8",
         "alg=program&n=4&t=1",

@@ -5,7 +5,6 @@
 //! text of the scenario, which can be pasted into the page.
 
 use bivouac::Scenario;
-use bivouac::protocols::ben_or::evaluation::evaluate as evaluate_random_agreement;
 use bivouac::protocols::neighbours::evaluation::evaluate;
 use bivouac::sweep::RunResult;
 
@@ -78,51 +77,6 @@ fn a_vote_that_cannot_be_evaluated_is_not_accepted() {
     let too_long = "alg=neighbours&n=5000&topo=ring&update=sync&tie=random&rounds=1000";
     assert!(evaluate(&parse(too_long)).is_none());
     assert!(evaluate(&parse("alg=neighbours&n=9&loss_pm=1")).is_none());
-}
-
-/// A random scenario of Ben-Or's algorithm, also with more traitors than it tolerates.
-fn any_random_agreement(seed: u64) -> String {
-    let mut pick = Pick::new(seed);
-    let n = pick.between(1, if seed.is_multiple_of(10) { 40 } else { 12 });
-    let traitors = pick.between(0, n / 3);
-    let bad = pick.ids(n, traitors);
-    let f = if pick.between(0, 2) == 0 { pick.between(0, n - 1) } else { traitors };
-    let adv = pick.one_of(&[
-        "honest",
-        "same",
-        "random",
-        "equivocate",
-        "flip",
-        "split",
-        "cell",
-        "crash",
-        "silent",
-    ]);
-    let (mode, coin) = (pick.one_of(&["a", "b", "b"]), pick.one_of(&["local", "common"]));
-    let (delay, jitter) = (pick.one_of(&["1", "10", "1000"]), pick.one_of(&["0", "200", "900"]));
-    let (rounds, run) = (pick.between(1, 40), pick.between(0, 9_999));
-    format!(
-        "alg=benor&n={n}&bad={bad}&f={f}&adv={adv}&mode={mode}&coin={coin}&rounds={rounds}\
-         &delay={delay}&jitter_pm={jitter}&seed={run}"
-    )
-}
-
-#[test]
-fn random_agreement_without_a_trace_equals_a_run_with_one() {
-    for seed in 0..2_000 {
-        let text = any_random_agreement(seed);
-        let scenario = parse(&text);
-        assert!(evaluate_random_agreement(&scenario).is_some(), "not accepted: {text}");
-        assert_eq!(RunResult::of(scenario.clone()), RunResult::by_engine(scenario), "{text}");
-    }
-}
-
-#[test]
-fn random_agreement_in_which_messages_get_lost_is_not_accepted() {
-    for fault in ["loss_pm=1", "miss=1", "mode=seed"] {
-        let scenario = parse(&format!("alg=benor&n=11&t=2&{fault}"));
-        assert!(evaluate_random_agreement(&scenario).is_none(), "{fault}");
-    }
 }
 
 /// A random network of gossip, with or without a vote after it, or of a lottery.

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { answers, call, describe, parse, pathMessages, reportTree, run } from './support/core.js';
+import { answers, call, describe, parse, reportTree, run } from './support/core.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
 const COSTLY = 'v=1&alg=om&n=30&m=10';
@@ -24,9 +24,6 @@ const UNSOUND = [
   'x'.repeat(5000),
 ];
 
-/** @param {string} text @param {number} budget @param {'most' | 'agreement'} [goal] */
-const search = (text, budget, goal = 'most') => call({ search: { text, goal, budget } });
-
 /** @param {unknown} value every value in it must be one that JSON can hold */
 function assertPlain(value) {
   assert.deepEqual(JSON.parse(JSON.stringify(value)), value);
@@ -46,7 +43,6 @@ test('a text that is invalid or costs too much is refused with codes before the 
   for (const text of UNSOUND) {
     const refused = (/** @type {any} */ { code, errors }) => code === errors[0].code;
     assert.throws(() => run(text), refused, text);
-    assert.throws(() => search(text, 9), refused, text);
   }
   assert.throws(() => run(COSTLY), { code: 'E_COST' });
 });
@@ -76,9 +72,6 @@ test('a question that cannot be answered is refused with a code', () => {
     assert.throws(() => answers(0, node), { code: 'E_CALL' });
     assert.throws(() => reportTree(0, node), { code: 'E_CALL' });
   }
-  for (const path of [[], [4], [0, 0], [1]]) {
-    assert.throws(() => pathMessages(SOUND, path), { code: 'E_CALL' });
-  }
 });
 
 test('the description names the algorithms and their parameters', () => {
@@ -93,34 +86,4 @@ test('a random seed has 64 bits, is passed as text, and differs each time', () =
   assert.equal(new Set(seeds).size, 40);
   assert.ok(seeds.some((seed) => BigInt(seed) > 2n ** 62n));
   for (const seed of seeds) assert.equal(parse(`${SOUND}&seed=${seed}`).valid?.seed, seed);
-});
-
-// Seed row 12.
-test('a search finds the lie that breaks three generals, and its scenario is broken', () => {
-  const { scenario } = search('v=1&alg=om&n=3&m=1&bad=2', 10000);
-  assert.match(scenario ?? '', /adv=scripted.*say=/);
-  assert.equal(run(scenario ?? '').report.verdict?.validity, 'violated');
-});
-
-test('a search says whether it tried every lie that can matter', () => {
-  const all = search('v=1&alg=om&n=4&m=1&bad=3', 10000);
-  assert.deepEqual([all.scenario, all.exhausted], [null, true]);
-  const some = search('v=1&alg=om&n=9&m=2&bad=8&rule=flat', 200, 'agreement');
-  assert.deepEqual([some.scenario, some.exhausted, some.tried], [null, false, 0]);
-});
-
-test('a search does not change the current run, and refuses other scenarios with a code', () => {
-  const { report } = run(SOUND);
-  const before = answers(report.ticks, 1);
-  assert.throws(() => search('v=1&alg=majority&n=5', 100), { code: 'E_VALUE' });
-  search(SOUND, 100);
-  assert.deepEqual(answers(report.ticks, 1), before);
-});
-
-test('the core judges a cell of the map only for generals', () => {
-  const judge = (/** @type {string} */ text) => call({ judge: { text, tries: 100 } });
-  assert.equal(judge('v=1&alg=om&n=4&t=1')?.agreement.ground, 'theorem');
-  for (const text of ['v=1&alg=om&n=3&t=4', 'v=1&alg=majority&n=5']) {
-    assert.equal(judge(text), null);
-  }
 });

@@ -41,6 +41,7 @@ const FORK = {
   header: {
     algorithm: 'lottery',
     commander: null,
+    capabilities: {},
     n: 4,
     clients: 1,
     ticks: 100,

@@ -25,7 +25,7 @@ const engine = /** @type {any} */ ({
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine, () => {});
+  const { openRun } = createOpenRun(store, engine);
   const commands = createEditProgram(store, engine, openRun, createDocuments(tab).programs);
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };

@@ -30,7 +30,7 @@ test('many runs count their errors, and a cell of the map opens the first', () =
   const outcome = sample(ALONE, 5);
   assert.equal(outcome.errors, 5);
   assert.ok(!('agreed' in outcome.verdicts));
-  const { kind, shows } = runState({ outcome, worstCase: null, refused: false }, 'agreed');
+  const { kind, shows } = runState({ outcome }, 'agreed');
   assert.equal(kind, 'error');
   assert.equal(run(shows ?? '').report.verdict, null);
 });

@@ -19,6 +19,7 @@ const CRASHES =
 const HEADER = {
   algorithm: 'gossip',
   commander: null,
+  capabilities: {},
   n: 4,
   clients: 1,
   ticks: 100,

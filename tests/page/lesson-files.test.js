@@ -70,7 +70,10 @@ test('tasks work on a packed share link, and on a run with a named moment', asyn
 });
 
 test('a student is not given tens of thousands of lies to choose from', async () => {
-  const text = lessonText(prose('v=1&alg=om&n=13&t=4&m=4'), ':::lies{against="agreement"}\n:::');
+  const text = lessonText(
+    prose('v=1&alg=om&n=13&t=4&m=4'),
+    ':::lies{against="agreement" solution="say=0-1-r"}\n:::',
+  );
   assert.match((await openTab({ text, core: BROKEN })).state().problems[0].problem, /too large/);
 });
 

@@ -208,7 +208,9 @@ for (const [name, [text, message]] of Object.entries(SLOW)) {
 }
 
 test('a part may have a space before its name', () => {
-  const [step] = parseLesson(`${BEGIN}::: lies{against="agreement"}\nLie.\n:::`).steps;
+  const [step] = parseLesson(
+    `${BEGIN}::: lies{against="agreement" solution="say=0-1-r"}\nLie.\n:::`,
+  ).steps;
   assert.equal(step.goal?.against, 'agreement');
 });
 
@@ -223,7 +225,7 @@ test('a refused run and an unreachable goal are reported with their lines', asyn
 
 ::run{scenario="v=1&alg=om&n=3&t=1"}
 
-:::goal{want="unbreakable" solution="n=5"}
+:::goal{want="breaks in 100 tries is no" solution="n=5"}
 Change it.
 
 - \`n=3..4\` Generals
@@ -389,7 +391,7 @@ test('the lesson and every question in the guide for lecturers work', async () =
     table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
     ([, one]) => one,
   );
-  assert.equal(questions.length, 13);
+  assert.equal(questions.length, 11);
   for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
 });
 

@@ -1,17 +1,15 @@
-// The map: the scenarios of its cells, why a cell counts as holding, and the places of the cells.
+// The map: the scenarios of its cells, what a cell shows, and the places of the cells.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { has, t } from '../../www/i18n/index.js';
+import { has } from '../../www/i18n/index.js';
 import {
   baseOf,
-  boundOf,
   cellsOf,
   cellText,
   EMPTY,
-  lieState,
   planOf,
   readValues,
   requestFor,
@@ -19,11 +17,8 @@ import {
   samePlan,
   valuesFor,
   variable,
-  wantsSample,
-  withRandomLies,
 } from '../../www/store/map.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
 import { drawMap, layOutMap } from '../../www/views/map/diagram.js';
 import { cellDescriptions, cellLabel, cellSentence, sceneOf } from '../../www/views/map/scene.js';
@@ -40,13 +35,6 @@ const {
 const OM = requestFor(null, FIRST);
 const NOBODY = { n: 4, bad: [3] };
 
-/** @param {string} text @param {boolean} [sampled] */
-function cellOf(text, sampled = true) {
-  const worstCase = call({ judge: { text, tries: 5000 } });
-  const outcome = sampled ? sample(withRandomLies(text), 200) : null;
-  return { worstCase, outcome, refused: false };
-}
-
 test('values are ranges or lists, and what is neither is refused', () => {
   assert.deepEqual(readValues('4..7'), ['4', '5', '6', '7']);
   assert.deepEqual(readValues(' 4, 7; 10 '), ['4', '7', '10']);
@@ -56,36 +44,34 @@ test('values are ranges or lists, and what is neither is refused', () => {
   }
 });
 
-test('cells keep the shared parameters, but no lies if all lies are tried', () => {
+test('cells keep the shared parameters', () => {
   const scenario = 'v=1&alg=om&n=7&bad=0.3&m=2&rule=flat&adv=flip&say=0-1-a&seed=5&title=Seven';
-  assert.equal(baseOf(scenario, OM, { n: 7, bad: [0, 3] }), 'v=1&alg=om&rule=flat');
-  const runs = { ...OM, about: /** @type {const} */ ('runs') };
-  assert.equal(
-    baseOf(scenario, runs, { n: 7, bad: [0, 3] }),
-    'v=1&alg=om&rule=flat&adv=flip&seed=5',
-  );
+  const shared = 'v=1&alg=om&rule=flat&adv=flip&seed=5';
+  assert.equal(baseOf(scenario, OM, { n: 7, bad: [0, 3] }), shared);
   const plan = planOf(OM, scenario, { n: 7, bad: [0, 3] });
   assert.ok(plan);
-  assert.equal(cellsOf(plan).length, 14 * 6);
-  assert.deepEqual(cellsOf(plan)[8], { t: '2', n: '4' });
-  assert.equal(cellText(plan, 8), 'v=1&alg=om&rule=flat&n=4&t=2');
+  assert.equal(cellsOf(plan).length, 8 * 4);
+  assert.deepEqual(cellsOf(plan)[6], { t: '2', n: '4' });
+  assert.equal(cellText(plan, 6), `${shared}&n=4&t=2`);
   const depth = {
     ...OM,
     across: { key: 'm', values: '0..2' },
     down: { key: 'delay', values: '5, 9' },
   };
-  assert.equal(baseOf(scenario, depth, { n: 7, bad: [0, 3] }), 'v=1&alg=om&n=7&rule=flat&t=2');
+  assert.equal(
+    baseOf(scenario, depth, { n: 7, bad: [0, 3] }),
+    'v=1&alg=om&n=7&bad=0.3&rule=flat&adv=flip&seed=5',
+  );
 });
 
 test('no map keeps the lies and faults that were made for one run', () => {
   const found = 'v=1&alg=benor&n=6&bad=5&adv=scripted&say=1-1-5-0-b&do=9-crash-1';
-  const runs = { ...OM, about: /** @type {const} */ ('runs') };
   const ofNetwork = {
-    ...runs,
+    ...OM,
     across: { key: 'loss_pm', values: '0, 9' },
     down: { key: 'delay', values: '5, 9' },
   };
-  assert.equal(baseOf(found, runs, { n: 6, bad: [5] }), 'v=1&alg=benor');
+  assert.equal(baseOf(found, OM, { n: 6, bad: [5] }), 'v=1&alg=benor');
   assert.equal(baseOf(found, ofNetwork, { n: 6, bad: [5] }), 'v=1&alg=benor&n=6&bad=5');
   const strategy = variable(description, 'benor').find(({ key }) => key === 'adv');
   assert.doesNotMatch(strategy ? valuesFor(strategy, '') : 'scripted', /scripted/);
@@ -130,7 +116,7 @@ test('opening a run of the map does not redraw it, another rule does', () => {
   const plan = (/** @type {string} */ text) => planOf(OM, text, NOBODY);
   const first = plan('v=1&alg=om&n=4&t=1&adv=flip');
   assert.ok(first);
-  const opened = plan('v=1&alg=om&n=6&t=2&adv=scripted&say=0-4-1-r&order=r&seed=17');
+  const opened = plan('v=1&alg=om&n=6&t=2&adv=flip&seed=17');
   assert.equal(opened && samePlan(opened, first), true);
   const other = plan('v=1&alg=om&n=4&t=1&rule=flat');
   assert.equal(other && samePlan(other, first), false);
@@ -156,61 +142,10 @@ test('every algorithm begins with a map whose cells are scenarios', () => {
   }
 });
 
-test('a cell holds by the theorem or because every lie was tried, never by a sample', () => {
-  const kinds = (/** @type {string} */ text) =>
-    /** @type {const} */ (['both', 'agreement', 'validity']).map(
-      (asked) => lieState(cellOf(text), asked).kind,
-    );
-  assert.deepEqual(kinds('alg=om&n=7&t=2'), ['theorem', 'theorem', 'theorem']);
-  assert.deepEqual(kinds('alg=om&n=6&t=1&rule=flat'), ['exhausted', 'exhausted', 'exhausted']);
-  assert.deepEqual(kinds('alg=om&n=4&t=4'), ['vacuous', 'vacuous', 'vacuous']);
-  assert.deepEqual(kinds('alg=om&n=3&t=1').slice(2), ['some']);
-  const lossy = cellOf('alg=om&n=7&t=1&loss_pm=1');
-  const { kind, tried, runs } = lieState(
-    { ...lossy, outcome: { ...lossy.outcome, verdicts: {}, seeds: {} } },
-    'both',
-  );
-  assert.deepEqual([kind, tried, runs], ['unbroken', 0, 200]);
-  assert.equal(
-    lieState({ worstCase: null, outcome: null, refused: false }, 'both').kind,
-    'pending',
-  );
-  assert.equal(lieState({ worstCase: null, outcome: null, refused: true }, 'both').kind, 'none');
-});
-
-test('one run that breaks a condition marks its cell as broken, and opens from it', () => {
-  const cell = cellOf('alg=om&n=4&t=1&loss_pm=400');
-  const state = lieState(cell, 'validity');
-  assert.ok(['some', 'most'].includes(state.kind));
-  assert.match(state.shows ?? '', /loss_pm=400.*adv=random.*seed=\d+$/);
-  const { valid } = parse(state.shows ?? '');
-  assert.equal(valid.n, 4);
-});
-
-test('half of all lies are “some”, more are “most”, and the broken condition is named', () => {
-  const cell = cellOf('alg=om&n=6&t=2');
-  const state = lieState(cell, 'validity');
-  assert.match(state.shows ?? '', /adv=scripted/);
-  assert.ok(state.lies > 0 && state.share);
-  const twist = (/** @type {number} */ count) =>
-    lieState(
-      {
-        ...cell,
-        outcome: {
-          ...cell.outcome,
-          verdicts: { invalid: { count }, valid: { count: 100 - count } },
-        },
-      },
-      'validity',
-    ).kind;
-  assert.deepEqual([twist(50), twist(51)], ['some', 'most']);
-  assert.deepEqual([boundOf(cell), wantsSample(cell.worstCase)], [false, true]);
-});
-
 test('runs are shares with their interval, means with a run in the middle', () => {
   const text = 'v=1&alg=benor&n=6&t=1&adv=split';
   const outcome = sample(text, 50);
-  const cell = { worstCase: null, outcome, refused: false };
+  const cell = { outcome };
   const agreed = runState(cell, 'agreed');
   assert.equal(agreed.kind, 'share');
   assert.ok(agreed.share && agreed.share.low <= agreed.share.share);
@@ -220,21 +155,6 @@ test('runs are shares with their interval, means with a run in the middle', () =
   assert.equal(runState(cell, 'blocks').kind, 'vacuous');
 });
 
-test('where the flat count decides, settings and map say so and do not judge OM', () => {
-  const text = 'v=1&alg=om&n=7&t=2&rule=flat';
-  const plan = planOf(OM, text, parse(text).valid);
-  assert.ok(plan);
-  assert.equal(plan.down.values[0], '3');
-  const cells = cellsOf(plan).map(() => cellOf('alg=om&n=5&t=1&rule=flat', false));
-  const store = storeAt(text, 0, { description, map: { ...INITIAL_STATE.map, plan, cells } });
-  const commands = /** @type {any} */ ({});
-  const settings = markupOf(costCard(parse(text).valid, () => {}));
-  assert.ok(settings.includes(t('cost-no-theorem')));
-  assert.doesNotMatch(settings, /condition-holds/);
-  assert.match(markupOf(tools(store.state(), store, commands)), /Every message counts as a vote/);
-  assert.doesNotMatch(markupOf(card(store, commands)), /OM\(/);
-});
-
 test('a map of runs names what the faulty do, and cells in which too few are honest', () => {
   const text = 'v=1&alg=program&n=4&bad=3&adv=flip';
   const algorithm = description.algorithms.find(({ name }) => name === 'program') ?? FIRST;
@@ -242,9 +162,7 @@ test('a map of runs names what the faulty do, and cells in which too few are hon
   const plan = planOf(request, text, NOBODY);
   assert.ok(plan);
   const cells = cellsOf(plan).map((_, index) => ({
-    worstCase: null,
     outcome: sample(cellText(plan, index), 5),
-    refused: false,
   }));
   const shown = (/** @type {number} */ selectedCell) => {
     const store = storeAt(text, 0, {
@@ -279,14 +197,14 @@ test('arrow keys move from cell to cell and stop at the edges', () => {
   assert.equal(cellAfter('a', 0, layout), null);
 });
 
-test('the picture of the map has its cells, signs and bound', () => {
+test('the picture of the map has its cells and bound', () => {
   const plan = planOf(
     { ...OM, across: { key: 't', values: '1, 2' }, down: { key: 'n', values: '4..6' } },
     'v=1&alg=om&n=4',
     NOBODY,
   );
   assert.ok(plan);
-  const cells = cellsOf(plan).map((_, index) => cellOf(cellText(plan, index)));
+  const cells = cellsOf(plan).map((_, index) => ({ outcome: sample(cellText(plan, index), 20) }));
 
   const preview = parse('v=1&alg=om&n=4');
   const state = { ...INITIAL_STATE, preview, map: { ...INITIAL_STATE.map, plan, cells } };
@@ -296,28 +214,16 @@ test('the picture of the map has its cells, signs and bound', () => {
   drawMap(pen, made.scene, made.layout);
   const svg = serialize(tree);
   assert.equal(svg.match(/data-cell=/g)?.length, 6);
-  assert.equal(svg.match(/data-kind="theorem"/g)?.length, 3);
   assert.match(svg, /the bound n = 3m \+ 1/);
   assert.match(svg, new RegExp(`stroke="${LIGHT.accent}"`));
   assert.doesNotMatch(svg, /NaN|undefined|Infinity/);
-  assert.match(cellDescriptions(state)[0], /^n = 4, t = 1\. Safe: n is at least 3m/);
+  assert.match(cellDescriptions(state)[0], /^n = 4, t = 1\. Validity: in 20 of 20 runs/);
 });
 
 test('every state of a cell is a sentence, and every measure has a name', () => {
   const share = { count: 3, all: 7, share: 3 / 7, low: 0.16, high: 0.75 };
-  const plain = { tried: 9, runs: 7, share, mean: 2.5, shows: null, usual: null, lies: 1 };
-  const kinds = /** @type {const} */ ([
-    'pending',
-    'none',
-    'vacuous',
-    'theorem',
-    'exhausted',
-    'unbroken',
-    'some',
-    'most',
-    'share',
-    'mean',
-  ]);
+  const plain = { runs: 7, share, mean: 2.5, shows: null, usual: null };
+  const kinds = /** @type {const} */ (['pending', 'none', 'vacuous', 'share', 'mean']);
   for (const kind of kinds) {
     const said = cellSentence(
       { ...plain, kind, share: { count: 1, all: 2, share: 0.5, low: 0.1, high: 0.9 } },

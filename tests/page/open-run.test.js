@@ -24,7 +24,7 @@ function page() {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   return {
     store,
-    ...createOpenRun(store, engine, () => {}),
+    ...createOpenRun(store, engine),
   };
 }
 

@@ -253,19 +253,6 @@ test('the table of inboxes has the votes by which the core has decided', () => {
       for (const { counts, decided } of countedIn(scenario))
         assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
     }
-    for (const f of [0, 1]) {
-      const all = countedIn(
-        `v=1&alg=consistency&n=4&t=1&f=${f}&values=3&adv=equivocate&seed=${seed}`,
-      );
-      for (const { counts, decided } of all) {
-        const most = Math.max(...counts);
-        assert.equal(
-          decided,
-          counts.indexOf(most) === counts.lastIndexOf(most) ? counts.indexOf(most) : 0,
-        );
-        if (f === 1) assert.deepEqual(counts, all[0].counts);
-      }
-    }
   }
 });
 
@@ -312,7 +299,11 @@ test('each remark of the lessons on generals and votes fits a run that its step 
 test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
   const found = [1, 2, 3].map((m) => {
     const [enough, fewer] = [3 * m + 1, 3 * m].map((n) => `${OM}&n=${n}&t=${m}&m=${m}`);
-    return [ask('unbreakable', enough), ask('validity', fewer), ask('messages', enough)];
+    return [
+      ask('breaks in 100 tries is no', enough),
+      ask('validity', fewer),
+      ask('messages', enough),
+    ];
   });
   assert.deepEqual(
     found.map((answers) => answers.map(({ answer }) => answer).join()),
@@ -356,7 +347,7 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
 });
 
 test('if the receipts stop early, the narration says that both generals retreat', () => {
-  const run = load(`${OM}&n=2&t=0&receipts=4&do=drop-0-1-2`);
+  const run = load('v=1&alg=two-generals&n=2&rounds=5&do=drop-0-1-2');
   assert.match(
     narrationAt(run, run.trace.header.ticks).sentence,
     /Both generals decide to retreat/,
@@ -427,7 +418,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{rows="2"}', /Follow a general/],
-    ['::show{table="rounds"}', /alg=benor or alg=consistency/],
+    ['::show{table="rounds"}', /alg=benor/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

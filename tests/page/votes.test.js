@@ -23,7 +23,6 @@ const RUNS = [
   'v=1&alg=benor&n=6&t=1',
   'v=1&alg=benor&n=5&t=1&adv=split&rounds=6',
   'v=1&alg=majority&n=7&t=1&stop=local',
-  'v=1&alg=consistency&n=5&t=1&values=3',
 ];
 
 /** @param {string} text */

@@ -4,7 +4,7 @@
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Notice } from '../pkg/types.js' */
-/** @import { ExhaustiveReport, ModelReport, SearchReport, StoryStep, Violation } from '../pkg/types.js' */
+/** @import { ExhaustiveReport, ModelReport, StoryStep, Violation } from '../pkg/types.js' */
 
 /** Numbers stay as a scenario writes them, because the reader may have to type them.
  * @param {any} value @returns {string | null} null if no sentence can show it */
@@ -36,10 +36,6 @@ export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(
 /** @param {FaultReport} fault @returns {string} why it changed nothing */
 export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
-
-/** @param {SearchReport} report @returns {string} what is known of the lies */
-export const searchText = (report) =>
-  report.says.map((code) => t(`core-search.${code}`, fieldsOf(report))).join(' ');
 
 const TICKS_PER_MS = 1000;
 

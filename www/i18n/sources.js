@@ -20,10 +20,6 @@ export const SOURCES = {
     'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
       'Computer Science 282(2), 2002.',
   ],
-  consistency: [
-    'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM ' + '27(2), 1980.',
-    'Ben-Ari: Principles of Concurrent and Distributed Programming. 2nd edition, 2006, chapter 12.',
-  ],
   benor: [
     'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
     'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +

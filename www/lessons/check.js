@@ -66,7 +66,7 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
     const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
     for (const error of errors) problems.push({ line, problem: errorText(error) });
     const n = Math.max(...found.map((one) => nodesIn(one.valid)));
-    if (rows.length > 0 && (show.follow === null || !valid?.capabilities.commander))
+    if (rows.length > 0 && (show.follow === null || !valid?.capabilities.relays))
       problems.push({ line, problem: t('lesson-problem-rows') });
     for (const id of [node ?? 0, ...rows].filter((one) => valid && one >= n)) {
       const wrong = {
@@ -92,8 +92,8 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
   const problems = [];
   if (!viewNamed(view).applies(valid.capabilities, valid.values))
     problems.push({ line, problem: t('lesson-problem-view', { view }) });
-  const { relays, proposals, editable } = valid.capabilities;
-  if (table && (editable || !(relays || proposals)))
+  const { proposals, editable } = valid.capabilities;
+  if (table && (editable || !proposals))
     problems.push({ line, problem: t('lesson-problem-table') });
   if (follow !== null && follow >= valid.n) {
     const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
@@ -165,29 +165,15 @@ async function problemOfQuestion({ ask, answers }, scenario, core) {
       });
 }
 
-/** @param {string} against a verdict @returns {string} the question how many lies are needed to
- * break it */
-export const fewestLies = (against) => `fewest lies against ${against}`;
-
-/** The settings that reach a goal. Where it takes lies, the core finds them.
- * @param {Goal} goal @param {string} scenario @param {Pick<Core, 'ask'>} core
- * @returns {Promise<Record<string, string>>} */
-export async function solutionOf({ against, solution }, scenario, { ask }) {
-  if (!against) return paramsOf(solution);
-  const found = await ask(fewestLies(against), scenario);
-  return { say: paramsOf(found.scenario ?? '').say ?? '' };
-}
-
 /** @param {Goal} goal @param {string} scenario @param {Core} core
  * @returns {Promise<string | null>} */
 async function problemOfGoal(goal, scenario, core) {
   const { want, solution, against } = goal;
   if (!against && !isWithinReach(goal)) return t('lesson-problem-out-of-reach', { solution });
   if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
-  const changes = await solutionOf(goal, scenario, core);
-  const solved = await core.ask(want, withSettings(scenario, changes));
+  const solved = await core.ask(want, withSettings(scenario, paramsOf(solution)));
   if (solved.answer === 'yes') return null;
-  return against ? t('lesson-problem-no-lies') : t('lesson-problem-not-reached', { solution });
+  return t('lesson-problem-not-reached', { solution });
 }
 
 /** @param {Lesson} lesson @param {Core} core @returns {Promise<Problem[]>} what is wrong with its

@@ -9,7 +9,7 @@ import { typeset } from '../markdown/parse.js';
 import { fnv1a } from '../store/share-link.js';
 import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
-import { fewestLies, problemsOfAnswers, readLesson, reasonOf, solutionOf } from './check.js';
+import { problemsOfAnswers, readLesson, reasonOf } from './check.js';
 import { worldScenario } from './show.js';
 import { answerTo, withSettings } from './tasks.js';
 
@@ -83,11 +83,6 @@ export function createOpener(store, { commands, loadLesson, progress }) {
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'layout', layout: INITIAL_STATE.layout });
     await openStepRun(store, commands, lesson.steps[index], scenario);
-    if (!goal?.against) return;
-    const { answer } = await commands.ask(fewestLies(goal.against), withoutMoment(scenario).plain);
-    if (lesson?.steps[store.state().lesson?.step ?? -1]?.goal === goal) {
-      store.dispatch({ type: 'lesson', change: { answer } });
-    }
   }
 
   /** Opens one of the page's lessons. @param {string} name @param {number} at */
@@ -122,14 +117,7 @@ export function createOpener(store, { commands, loadLesson, progress }) {
     await openReading(text, 0, reading);
   }
 
-  /** The settings that reach the goal of the current step.
-   * @returns {Promise<Record<string, string>>} */
-  async function solution() {
-    const { goal, scenario = '' } = lesson?.steps[store.state().lesson?.step ?? 0] ?? {};
-    return goal ? solutionOf(goal, withoutMoment(scenario).plain, commands) : {};
-  }
-
-  return { open, openText, openFile, solution, go, lesson: () => lesson };
+  return { open, openText, openFile, go, lesson: () => lesson };
 }
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
@@ -152,16 +140,6 @@ function finishStep(store, opener, progress) {
   store.dispatch({ type: 'lesson', change: { phase: 'done' } });
   const lesson = /** @type {LessonState} */ (store.state().lesson);
   progress.save(lesson, opener.lesson()?.steps.length ?? 0);
-}
-
-/** Shows the solution of a goal, unless the reader has left or changed the step in the meantime.
- * @param {Store} store @param {Opener} opener
- * @param {(changes: Record<string, string>) => Promise<void>} change */
-async function solve(store, opener, change) {
-  const { lesson } = store.state();
-  const solution = await opener.solution();
-  if (!lesson || store.state().lesson?.settings !== lesson.settings) return;
-  await change(solution);
 }
 
 /** Plays the worlds with one choice of a trial. The step is done once all choices are tried.
@@ -253,11 +231,12 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update({ phase: 'playing', answer: state().answer ?? found.answer });
   }
 
-  /** In a trial, the next choice that was not tried. */
+  /** The solution of a goal, or in a trial the next choice that was not tried. */
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
-    return next ? attempt(store, commands, step(), next) : solve(store, opener, change);
+    if (next) return attempt(store, commands, step(), next);
+    return change(paramsOf(step().goal?.solution ?? ''));
   }
 
   store.subscribe((now, before) => {

@@ -47,11 +47,10 @@ export function createLies(store, control) {
     run = (state.phase === 'ready' ? store.run() : null) ?? run;
     if (!run || !state.lesson) return nothing;
     const now = run;
-    const { settings, answer } = state.lesson;
+    const { settings } = state.lesson;
     const lies = listOf(settings.say);
     const groups = now.trace.header.bad.flatMap((node) => pendingMessages(now, node, 0));
     return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
-      <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}
-        ${answer && t('lesson-lies-fewest', { fewest: answer })}</p>`;
+      <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };
 }

@@ -162,7 +162,7 @@ function addToStep(step, node, report) {
       ...textsOf(node),
       against,
       want: `${against} is violated`,
-      solution: '',
+      solution: attribute(node, 'solution', report),
       settings: [],
       line: lineOf(node),
     };

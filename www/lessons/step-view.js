@@ -20,8 +20,7 @@ function chosenView({ lesson, preview }) {
   if (all.length > 0) return 'worlds';
   if (view !== 'stage' && lesson.phase !== 'asking') return view;
   if (lesson.show.table) return 'table-of-votes';
-  const { capabilities, values } = preview?.valid ?? {};
-  return follow !== null && capabilities?.commander && !Number(values?.receipts) ? 'inbox' : '';
+  return follow !== null && preview?.valid?.capabilities.relays ? 'inbox' : '';
 }
 
 /** @type {Record<string, { mount: Mount<any> } | undefined>} */

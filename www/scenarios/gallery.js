@@ -24,7 +24,7 @@ const GROUPS = [
     'seven-two four-one three-one forged-order split-commander three-m ' +
       'three-m-plus-one notebook-4-2 notebook-9-3 seven-five fifteen-ten',
   ],
-  ['votes', 'majority-same majority-equivocate neighbours-cell neighbours-sync own-plans'],
+  ['votes', 'majority-same majority-equivocate neighbours-cell neighbours-sync'],
   ['random', 'benor-cell benor-b'],
   ['program', ['own-program', ...CARDS.map(({ name }) => name)].join(' ')],
   [

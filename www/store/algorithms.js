@@ -103,11 +103,10 @@ function impliedChanges(text, changes) {
   const before = paramsOf(text);
   const n = Number(changes.n ?? NaN);
   if (!Number.isInteger(n) || n === Number(before.n)) return {};
-  // A run of another size has other messages. Only two generals send receipts.
+  // A run of another size has other messages.
   return {
     ...withoutList(text),
     do: null,
-    receipts: null,
     bad: listOf(before.bad).filter((id) => Number(id) < n),
     ...(Number(before.m) > Math.max(n - 2, 0) ? { m: null } : {}),
   };

@@ -81,7 +81,7 @@ export function checkText(state) {
   const choosesInputs = domain || /^[a-h.]*$/.test(inputs);
   const chosen =
     model.problem === 'election' ? ['inputs', 'domain'] : choosesInputs ? ['inputs'] : [];
-  if (state.preview?.valid?.capabilities.commander) chosen.push('order');
+  if (state.preview?.valid?.capabilities.relays) chosen.push('order');
   const settings = withoutParams(base, [...RUN_KEYS, ...MODEL_KEYS, ...chosen]);
   return withParams(settings, { topo_seed, t_max: t, ...model });
 }

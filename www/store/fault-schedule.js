@@ -215,7 +215,7 @@ export function pendingMessages({ trace: { header, messages }, index }, node, t)
     if (messages.from[id] !== node || (t > 0 && messages.queued[id] <= t)) continue;
     const path = index.path(id);
     const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
-    const key = (header.commander === null ? [round, phase, node] : path).join('-');
+    const key = (header.capabilities.relays ? path : [round, phase, node]).join('-');
     const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
     const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
     const target = `${key}-${to}`;

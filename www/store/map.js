@@ -1,18 +1,15 @@
 // The map as data. Its plan has the two settings that vary and the scenario of each cell. The state
-// of a cell says whether a property holds there, how that is known, and which run shows it. Only a
-// theorem or a complete search may say that it holds.
+// of a cell says in how many runs a property held there, and which run shows it.
 
 import { forManyRuns, SCRIPTED, withParams } from '../trace/scenario.js';
 import { wilsonInterval } from './wilson-interval.js';
 
-/** @import { Algorithm, Description, Distribution, Finding, InputError, WorstCase, Outcome, Param, Valid } from '../pkg/types.js' */
+/** @import { Algorithm, Description, Distribution, InputError, Outcome, Param, Valid } from '../pkg/types.js' */
 
 /** @typedef {{ key: string, values: string }} Axis  values as written: 4..16 or 2, 5, 9 */
-/** @typedef {'lies' | 'runs'} About  try all lies of generals, or run the scenario as it is */
 /**
  * @typedef {object} MapRequest what is asked for, as it was written
  * @property {string} algorithm
- * @property {About} about
  * @property {Axis} across
  * @property {Axis} down
  * @property {string} seeds
@@ -20,7 +17,6 @@ import { wilsonInterval } from './wilson-interval.js';
 /**
  * @typedef {object} Plan
  * @property {string} algorithm
- * @property {About} about
  * @property {string} base what all cells share
  * @property {{ key: string, values: string[] }} across
  * @property {{ key: string, values: string[] }} down
@@ -46,23 +42,16 @@ const OF_SIZE = [
   'then_f',
   'places',
   'power',
-  'receipts',
 ];
-/** Parameters without effect when all lies, orders and sets of traitors are tried. */
-const OF_LIES = ['adv', 'order', 'pick', 'seed', 'bad', 't', 't_pm'];
 
-/** The values of t and n, and the runs of a cell, in the first map of an algorithm: where all lies
- * can be tried, and else by how long a run takes. */
+/** The values of t and n, and the runs of a cell, in the first map of an algorithm: by how long a
+ * run takes. The messages of OM(m) grow exponentially with t. */
 const FIRST = {
-  lies: ['0..5', '3..16', '1000'],
+  om: ['0..3', '3..10', '100'],
   fast: ['0..5', '5, 10, 15, 20, 25', '200'],
   medium: ['0..3', '6, 8, 11, 13, 16', '50'],
   slow: ['0..4', '6, 8, 10, 15', '10'],
 };
-
-/** @param {Pick<Algorithm, 'analyses'>} algorithm @returns {boolean} whether the core can try all
- * lies of a scenario */
-export const triesLies = ({ analyses }) => analyses.includes('judge');
 
 /** Adds n to the sizes, unless n is larger than all of them. Such runs could take too long.
  * @param {string} values @param {number} n */
@@ -77,11 +66,9 @@ function including(values, n) {
  * @param {Pick<Valid, 'n'> | null} [valid] the scenario on the page @returns {MapRequest} */
 export function requestFor(request, algorithm, valid) {
   if (request?.algorithm === algorithm.name) return request;
-  const about = triesLies(algorithm) ? 'lies' : 'runs';
-  const [t, n, seeds] = FIRST[about === 'lies' ? about : algorithm.speed];
+  const [t, n, seeds] = FIRST[algorithm.name === 'om' ? 'om' : algorithm.speed];
   return {
     algorithm: algorithm.name,
-    about,
     seeds,
     across: { key: 't', values: t },
     down: { key: 'n', values: valid ? including(n, valid.n) : n },
@@ -136,17 +123,10 @@ export function valuesFor({ kind }, now) {
  * What all cells share of a scenario.
  * @param {string} scenario @param {MapRequest} request @param {Pick<Valid, 'bad' | 'n'>} valid
  */
-export function baseOf(scenario, { about, across, down }, { bad }) {
+export function baseOf(scenario, { across, down }, { bad }) {
   const keys = [across.key, down.key];
-  const sized = keys.includes('n') || keys.includes('t') || about === 'lies';
-  const retained = (/** @type {string} */ key) =>
-    sized && key === 'm' && !keys.includes('n') && !keys.includes('t');
-  const removed = [
-    ...LABELS,
-    ...keys,
-    ...(about === 'lies' ? OF_LIES : []),
-    ...(sized ? OF_SIZE.filter((key) => !retained(key)) : []),
-  ];
+  const sized = keys.includes('n') || keys.includes('t');
+  const removed = [...LABELS, ...keys, ...(sized ? OF_SIZE : [])];
   /** @type {Record<string, string | null>} */
   const changes = Object.fromEntries(removed.map((key) => [key, null]));
   if (sized && !keys.includes('t') && bad.length > 0) changes.t = String(bad.length);
@@ -164,7 +144,6 @@ export function planOf(request, scenario, valid) {
   if (!across || !down || !fits || request.across.key === request.down.key) return null;
   return {
     algorithm: request.algorithm,
-    about: request.about,
     seeds,
     base: baseOf(scenario, request, valid),
     across: { key: request.across.key, values: across },
@@ -193,49 +172,36 @@ export function cellText(plan, index) {
   return withParams(plan.base, cellsOf(plan)[index]);
 }
 
-/** @param {string} scenario the scenario of a cell of lies @returns {string} with random traitors,
- * lies and orders */
-export const withRandomLies = (scenario) =>
-  withParams(scenario, { adv: 'random', pick: 'random', order: 'random' });
-
 /** @param {string} text @param {string} seed @returns {string} */
 export const seeded = (text, seed) => withParams(text, { seed });
 
 /**
  * @typedef {object} MapCell what is known of it so far
- * @property {WorstCase | null} worstCase  among generals, whatever they say
  * @property {Outcome | null} outcome  what was sampled
  * @property {InputError | null} [fault]  the error with which the reader's program ended
- * @property {boolean} refused  the settings of this cell are not a valid scenario
  */
 /** @typedef {{ count: number, all: number, share: number, low: number, high: number }} Sampled */
 /**
  * @typedef {object} CellState
- * @property {'pending' | 'none' | 'vacuous' | 'theorem' | 'exhausted' | 'unbroken' | 'some'
- *   | 'most' | 'share' | 'mean' | 'error'} kind
- * @property {number} tried tables of lies
+ * @property {'pending' | 'none' | 'vacuous' | 'share' | 'mean' | 'error'} kind
  * @property {number} runs sampled
- * @property {Sampled | null} share of the runs in which it held, or in which lies broke it
+ * @property {Sampled | null} share of the runs in which it held
  * @property {number | null} mean
  * @property {string | null} shows the scenario that a click opens: the worst, if there is one
  * @property {string | null} usual one in which it held
- * @property {number} lies how many lies it writes out
  */
-/** @typedef {'both' | 'agreement' | 'validity'} Property */
 
 /** @type {MapCell} */
-export const EMPTY = Object.freeze({ worstCase: null, outcome: null, refused: false });
+export const EMPTY = Object.freeze({ outcome: null });
 
 /** @type {CellState} */
 const PLAIN = {
   kind: 'pending',
-  tried: 0,
   runs: 0,
   share: null,
   mean: null,
   shows: null,
   usual: null,
-  lies: 0,
 };
 
 /** The verdicts of a sweep, each with its opposites. @type {Record<string, string[]>} */
@@ -243,13 +209,8 @@ const OPPOSITES = {
   agreed: ['disagreed', 'undecided'],
   valid: ['invalid'],
   terminated: ['capped'],
-  recursive_agreed: ['recursive_disagreed'],
-  recursive_valid: ['recursive_invalid'],
-  flat_agreed: ['flat_disagreed', 'flat_undecided'],
-  flat_valid: ['flat_invalid'],
 };
-/** Those of runs that anybody can ask for, and those of generals. */
-export const VERDICTS = ['agreed', 'valid', 'terminated'];
+export const VERDICTS = Object.keys(OPPOSITES);
 
 /** @param {Outcome} outcome @param {string} name */
 const countOf = ({ verdicts }, name) => verdicts[name]?.count ?? 0;
@@ -264,53 +225,6 @@ function runOf(outcome, names) {
 /** @param {number} count @param {number} all @returns {Sampled | null} */
 const sampled = (count, all) => (all === 0 ? null : { ...wilsonInterval(count, all), all });
 
-/** The verdicts that break each condition.
- * @type {Record<Property, string[]>} */
-const BREAKS = {
-  agreement: ['disagreed'],
-  validity: ['invalid'],
-  both: ['disagreed', 'agreed_but_wrong'],
-};
-
-/** @param {WorstCase} worstCase @param {Property} asked @returns {Finding[]} */
-function findings({ agreement, validity }, asked) {
-  if (asked === 'agreement') return [agreement];
-  return asked === 'validity' ? [validity] : [validity, agreement];
-}
-
-/** How a condition was decided, the weakest first. */
-const WEAKEST = /** @type {const} */ (['violated', 'unbroken', 'exhausted', 'theorem', 'vacuous']);
-
-/**
- * The state of a cell of generals, whatever the traitors say.
- * @param {MapCell} cell @param {Property} asked @returns {CellState}
- */
-export function lieState({ worstCase, outcome, refused }, asked) {
-  if (refused) return { ...PLAIN, kind: 'none' };
-  if (!worstCase) return PLAIN;
-  const found = findings(worstCase, asked);
-  const ground =
-    WEAKEST.find((one) => found.some((finding) => finding.ground === one)) ?? 'unbroken';
-  const tried = found.reduce((sum, one) => sum + one.tried, 0);
-  const names = BREAKS[asked];
-  const applicable =
-    outcome && asked === 'validity'
-      ? countOf(outcome, 'valid') + countOf(outcome, 'invalid')
-      : (outcome?.runs ?? 0);
-  const violations = outcome ? names.reduce((sum, name) => sum + countOf(outcome, name), 0) : 0;
-  const share = sampled(violations, applicable);
-  const known = { ...PLAIN, tried, runs: outcome?.runs ?? 0, share };
-  if (ground !== 'violated' && violations === 0) return { ...known, kind: ground };
-  const worst = found.find((one) => one.ground === 'violated');
-  const shows = worst?.scenario ?? (outcome && runOf(outcome, names));
-  return {
-    ...known,
-    kind: share && share.share > 0.5 ? 'most' : 'some',
-    shows,
-    lies: worst?.scenario ? worst.lies : 0,
-  };
-}
-
 /** @param {Distribution} bars @returns {string | null} the seed of a run in the middle */
 function middle({ bins, p50 }) {
   return bins.find(({ from, to }) => p50 !== null && from <= p50 && p50 <= to)?.seed ?? null;
@@ -321,8 +235,7 @@ function middle({ bins, p50 }) {
  * measure.
  * @param {MapCell} cell @param {string} show @returns {CellState}
  */
-export function runState({ outcome, refused }, show) {
-  if (refused) return { ...PLAIN, kind: 'none' };
+export function runState({ outcome }, show) {
   if (!outcome) return PLAIN;
   if (outcome.runs === 0) return { ...PLAIN, kind: 'none' };
   if (outcome.errors > 0) {
@@ -337,7 +250,7 @@ export function runState({ outcome, refused }, show) {
   const opposites = OPPOSITES[show];
   if (opposites) {
     const held = countOf(outcome, show);
-    const all = show.endsWith('valid') ? held + countOf(outcome, opposites[0]) : outcome.runs;
+    const all = show === 'valid' ? held + countOf(outcome, opposites[0]) : outcome.runs;
     const share = sampled(held, all);
     const usual = runOf(outcome, [show]);
     return {
@@ -363,17 +276,4 @@ export function runState({ outcome, refused }, show) {
     shows: usual ?? most,
     usual,
   };
-}
-
-/** Whether the conditions of the algorithm's theorem hold.
- * @param {MapCell} cell @returns {boolean | null} null where nothing is known */
-export function boundOf({ worstCase, outcome }) {
-  return worstCase?.bound ?? outcome?.bound ?? null;
-}
-
-/** Whether a cell of generals has to be sampled, to say how many lies break it.
- * @param {WorstCase | null} worstCase */
-export function wantsSample(worstCase) {
-  const grounds = worstCase ? [worstCase.agreement.ground, worstCase.validity.ground] : [];
-  return grounds.includes('violated') || grounds.includes('unbroken');
 }

@@ -145,7 +145,6 @@ const CHANGES = {
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
   map: (state, { change }) => ({ map: { ...state.map, ...change } }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
-  search: (state, { change }) => ({ search: { ...state.search, ...change } }),
   assignment: (state, { change }) => ({ assignment: { ...state.assignment, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
   lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),

@@ -4,7 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
@@ -22,8 +22,8 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
-/** @typedef {{ answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
- *   programCall?: ProgramCall | null }} Details see commands/queries.js */
+/** @typedef {{ answers?: Reply, reportTree?: ReportTree, programCall?: ProgramCall | null }} Details
+ *   see commands/queries.js */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
@@ -90,14 +90,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {number[]} tried the runs of each case so far
  * @property {(Grade | null)[]} grades of each case; null until it is known
  * @property {string} message why the grading has ended early
- */
-/**
- * The search for the worst lie: its progress and its result.
- * @typedef {object} Search
- * @property {'idle' | 'running'} phase
- * @property {string} text the scenario whose traitors are searched
- * @property {number} tried @property {number} harm so far
- * @property {SearchReport | null} report @property {string} message
  */
 /**
  * The settings of the dialog that embeds this run in another page. Sizes are in px.
@@ -177,10 +169,9 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Notice[]} notices
  * @property {Sweep} sweep
  * @property {TableSettings} table
- * @property {Check} check @property {Search} search @property {MapState} map
+ * @property {Check} check @property {MapState} map
  * @property {AssignmentState} assignment
  * @property {EmbedSettings} embed
- * @property {PathMessages | null} pathMessages messages of a run that is too large to be sent
  * @property {History} history what was opened or made here, step by step
  * @property {boolean} matchesLink false: this is not the run the link asked for
  * @property {string | null} unsavedDraft an edited text that never ran, when another was opened
@@ -217,7 +208,6 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
  *   | { type: 'assignment', change: Partial<AssignmentState> }
- *   | { type: 'search', change: Partial<Search> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
@@ -265,15 +255,6 @@ export const NO_ASSIGNMENT = Object.freeze({
   message: '',
 });
 
-/** @type {Search} */
-const NO_SEARCH = Object.freeze({
-  phase: 'idle',
-  text: '',
-  tried: 0,
-  harm: 0,
-  report: null,
-  message: '',
-});
 /** @type {EmbedSettings} */
 const DEFAULT_EMBED = Object.freeze({
   width: 720,
@@ -332,7 +313,6 @@ export const NO_RUN = Object.freeze({
   programCall: null,
   explainedAlgorithm: null,
   progress: null,
-  pathMessages: null,
 });
 
 /** @type {State} */
@@ -368,7 +348,6 @@ export const INITIAL_STATE = Object.freeze({
   table: DEFAULT_TABLE,
   check: NO_CHECK,
   assignment: NO_ASSIGNMENT,
-  search: NO_SEARCH,
   embed: DEFAULT_EMBED,
   map: NO_MAP,
   lesson: null,

@@ -126,9 +126,9 @@ function provenance({ header, messages, hops, signatures }, departures, forged) 
     isLie,
     lies: departures.filter(isLie),
     path: (id) =>
-      header.commander === null
-        ? [from[id]]
-        : Array.from(hops.node.subarray(path[id], path[id] + round[id])),
+      header.capabilities.relays
+        ? Array.from(hops.node.subarray(path[id], path[id] + round[id]))
+        : [from[id]],
     signers: (id) =>
       outcome[id] === silent
         ? []

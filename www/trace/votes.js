@@ -24,8 +24,6 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
  *   phase 2
  * @property {(round: number, node: number) => number | null} toss      the result of its coin toss
  * @property {(node: number) => number | null} decidedIn  the round in which a node decided
- * @property {(id: number) => number | null} about  whose value a message passes on, null if it is
- *   the sender's own
  * @property {number} phases          the number of phases in a round: 2 if there are proposals,
  *   else 1
  */
@@ -114,10 +112,6 @@ export function voteHistory(trace, kinds) {
     rounds: ends.length - 1,
     deciders: loyal.filter((id) => id !== commander),
     complete: header.complete,
-    about: (id) =>
-      header.capabilities.relays && trace.messages.round[id] > 1
-        ? trace.messages.phase[id] - 1
-        : null,
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),

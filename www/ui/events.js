@@ -50,9 +50,7 @@ export function eventOf({ trace, index }, row) {
 /** @param {Run} run @param {RunEvent} event
  * @returns {number[]} whose words a message passes on, the origin first */
 function sourcesOf({ index }, { message }) {
-  if (message === null) return [];
-  const about = index.votes?.about(message) ?? null;
-  return about === null ? index.path(message).slice(0, -1) : [about];
+  return message === null ? [] : index.path(message).slice(0, -1);
 }
 
 /** @param {Run} run @param {RunEvent} event

@@ -100,9 +100,7 @@ export function editText({ kind, node = 0, peer = 0, value }, run) {
 /** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
 export function subjectOf({ trace: { header }, index }, { path, round, phase }) {
   const { name } = nodeNamesOf(header);
-  if (header.commander === null) {
-    if (header.capabilities.relays && round > 1)
-      return t('fault-subject.said', { node: name(phase - 1) });
+  if (!header.capabilities.relays) {
     const hasPhases = (index.votes?.phases ?? 1) > 1;
     return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
   }

@@ -36,7 +36,7 @@ export const VIEWS = [
     'graph',
     'diagram',
     () => import('./graph/view.js'),
-    ({ commander }) => commander,
+    ({ relays }) => relays,
   ),
   view(
     'votes',
@@ -60,7 +60,7 @@ export const VIEWS = [
     'tree',
     'diagram',
     () => import('./tree/view.js'),
-    ({ commander }) => commander,
+    ({ relays }) => relays,
   ),
   view(
     'editor',

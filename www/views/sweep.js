@@ -201,7 +201,7 @@ export function sweepView(store, commands) {
   const valid = state.preview?.valid;
   if (!valid) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
   const hasCases = methodsOf(state.description, valid).length === 0;
-  const kind = !hasCases ? 'methods' : valid.capabilities.commander ? 'generals' : 'votes';
+  const kind = !hasCases ? 'methods' : valid.capabilities.relays ? 'generals' : 'votes';
   const error = formError(state, hasCases);
   const busy = phase === 'running';
   const left = rows.filter(({ outcome, preview }) => !outcome && preview?.ok !== false).length;

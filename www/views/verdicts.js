@@ -185,9 +185,9 @@ export function verdicts(state, run) {
 
 /** The condition of the theorem, or else the number of honest peers.
  * @param {Valid} valid @param {number} faulty */
-export function boundText({ n, m, conditions, values, capabilities }, faulty) {
+export function boundText({ n, m, conditions, values }, faulty) {
   if (values.rule === 'flat') return t('verdict-flat');
-  if (capabilities.commander && m !== null) {
+  if (m !== null) {
     const bound = `n = ${n} ${n > 3 * m ? '≥' : '<'} 3·${m} + 1`;
     return faulty > m ? t('verdict-too-many', { bound, faulty, m }) : bound;
   }

@@ -14,7 +14,7 @@ import { coinChances, thresholdsOf, worstCase } from './vote-limits.js';
 /** @import { VoteHistory } from '../trace/votes.js' */
 
 /** @typedef {{ run: Run, votes: VoteHistory, tick: number }} Moment */
-/** @typedef {{ value: number | null, messages: number[] }} Vote with the messages that it is from */
+/** @typedef {{ value: number | null, isLie: boolean }} Vote */
 
 /** Earlier rounds are left out. */
 const ROUNDS_MAX = 17;
@@ -38,20 +38,13 @@ const counts = ({ trace }, values) =>
         html` <b class="value value-${letter}">${count}×${valueStyle(letter).letter}</b>`,
     );
 
-/** @param {number[]} values @returns {number} a tie is the first value, as in the core */
-function mostCommon(values) {
-  const times = values.map((value) => values.filter((other) => other === value).length);
-  const leaders = new Set(values.filter((_, i) => times[i] === Math.max(...times)));
-  return leaders.size === 1 ? [...leaders][0] : 0;
-}
-
 /**
- * The vote that a node counts for each node. Where values are relayed, it is the most common
- * report. Otherwise it is the proposal of the round in which the node decides, or of the current one.
+ * The vote that a node counts for each node. It is the proposal of the round in which the node
+ * decides, or of the current one.
  * @param {Moment} moment @param {number} node @returns {Vote[]}
  */
 export function votesOf({ run, votes, tick }, node) {
-  const { header, messages, rows } = run.trace;
+  const { messages, rows } = run.trace;
   const decidedAt = run.index.decidedAt(node) ?? Infinity;
   const arrived = Array.from(
     run.index.arrivals(Math.min(tick, decidedAt), node),
@@ -59,19 +52,16 @@ export function votesOf({ run, votes, tick }, node) {
   );
   const proposals = arrived.filter((id) => messages.phase[id] === 2);
   const round = tick >= decidedAt ? votes.decidedIn(node) : messages.round[proposals.at(-1) ?? -1];
-  const { relays } = header.capabilities;
-  const counted = relays ? arrived : proposals.filter((id) => messages.round[id] === round);
+  const counted = proposals.filter((id) => messages.round[id] === round);
   // The trace does not record a node's messages to itself.
   const sent = messages.from.findIndex(
     (from, id) => from === node && messages.round[id] === round && messages.phase[id] === 2,
   );
-  const proposal = messages.queued[sent] <= tick ? messages.held[sent] : null;
-  const own = relays ? votes.heldAfter(0, node) : proposal;
+  const own = messages.queued[sent] <= tick ? messages.held[sent] : null;
   return Array.from({ length: votes.peers }, (_, origin) => {
-    if (origin === node) return { value: own, messages: [] };
-    const about = counted.filter((id) => (votes.about(id) ?? messages.from[id]) === origin);
-    const values = about.map((id) => messages.value[id]);
-    return { value: about.length > 0 ? mostCommon(values) : null, messages: about };
+    if (origin === node) return { value: own, isLie: false };
+    const id = counted.find((one) => messages.from[one] === origin) ?? -1;
+    return { value: messages.value[id] ?? null, isLie: id >= 0 && run.index.isLie(id) };
   });
 }
 
@@ -88,32 +78,25 @@ function sender({ run, tick }, node) {
 /** A row for each honest node, and a column for each vote that it counts. @param {Moment} moment */
 function inboxes(moment) {
   const { run, votes, tick } = moment;
-  const { header, messages } = run.trace;
-  const kind = header.capabilities.relays ? (votes.rounds > 1 ? 'reports' : 'values') : 'proposals';
-  /** @param {Vote} vote */
-  const cell = ({ value, messages: ids }) => {
-    if (kind !== 'reports') return chip(run, value, { isLie: ids.some(run.index.isLie) });
-    const reports = ids.map((id) => chip(run, messages.value[id], { isLie: run.index.isLie(id) }));
-    return html`${chip(run, value)}<span class="inbox-reports">${reports}</span>`;
-  };
+  const { header } = run.trace;
   const rows = votes.loyal.map((node) => {
     const all = votesOf(moment, node);
     const values = all.map(({ value }) => (value === UNSURE ? null : value));
     return html`<tr><th scope="row">${t('stage-node', { generals: false, name: String(node) })}</th>
-      ${all.map((vote) => html`<td>${cell(vote)}</td>`)}
+      ${all.map((vote) => html`<td>${chip(run, vote.value, vote)}</td>`)}
       <td class="inbox-sum">${counts(run, values)}</td>
       <td>${chip(run, run.index.decision(tick, node))}</td></tr>`;
   });
   const needed = thresholdsOf(header)?.decide;
   const senders = Array.from({ length: votes.peers }, (_, node) => sender(moment, node));
-  return html`<table data-kind=${kind}><caption>${t('votes-table-inboxes')}</caption>
+  return html`<table data-kind="proposals"><caption>${t('votes-table-inboxes')}</caption>
     <thead><tr><td rowspan="2"></td>
-      <th scope="colgroup" colspan=${votes.peers}>${t(`votes-table-inboxes.${kind}`)}</th>
+      <th scope="colgroup" colspan=${votes.peers}>${t('votes-table-inboxes.proposals')}</th>
       <th scope="col" rowspan="2" class="inbox-sum">${needed ? t('votes-table-needed', { needed }) : t('votes-table-count')}</th>
       <th scope="col" rowspan="2">${t('votes-table-decides')}</th></tr>
       <tr>${senders.map((one) => html`<th scope="col">${one}</th>`)}</tr></thead>
     <tbody>${rows}</tbody></table>
-    <p class="inbox-note">${t(`votes-table-note.${kind}`)}</p>`;
+    <p class="inbox-note">${t('votes-table-note.proposals')}</p>`;
 }
 
 /** The honest nodes that hold the most common value, as a bar with a line where they are enough.

@@ -3,7 +3,7 @@
 
 import { SupervisedWorker } from './supervised-worker.js';
 
-/** @import { Description, Goal, Progress, SearchProgress } from '../pkg/types.js' */
+/** @import { Description, Progress } from '../pkg/types.js' */
 /** @import { RunAnswer } from '../pkg/bivouac_wasm.js' */
 
 /**
@@ -36,14 +36,6 @@ export class Client extends SupervisedWorker {
   /** @param {string} text @param {WorkOptions<Progress>} [options] @returns {Promise<RunAnswer>} */
   run(text, options = {}) {
     return this.request({ run: { text } }, options);
-  }
-
-  /** Looks for the fewest lies of the traitors that reach a goal.
-   * @param {string} text @param {Goal} goal
-   * @param {number} budget how many tables of lies are tried at most
-   * @param {WorkOptions<SearchProgress>} [options] */
-  search(text, goal, budget, options = {}) {
-    return this.request({ search: { text, goal, budget } }, options);
   }
 
   /** A new seed, as text: a JavaScript number cannot hold all 64 bits. */

@@ -4,14 +4,13 @@
 import { withParams } from '../trace/scenario.js';
 
 /** @import { InputError, Outcome, Speed } from '../pkg/types.js' */
-/** @import { Request, SamplePart } from '../pkg/bivouac_wasm.js' */
+/** @import { SamplePart } from '../pkg/bivouac_wasm.js' */
 /** @import { Pool } from './pool.js' */
 
 /**
  * @typedef {object} Sampling
  * @property {number} seeds how many runs of each scenario
  * @property {number} chunk how many runs a task has at most
- * @property {'sample' | 'verdicts'} [request] `verdicts` counts only the verdicts of generals
  * @property {(index: number, outcome: Outcome, fault: InputError | null) => void} [onOutcome]
  *   `fault` is the error with which a reader's program ended a run
  * @property {AbortSignal} [signal]
@@ -44,13 +43,10 @@ async function faultIn(pool, { scenario, seeds: { error } }, signal) {
  * @returns {Promise<Outcome[]>} in the order of the texts
  */
 export async function sampleAll(pool, texts, options) {
-  const { seeds, chunk, request = 'sample', onOutcome = () => {}, signal } = options;
+  const { seeds, chunk, onOutcome = () => {}, signal } = options;
   const starts = Array.from({ length: Math.ceil(seeds / chunk) }, (_, i) => i * chunk);
   const requests = texts.flatMap((text) =>
-    starts.map(
-      (from) =>
-        /** @type {Request} */ ({ [request]: { text, from, to: Math.min(from + chunk, seeds) } }),
-    ),
+    starts.map((from) => ({ sample: { text, from, to: Math.min(from + chunk, seeds) } })),
   );
   /** @type {SamplePart[][]} */
   const parts = texts.map(() => []);

@@ -12,12 +12,9 @@
 //!          | "percent of " n " runs where " verdict or number "=" answer
 //!                                      of 100 runs with different seeds, how many have this answer
 //!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
-//!          | "unbreakable"             yes if no lie breaks agreement or validity, whoever lies
 //!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
 //!                                      with as many faulty nodes; no proves nothing
 //!          | "holds in every run"      the exhaustive search says yes, no or unknown
-//!          | "fewest lies against " verdict
-//!                                      how few lies of the traitors break agreement or validity
 //!          | "same messages to " node  yes if the node hears the same with the changes as without
 //!          | "smallest " key " where " question        the least value that makes the answer yes
 //! changes  = key=value{&key=value}     settings that replace those of the scenario; an empty value
@@ -33,11 +30,8 @@ mod properties;
 
 use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use crate::check::{self, CheckResult, Checker};
-use crate::map::{self, Finding, Ground};
-use crate::search::Search;
 use bivouac_protocols::payments::formulas::Formula;
 use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::analyses::Goal;
 use bivouac_protocols::protocol::report::Report;
 use bivouac_protocols::protocol::run::Run;
 use bivouac_protocols::protocol::violation::PropertyKind;
@@ -46,10 +40,6 @@ use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
 use serde::Serialize;
 
-/// How many tables of lies are tried for each set of traitors.
-const TRIES: u64 = 50_000;
-/// How many of them at a time.
-const STEPS: u64 = 1_000;
 /// The most memory of an exhaustive search. It cannot be stopped, so it must end within seconds.
 const MEGABYTES: u32 = 20;
 /// The values among which the smallest is sought.
@@ -71,10 +61,8 @@ const SUBJECTS: &[&str] = &[
     "percent of",
     "greatest",
     "mean",
-    "unbreakable",
     "breaks in",
     "holds in every run",
-    "fewest lies against",
     "same messages to",
     "smallest",
 ];
@@ -167,17 +155,11 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     if let Some(runs) = subject.strip_prefix("mean ") {
         return facts::mean(runs, &text);
     }
-    if subject == "unbreakable" {
-        return unbreakable(&text);
-    }
     if let Some(tries) = subject.strip_prefix("breaks in ") {
         return breaks(tries, &text);
     }
     if subject == "holds in every run" {
         return holds(&text);
-    }
-    if let Some(verdict) = subject.strip_prefix("fewest lies against ") {
-        return fewest_lies(verdict, &text);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::of_run(subject, &text);
@@ -240,7 +222,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     let arrived = (0..messages.to.len()).filter(|&message| {
         messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
     });
-    let relayed = run.scenario().capabilities().commander;
+    let relayed = run.scenario().capabilities().relays;
     let path = |message: usize| {
         if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
     };
@@ -274,23 +256,6 @@ fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer
     found
 }
 
-/// Whether loyal generals obey and agree, whoever the traitors are and whatever they say. If not,
-/// the scenario has lies that show it.
-fn unbreakable(scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let worst_case = map::judge(scenario, TRIES)?;
-    let findings = [&worst_case.validity, &worst_case.agreement];
-    let proved = |finding: &Finding| matches!(finding.ground, Ground::Theorem | Ground::Exhausted);
-    // Validity must be proved. Agreement needs two loyal lieutenants to have a meaning.
-    let holds = proved(&worst_case.validity)
-        && (proved(&worst_case.agreement) || worst_case.agreement.ground == Ground::Vacuous);
-    if holds {
-        return Ok(QuestionAnswer::new("yes", scenario));
-    }
-    let broken = findings.into_iter().find(|finding| finding.ground == Ground::Violated);
-    let scenario = broken.and_then(|finding| finding.scenario.clone());
-    Ok(QuestionAnswer::showing("no", scenario))
-}
-
 /// Whether the checker finds a counterexample: `500 tries`. If so, that run is shown.
 fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
@@ -319,21 +284,6 @@ fn holds(text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
         _ => "unknown",
     };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
-}
-
-/// How few lies of the scenario's traitors break a verdict, with a scenario that has them.
-fn fewest_lies(verdict: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let goal = match verdict {
-        "agreement" => Goal::Agreement,
-        "validity" => Goal::Validity,
-        _ => return Err(no_question(verdict)),
-    };
-    let begun = Search::begin(&Scenario::parse(scenario)?, goal, TRIES);
-    let mut search = begun.map_err(|error| vec![error])?;
-    while !search.advance(STEPS).done {}
-    let report = search.report();
-    let answer = report.scenario.as_ref().map_or("none".into(), |_| report.lies.to_string());
-    Ok(QuestionAnswer::showing(answer, report.scenario))
 }
 
 #[cfg(test)]
@@ -365,25 +315,13 @@ mod tests {
     }
 
     #[test]
-    fn unbreakable_asks_for_3m_plus_1_generals_and_shows_a_lie_where_there_are_fewer() {
-        assert_eq!(ask("unbreakable with n=4", THREE), "yes");
-        assert_eq!(ask("unbreakable with n=2", THREE), "no");
-        let seven = answer("smallest n where unbreakable with t=2", THREE).expect("a question");
+    fn the_smallest_value_is_found_with_a_run_that_shows_why_less_is_too_little() {
+        let question = "smallest n where breaks in 100 tries is no";
+        let seven = answer(question, "v=1&alg=om&n=5&t=2&m=2").expect("a question");
         assert_eq!(seven.answer, "7");
         let six = seven.scenario.expect("lies that six do not tolerate");
-        assert_eq!(ask("validity", &six), "violated");
-        let shown = answer("unbreakable", THREE).expect("generals").scenario.expect("a lie");
-        assert_eq!(ask("validity", &shown), "violated");
-    }
-
-    #[test]
-    fn the_fewest_lies_are_counted_and_shown() {
-        const LIARS: &str = "v=1&alg=om&n=5&m=1&bad=0.4";
-        let found = answer("fewest lies against agreement", LIARS).expect("generals");
-        assert_eq!(found.answer, "2");
-        assert_eq!(ask("agreement", &found.scenario.expect("lies")), "violated");
-        assert_eq!(ask("fewest lies against agreement with bad=4", LIARS), "none");
-        assert_eq!(ask("fewest lies against validity with n=3&bad=2", LIARS), "1");
+        assert!(six.contains("&n=6&"), "{six}");
+        assert!([ask("agreement", &six), ask("validity", &six)].contains(&"violated".into()));
     }
 
     /// Ben-Or's bound for peers that lie: more than five times as many peers.
@@ -419,7 +357,6 @@ mod tests {
             "decision of 9",
             "smallest n where",
             "weather",
-            "fewest lies against rain",
             "percent of 9 runs",
             "percent of 0 runs where agreement=held",
             "greatest rounds",

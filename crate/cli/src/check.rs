@@ -5,26 +5,23 @@ use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
 use crate::sentences::{self, filled, milliseconds, visible};
 use crate::style::{BAD, BOLD, paint};
+use crate::threads::Threads;
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
 use bivouac::{NodeFields, Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
+use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::io::{self, Write};
-use std::num::NonZero;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
-use std::thread;
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-Several programs can be checked at once. --seed N chooses other random runs.
+Several programs can be checked at once. seed=N chooses other random runs.
 
 Exit codes: 0 no violation was found, 1 a property is violated, 2 wrong input,
 or a file could not be read. With several files, the highest code counts.";
-
-/// The stack of a thread. Programs may recurse as deeply as on the main thread.
-pub(crate) const STACK_BYTES: usize = 16 << 20;
 
 /// What to check.
 #[derive(clap::Args)]
@@ -34,9 +31,8 @@ pub(crate) struct Arguments {
     /// How many random runs are tried at most.
     #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: u32,
-    /// How many threads; by default one for each core. The result does not depend on it.
-    #[arg(long, value_parser = value_parser!(u16).range(1..=1024))]
-    threads: Option<u16>,
+    #[command(flatten)]
+    threads: Threads,
     /// Tries every run of a program within bounds, in place of random ones.
     #[arg(long, conflicts_with_all = ["runs", "threads"])]
     exhaustive: bool,
@@ -63,6 +59,7 @@ enum Format {
 
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
+    arguments.threads.start()?;
     let (mut out, mut worst) = (anstream::stdout(), 0);
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
@@ -114,7 +111,7 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
         if arguments.exhaustive {
             search_all(&checker, arguments).conclude(0)
         } else {
-            checker.conclude(arguments.runs, search(&checker, arguments))
+            checker.conclude(arguments.runs, search(&checker, arguments.runs))
         }
     });
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
@@ -131,32 +128,21 @@ fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
     search
 }
 
-/// Threads take the runs in order, so all runs before a finding are finished.
-fn search(checker: &Checker, arguments: &Arguments) -> Option<Finding> {
-    let bar = progress::bar(arguments.runs.into(), "{wide_bar} {human_pos} runs, {eta} left");
-    let (next, end) = (AtomicU32::new(0), AtomicU32::new(arguments.runs));
-    let try_run = |run| {
+/// The first run that violates safety, or else the first that violates termination.
+fn search(checker: &Checker, runs: u32) -> Option<Finding> {
+    let bar = progress::bar(runs.into(), "{wide_bar} {human_pos} runs, {eta} left");
+    let blocked = AtomicU32::new(runs);
+    let of_safety = (0..runs).into_par_iter().by_exponential_blocks().find_map_first(|run| {
         bar.inc(1);
         let finding = checker.search(run..run + 1)?;
-        if !finding.is_liveness {
-            end.fetch_min(run, Relaxed);
+        if finding.is_liveness {
+            blocked.fetch_min(run, Relaxed);
         }
-        Some(finding)
-    };
-    let work = || {
-        let runs = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
-        runs.take_while(|&run| run < end.load(Relaxed)).filter_map(try_run).min()
-    };
-    let cores = || thread::available_parallelism().map_or(1, NonZero::get);
-    let least = thread::scope(|scope| {
-        let spawn = |_| thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work);
-        let others = 1..arguments.threads.map_or_else(cores, usize::from);
-        let others: Vec<_> = others.flat_map(spawn).collect();
-        let own = work();
-        others.into_iter().filter_map(|it| it.join().expect("no run panics")).chain(own).min()
+        (!finding.is_liveness).then_some(finding)
     });
     bar.finish_and_clear();
-    least
+    let run = blocked.into_inner();
+    of_safety.or((run < runs).then_some(Finding { is_liveness: true, run }))
 }
 
 /// The result, the model, and the counterexample in numbered sentences.

@@ -2,19 +2,17 @@
 
 mod formats;
 
-use crate::check::{self, STACK_BYTES};
 use crate::output::{EXIT_VIOLATED, Output, invalid_input};
 use crate::sentences::{self, filled, visible};
+use crate::threads::Threads;
+use crate::{check, progress};
 use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
-use clap::{ValueEnum, value_parser};
-use indicatif::{ProgressBar, ProgressStyle};
+use clap::ValueEnum;
+use rayon::prelude::*;
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::num::NonZero;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
-use std::{fs, io, panic, thread};
+use std::{fs, io, panic};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
@@ -41,9 +39,8 @@ pub(crate) struct Arguments {
     /// Write to this file.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// How many threads; by default one for each core. The grades do not depend on it.
-    #[arg(long, value_parser = value_parser!(u16).range(1..=1024))]
-    threads: Option<u16>,
+    #[command(flatten)]
+    threads: Threads,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -54,8 +51,6 @@ enum Format {
     Csv,
     /// One line for each submission.
     Json,
-    /// XML with one test suite for each submission.
-    Junit,
     /// The file results.json, for one submission.
     Gradescope,
 }
@@ -92,12 +87,12 @@ pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
         return Err(invalid_input(error));
     }
     let mut out = Output::open(arguments.out.as_deref())?;
-    let submissions = grade_all(arguments, &cases);
+    arguments.threads.start()?;
+    let submissions = grade_all(&arguments.submissions, &cases);
     let write = match arguments.format {
         Format::Table => formats::table,
         Format::Csv => formats::csv,
         Format::Json => formats::json,
-        Format::Junit => formats::junit,
         Format::Gradescope => formats::gradescope,
     };
     write(&submissions, &mut out)?;
@@ -129,35 +124,17 @@ fn read_submission(path: &Path) -> io::Result<String> {
     fs::read_to_string(path)
 }
 
-/// Each thread takes the next pair of a submission and a case.
-fn grade_all<'a>(arguments: &Arguments, cases: &[Case<'a>]) -> Vec<Submission<'a>> {
-    let paths = &arguments.submissions;
-    let results: Vec<_> = (0..paths.len() * cases.len()).map(|_| OnceLock::new()).collect();
-    let style = ProgressStyle::with_template("{wide_bar} {pos} of {len} cases, {eta} left");
-    let bar = ProgressBar::new(results.len() as u64).with_style(style.expect("a valid template"));
-    let next = AtomicUsize::new(0);
-    let work = || {
-        let indices = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
-        for index in indices.take_while(|&index| index < results.len()) {
-            let (path, case) = (&paths[index / cases.len()], cases[index % cases.len()]);
-            results[index].get_or_init(|| grade_one(path, case));
-            bar.inc(1);
-        }
+fn grade_all<'a>(paths: &[PathBuf], cases: &[Case<'a>]) -> Vec<Submission<'a>> {
+    let count = (paths.len() * cases.len()) as u64;
+    let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
+    let submission = |path: &PathBuf| {
+        let graded = cases.par_iter().map(|&case| grade_one(path, case));
+        let cases = graded.inspect(|_| bar.inc(1)).collect();
+        Submission { file: one_line(&path.to_string_lossy()), cases }
     };
-    let cores = || thread::available_parallelism().map_or(1, NonZero::get);
-    thread::scope(|scope| {
-        for _ in 0..arguments.threads.map_or_else(cores, usize::from).min(results.len()) {
-            let builder = thread::Builder::new().stack_size(STACK_BYTES);
-            builder.spawn_scoped(scope, work).expect("a thread starts");
-        }
-    });
+    let submissions = paths.par_iter().map(submission).collect();
     bar.finish_and_clear();
-    let mut results = results.into_iter().filter_map(OnceLock::into_inner);
-    let submission = |path: &PathBuf| Submission {
-        file: one_line(&path.to_string_lossy()),
-        cases: results.by_ref().take(cases.len()).collect(),
-    };
-    paths.iter().map(submission).collect()
+    submissions
 }
 
 /// Even a bug of Bivouac that a submission triggers costs only this case.

@@ -1,5 +1,5 @@
-//! Scenarios from arguments, share links and standard input. `run`, `sweep` and `search` read and
-//! check them in the same way.
+//! Scenarios from arguments, share links and standard input. All subcommands read and check them
+//! in the same way.
 
 use crate::output::{file_error, invalid_input};
 use crate::{list, sentences};
@@ -9,7 +9,6 @@ use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::{Allowed, Reason, SCENARIO, escape, nearest};
 use bivouac::{InputError, Notice, Preview, Scenario};
 use std::borrow::Cow;
-use std::ffi::OsString;
 use std::fs;
 use std::io::{self, BufRead};
 use std::path::Path;
@@ -20,7 +19,7 @@ const DEFAULT_N: &str = "n=4";
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
 pub(crate) struct Input {
-    /// Settings such as alg=om n=7 delay=10ms loss=5%, or --n 7. First may come a name of `bivouac
+    /// Settings such as alg=om n=7 delay=10ms loss=5%. First may come a name of `bivouac
     /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
     ///
     /// NAME.py is a program in Python, which every node runs. Without n there are four nodes.
@@ -183,25 +182,6 @@ fn has(text: &str, wanted: &str) -> bool {
 fn is_program(word: &str) -> bool {
     let path = Path::new(word);
     path.extension().is_some_and(|it| it == "py") && (!word.contains('=') || path.is_file())
-}
-
-/// The words of a command line, in which `--n 7` and `--n=7` become `n=7`, and so do the other keys
-/// of a scenario.
-pub(crate) fn with_options_as_settings(mut words: impl Iterator<Item = OsString>) -> Vec<OsString> {
-    let is_setting = |option: &&str| {
-        let mut keys = PARAMS.all().iter().flat_map(|it| [it.key, it.key.trim_end_matches("_pm")]);
-        keys.any(|known| known == key(option))
-    };
-    let mut result = Vec::new();
-    while let Some(word) = words.next() {
-        let option = word.to_str().and_then(|word| word.strip_prefix("--"));
-        result.push(match option.filter(is_setting) {
-            None => word,
-            Some(pair) if pair.contains('=') => pair.into(),
-            Some(key) => format!("{key}={}", words.next().unwrap_or_default().display()).into(),
-        });
-    }
-    result
 }
 
 /// Whether the command refuses a scenario with this notice: the run would not be the one that was

@@ -9,17 +9,15 @@ mod input;
 mod list;
 mod open;
 mod output;
-mod pool;
 mod progress;
 mod report;
 mod run;
 mod runs;
-mod search;
 mod sentences;
-mod shard;
 mod style;
 mod sweep;
 mod table;
+mod threads;
 
 use clap::builder::PossibleValuesParser;
 use clap::{CommandFactory, Parser, Subcommand, ValueHint};
@@ -32,8 +30,8 @@ use std::sync::atomic::Ordering::Relaxed;
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
 Exit codes: 0 success, 1 the program failed, or a file could not be read or
-written, 2 wrong input, 3 the run would have too many messages, 130 stopped with
-Ctrl+C. With several scenarios, the highest code counts.";
+written, 2 wrong input, 3 the run would have too many messages. With several
+scenarios, the highest code counts.";
 
 /// Simulate how distributed systems agree, and why they fail to.
 #[derive(Parser)]
@@ -60,10 +58,6 @@ enum Command {
     Grade(grade::Arguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::Arguments),
-    /// Put the shards of a sweep together.
-    Merge(shard::Arguments),
-    /// Find the lies of the traitors that do the most harm to OM(m), exactly.
-    Search(search::Arguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
     Describe,
     /// Print a script with which a shell completes this command.
@@ -80,7 +74,7 @@ fn words() -> io::Result<Vec<OsString>> {
         let given: Vec<String> = serde_json::from_reader(io::stdin().lock())?;
         words.extend(given.into_iter().map(OsString::from));
     }
-    Ok(input::with_options_as_settings(words.into_iter()))
+    Ok(words)
 }
 
 /// Bash offers files if no name fits. The other shells would not, so there only files are offered.
@@ -106,8 +100,6 @@ fn main() -> ExitCode {
         Command::Check(arguments) => check::check(&arguments),
         Command::Grade(arguments) => grade::grade(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
-        Command::Merge(arguments) => shard::merge(&arguments),
-        Command::Search(arguments) => search::search(&arguments),
         Command::Describe => describe::describe(),
         Command::Completions { shell } => completions(shell),
     });
@@ -119,20 +111,4 @@ fn main() -> ExitCode {
         eprintln!("bivouac: {error}");
         if error.kind() == ErrorKind::InvalidInput { output::EXIT_INPUT } else { 1 }
     }))
-}
-
-#[cfg(test)]
-mod tests {
-    use clap::CommandFactory;
-    use std::ffi::OsString;
-
-    #[test]
-    fn no_option_of_the_command_is_taken_for_a_setting() {
-        for command in super::Arguments::command().get_subcommands() {
-            for option in command.get_arguments().filter_map(clap::Arg::get_long) {
-                let words = ["a.py", &format!("--{option}")].map(OsString::from);
-                assert_eq!(super::input::with_options_as_settings(words.iter().cloned()), words);
-            }
-        }
-    }
 }

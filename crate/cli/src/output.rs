@@ -16,8 +16,6 @@ pub(crate) const EXIT_VIOLATED: u8 = 1;
 pub(crate) const EXIT_INPUT: u8 = 2;
 /// The exit code if a run would have too many messages.
 pub(crate) const EXIT_COST: u8 = 3;
-/// The exit code after Ctrl+C.
-pub(crate) const EXIT_STOPPED: u8 = 130;
 
 /// An error that ends the command with [`EXIT_INPUT`].
 pub(crate) fn invalid_input(message: impl Into<String>) -> io::Error {
@@ -88,15 +86,6 @@ impl Output {
             Some(TempFile { temp, path }) => fs::rename(temp, path),
             None => Ok(()),
         }
-    }
-
-    /// Keeps the incomplete file, and returns its path.
-    ///
-    /// # Errors
-    /// The last bytes cannot be written.
-    pub(crate) fn keep(mut self) -> io::Result<Option<PathBuf>> {
-        self.flush()?;
-        Ok(self.temp.take().map(|temp| temp.temp))
     }
 }
 

@@ -13,8 +13,8 @@ use std::path::PathBuf;
 pub(crate) struct Arguments {
     #[command(flatten)]
     input: Input,
-    /// What to print: a table for people, a JSON object, the events as CSV, the changes of states
-    /// and timers as CSV, or the trace in the page's format.
+    /// What to print: a table for people, a JSON object, the events as CSV, or the changes of
+    /// states and timers as CSV.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
@@ -32,7 +32,6 @@ enum Format {
     Json,
     Csv,
     States,
-    Trace,
 }
 
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
@@ -171,6 +170,5 @@ fn write_run(
         }
         Format::States => report::changes_csv(run.trace().changes(), out),
         Format::Csv => report::events_csv(run, out),
-        Format::Trace => out.write_all(&run.take()),
     }
 }

@@ -46,15 +46,6 @@ impl ColumnType {
             Self::Text(_) => "dictionary of strings",
         }
     }
-
-    fn allows(self, value: &Value) -> bool {
-        match self {
-            _ if value.is_null() => true,
-            Self::Int | Self::Seed => value.is_u64(),
-            Self::Bool => value.is_boolean(),
-            Self::Text(words) => words.iter().any(|word| value == word),
-        }
-    }
 }
 
 /// Where the value of a column comes from.
@@ -125,8 +116,8 @@ fn verdict_columns() -> [(Column, Field); 8] {
     let validity = ColumnType::Text(&["held", "violated", "vacuous"]);
     let termination = ColumnType::Text(&["reached", "capped"]);
     let algorithms = bivouac::describe().algorithms.into_iter();
-    let commander = algorithms.filter(|algorithm| algorithm.capabilities.commander);
-    let generals: Vec<&str> = commander.map(|algorithm| algorithm.name).collect();
+    let relaying = algorithms.filter(|algorithm| algorithm.capabilities.relays);
+    let generals: Vec<&str> = relaying.map(|algorithm| algorithm.name).collect();
     let plan = "The decision of all loyal lieutenants, if it is the same.";
     let terminates = "Whether all loyal nodes decide before the run ends at a limit.";
     let all = |name, kind, help, read| (Column::new(name, kind, help), Field::Result(read));
@@ -174,9 +165,6 @@ fn is_numeric(values: &[&str]) -> bool {
     values.iter().all(|text| text.parse().is_ok_and(|number: i64| number.to_string() == *text))
 }
 
-/// The values of one run in the [`result_columns`] of its table.
-pub(crate) type Row = Vec<Value>;
-
 /// The columns of the runs of a grid.
 pub(crate) struct Schema<'a> {
     grid: &'a Grid,
@@ -199,30 +187,11 @@ impl<'a> Schema<'a> {
         Self { grid, names, numeric, results }
     }
 
-    /// The row of a run. One that was refused has no result.
-    pub(crate) fn row(&self, result: Option<&RunResult>) -> Row {
-        self.results.iter().map(|(_, field)| field.of(result).unwrap_or_default()).collect()
-    }
-
-    /// Whether a row that was read has the right columns.
-    pub(crate) fn allows(&self, row: &Row) -> bool {
-        row.len() == self.results.len()
-            && self.results.iter().zip(row).all(|((column, _), value)| column.kind.allows(value))
-    }
-
-    /// Whether a row has the value `true` in this column.
-    pub(crate) fn is_set(&self, row: &Row, name: &str) -> bool {
-        self.results
-            .iter()
-            .zip(row)
-            .any(|((column, _), value)| column.name == name && value == true)
-    }
-
-    /// Writes the rows of a block as JSON lines or as CSV.
+    /// Writes the rows of a block as JSON lines or as CSV. A run that was refused has no result.
     pub(crate) fn write(
         &self,
         block: &Block,
-        rows: &[Row],
+        results: &[Option<RunResult>],
         as_json: bool,
         out: &mut impl Write,
     ) -> io::Result<()> {
@@ -231,10 +200,12 @@ impl<'a> Schema<'a> {
             if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
         });
         let of_cell: Vec<Value> = keys.chain([json!(cell.text())]).collect();
-        for (run, row) in block.seeds.clone().zip(rows) {
+        for (run, result) in block.seeds.clone().zip(results) {
+            let fields = self.results.iter().map(|(_, field)| field.of(result.as_ref()));
+            let row: Vec<Value> = fields.map(Option::unwrap_or_default).collect();
             let (numbers, seed) =
                 ([json!(block.cell), json!(run)], json!(self.grid.seed(cell, run)));
-            let values = numbers.iter().chain(&of_cell).chain([&seed]).chain(row);
+            let values = numbers.iter().chain(&of_cell).chain([&seed]).chain(&row);
             if as_json {
                 serde_json::Serializer::new(&mut *out)
                     .collect_map(self.names.iter().zip(values))?;

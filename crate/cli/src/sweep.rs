@@ -1,17 +1,20 @@
 //! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
-//! its runs, or a shard of such a table.
+//! its runs. A shard is a part of a table of runs: the shards in their order are the whole table.
 
 use crate::input::{self, Input};
-use crate::output::{EXIT_INPUT, EXIT_STOPPED, Output, invalid_input};
-use crate::pool::{Pool, Progress};
-use crate::runs::Schema;
-use crate::sentences;
-use crate::shard::{self, Shard};
-use crate::table::{self, BlockResult, Destination, Each, Table};
-use bivouac::sweep::{Block, Grid, count, count_by_engine, results, results_by_engine};
+use crate::output::{EXIT_INPUT, invalid_input};
+use crate::table::{self, Destination, Each, Table};
+use crate::threads::Threads;
+use crate::{progress, sentences};
+use bivouac::sweep::{Block, Cell, Grid, results, results_by_engine};
 use bivouac::{Notice, Scenario, Source, preview};
-use clap::value_parser;
+use clap::builder::ArgPredicate;
+use rayon::prelude::*;
 use std::io;
+use std::ops::Range;
+
+/// So many blocks for each thread are computed before they are written. This limits the memory.
+const BLOCKS_PER_THREAD: usize = 64;
 
 /// What to sweep.
 #[derive(clap::Args)]
@@ -26,74 +29,104 @@ pub(crate) struct Arguments {
     #[arg(long, default_value_t = 100, allow_negative_numbers = true)]
     seeds: u64,
     /// Whether the table has a row for each cell or for each run.
-    #[arg(long, value_enum, default_value_t = Each::Cell)]
+    #[arg(long, value_enum, default_value_t = Each::Cell, default_value_if("shard", ArgPredicate::IsPresent, "run"))]
     each: Each,
-    /// Run only part I of N, and write it in the format that `bivouac merge` reads.
-    #[arg(long, value_name = "I/N", value_parser = shard::parse, conflicts_with = "format")]
+    /// Write only part I of N of the table of runs. The parts in their order are the whole table.
+    #[arg(long, value_name = "I/N", value_parser = Shard::parse)]
     shard: Option<Shard>,
-    /// How many threads to use, at most 1024. Without it, as many as there are cores. The result is
-    /// always the same.
-    #[arg(long, allow_negative_numbers = true, value_parser = value_parser!(u16).range(1..=1024))]
-    threads: Option<u16>,
+    #[command(flatten)]
+    threads: Threads,
     #[command(flatten)]
     destination: Destination,
     /// The verdicts and measures of each cell, such as agreed,rounds. `bivouac describe` lists
     /// them. JSON has all of them.
-    #[arg(long, value_delimiter = ',', value_parser = table::measure, conflicts_with = "shard")]
+    #[arg(long, value_delimiter = ',', value_parser = table::measure)]
     measures: Vec<String>,
     /// Simulate every message, even if there is a faster way to the same result.
     #[arg(long, hide = true)]
     by_engine: bool,
 }
 
-/// Runs the sweep. A complete shard is a success, whatever its runs are: `merge` reports on them.
+/// One of several consecutive parts of a sweep.
+#[derive(Clone, Copy)]
+struct Shard {
+    /// Which part, from 1.
+    part: u64,
+    /// Of how many.
+    of: u64,
+}
+
+impl Shard {
+    const WHOLE: Self = Self { part: 1, of: 1 };
+
+    /// Reads `2/8`.
+    fn parse(text: &str) -> Result<Self, String> {
+        let numbers = text.split_once('/').map(|(part, of)| (part.parse(), of.parse()));
+        match numbers {
+            Some((Ok(part), Ok(of))) if (1..=of).contains(&part) => Ok(Self { part, of }),
+            _ => Err("allowed: I/N with I from 1 to N, such as 2/8".into()),
+        }
+    }
+
+    /// The numbers of its blocks. There may be none.
+    fn blocks(self, grid: &Grid) -> Range<u64> {
+        let all = u128::from(grid.block_count());
+        let end = |part: u64| (all * u128::from(part)).div_ceil(self.of.into()) as u64;
+        end(self.part - 1)..end(self.part)
+    }
+}
+
+/// Runs the sweep. Returns the exit code.
 pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
     let text = arguments.input.text()?;
     if arguments.each == Each::Run && !arguments.measures.is_empty() {
         return Err(invalid_input(sentences::text("sweep", "measures_of_runs")));
+    }
+    if arguments.each == Each::Cell && arguments.shard.is_some() {
+        return Err(invalid_input(sentences::text("sweep", "shard_of_cells")));
     }
     let grid = Grid::new(&text, &arguments.vary, arguments.seeds)
         .map_err(|error| invalid_input(sentences::error(&error)))?;
     if !check(&text, &grid) {
         return Ok(EXIT_INPUT);
     }
-    if let Some(shard) = arguments.shard {
-        let mut out = Output::open(arguments.destination.out.as_deref())?;
-        shard::write_header(&grid, arguments.each, shard, &mut out)?;
-        let progress =
-            compute(arguments, &grid, |block, result| shard::write_block(block, result, &mut out))?;
-        return if progress.stopped() { stop(progress, out) } else { out.finish().map(|()| 0) };
+    let shard = arguments.shard.unwrap_or(Shard::WHOLE);
+    let mut table = Table::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;
+    compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
+    // The runs that are possible may all be in other shards.
+    let is_valid = |cell: &Cell| Scenario::parse(cell.text()).is_ok();
+    if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
+        for error in &preview(grid.cells()[0].text(), Source::File).errors {
+            eprintln!("bivouac: {}", sentences::error(error));
+        }
+        return Err(invalid_input("no cell of the sweep is a scenario that runs"));
     }
-    let mut table = Table::open(&grid, arguments.each, &arguments.destination)?;
-    let progress = compute(arguments, &grid, |block, result| table.push(block, &result))?;
     table.write_cells(&arguments.measures)?;
-    if progress.stopped() { stop(progress, table.out) } else { table.finish() }
+    table.finish()
 }
 
-/// Computes the blocks, and passes their results in order to `take`.
+/// Computes the blocks with these numbers on all threads, and adds them to the table in order.
 fn compute(
     arguments: &Arguments,
     grid: &Grid,
-    take: impl FnMut(&Block, BlockResult) -> io::Result<()>,
-) -> io::Result<Progress> {
-    let count = if arguments.by_engine { count_by_engine } else { count };
+    mut numbers: Range<u64>,
+    table: &mut Table,
+) -> io::Result<()> {
+    arguments.threads.start()?;
     let results = if arguments.by_engine { results_by_engine } else { results };
-    let schema = Schema::of(grid);
-    let result = |block: &Block| match arguments.each {
-        Each::Cell => BlockResult::Sums(count(grid, block)),
-        Each::Run => BlockResult::Rows(
-            results(grid, block).iter().map(|run| schema.row(run.as_ref())).collect(),
-        ),
-    };
-    let Shard { part, of } = arguments.shard.unwrap_or(Shard { part: 1, of: 1 });
-    Pool { grid, first: part - 1, step: of, threads: arguments.threads }.run(result, take)
-}
-
-/// Ends a sweep after Ctrl+C. The incomplete file stays.
-fn stop(Progress { blocks, of }: Progress, out: Output) -> io::Result<u8> {
-    let location = out.keep()?.map(|path| format!(" in {}", path.display())).unwrap_or_default();
-    eprintln!("bivouac: stopped; {blocks} of {of} blocks are complete{location}");
-    Ok(EXIT_STOPPED)
+    let bar = progress::bar(numbers.end - numbers.start, "{wide_bar} {percent}%, {eta} left");
+    let format = table.formatter();
+    while !numbers.is_empty() {
+        let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());
+        let blocks: Vec<Block> = batch.map(|number| grid.block(number)).collect();
+        let done = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(grid, it)));
+        let done: Vec<_> = done.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
+        for (block, (sums, lines)) in blocks.iter().zip(done) {
+            table.push(block, &sums, &lines)?;
+        }
+    }
+    bar.finish_and_clear();
+    Ok(())
 }
 
 /// Prints the notices about a sweep. Returns whether none of them is an error.

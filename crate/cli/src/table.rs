@@ -1,14 +1,12 @@
-//! The table of a sweep, with a row for each cell or for each run. `sweep` and `merge` both fill it
-//! block by block.
+//! The table of a sweep, with a row for each cell or for each run. It is filled block by block.
 
 use crate::cells;
 use crate::output::{EXIT_PROGRAM, Output, invalid_input};
-use crate::runs::{Row, Schema};
+use crate::runs::Schema;
 use crate::sentences::{self, text};
-use bivouac::sweep::{Block, Columns, Grid, Partial, RunResult, column_names, csv, rows};
+use bivouac::sweep::{Block, Columns, Grid, RunResult, Sums, column_names, csv, rows};
 use bivouac::{Scenario, Source, preview};
 use clap::ValueEnum;
-use serde::{Deserialize, Serialize};
 use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 
@@ -21,7 +19,7 @@ pub(crate) struct Destination {
     format: Option<Format>,
     /// Write to this file instead of standard output. It appears when it is complete.
     #[arg(long)]
-    pub(crate) out: Option<PathBuf>,
+    out: Option<PathBuf>,
 }
 
 /// The format of a table.
@@ -36,8 +34,7 @@ enum Format {
 }
 
 /// What a table has a row for.
-#[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
 pub(crate) enum Each {
     /// Each cell, with the sums of its runs.
     Cell,
@@ -51,29 +48,27 @@ pub(crate) fn measure(name: &str) -> Result<String, String> {
     known().then(|| name.into()).ok_or_else(|| text("sweep", "unknown_measure").into())
 }
 
-/// The result of a block of runs.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum BlockResult {
-    /// For a table of cells.
-    Sums(Partial),
-    /// For a table of runs.
-    Rows(Vec<Row>),
-}
+/// The sums of a block and, in a table of runs, its lines.
+pub(crate) type Formatted = (Sums, Vec<u8>);
 
 /// A table that is being written. Runs are written at once, cells at the end.
 pub(crate) struct Table<'a> {
     grid: &'a Grid,
-    schema: Schema<'a>,
     each: Each,
     format: Format,
-    /// The sums of each cell. A table of runs only counts runs, refusals and errors.
-    cells: Vec<Partial>,
-    pub(crate) out: Output,
+    /// The sums of each cell.
+    cells: Vec<Sums>,
+    out: Output,
 }
 
 impl<'a> Table<'a> {
-    pub(crate) fn open(grid: &'a Grid, each: Each, to: &Destination) -> io::Result<Self> {
+    /// Begins a table. Without `has_header` its rows continue those of another shard.
+    pub(crate) fn open(
+        grid: &'a Grid,
+        each: Each,
+        to: &Destination,
+        has_header: bool,
+    ) -> io::Result<Self> {
         let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
         let ending = to.out.as_ref().and_then(|path| path.extension()?.to_str());
         let format = match (to.format, ending) {
@@ -87,61 +82,48 @@ impl<'a> Table<'a> {
             _ if for_people => Format::Table,
             _ => Format::Csv,
         };
-        let (schema, mut out) = (Schema::of(grid), Output::open(to.out.as_deref())?);
+        let mut out = Output::open(to.out.as_deref())?;
         match (each, format) {
             (Each::Run, Format::Table) => {
                 return Err(invalid_input(text("sweep", "table_of_runs")));
             }
-            (Each::Run, Format::Csv) => writeln!(out, "{}", schema.names.join(","))?,
+            (Each::Run, Format::Csv) if has_header => {
+                writeln!(out, "{}", Schema::of(grid).names.join(","))?;
+            }
             _ => {}
         }
-        let cells = vec![Partial::default(); grid.cells().len()];
-        Ok(Self { grid, schema, each, format, cells, out })
+        let cells = vec![Sums::default(); grid.cells().len()];
+        Ok(Self { grid, each, format, cells, out })
     }
 
-    /// Whether a result that was read fits the table and the block.
-    pub(crate) fn allows(&self, block: &Block, result: &BlockResult) -> bool {
-        let runs = match (self.each, result) {
-            (Each::Cell, BlockResult::Sums(sums)) => sums.runs.saturating_add(sums.refused),
-            (Each::Run, BlockResult::Rows(rows))
-                if rows.iter().all(|row| self.schema.allows(row)) =>
-            {
-                rows.len() as u64
+    /// A function that formats the results of a block. Any thread may call it.
+    pub(crate) fn formatter(
+        &self,
+    ) -> impl Fn(&Block, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
+        let (schema, each, as_json) =
+            (Schema::of(self.grid), self.each, self.format == Format::Json);
+        move |block, results| {
+            let mut lines = Vec::new();
+            if each == Each::Run {
+                schema.write(block, results, as_json, &mut lines)?;
             }
-            _ => return false,
-        };
-        runs == block.seeds.end - block.seeds.start
+            Ok((Sums::of(block.seeds.start, results), lines))
+        }
     }
 
     /// Adds the next block.
-    pub(crate) fn push(&mut self, block: &Block, result: &BlockResult) -> io::Result<()> {
-        let cell = &mut self.cells[block.cell];
-        match result {
-            BlockResult::Sums(sums) => cell.merge(sums),
-            BlockResult::Rows(rows) => {
-                for (run, row) in block.seeds.clone().zip(rows) {
-                    let refused = self.schema.is_set(row, "refused");
-                    cell.refused += u64::from(refused);
-                    cell.runs += u64::from(!refused);
-                    if self.schema.is_set(row, "error") {
-                        cell.errors += 1;
-                        cell.first_error.get_or_insert(run);
-                    }
-                }
-                self.schema.write(block, rows, self.format == Format::Json, &mut self.out)?;
-            }
-        }
-        Ok(())
+    pub(crate) fn push(&mut self, block: &Block, sums: &Sums, lines: &[u8]) -> io::Result<()> {
+        self.cells[block.cell].merge(sums);
+        self.out.write_all(lines)
     }
 
-    /// Writes the cells, if it is a table of cells. Those that a stopped sweep did not reach are
-    /// left out. With `measures` the table has no other verdicts and measures.
+    /// Writes the cells, if it is a table of cells. With `measures` the table has no other verdicts
+    /// and measures.
     pub(crate) fn write_cells(&mut self, measures: &[String]) -> io::Result<()> {
         if self.each == Each::Run {
             return Ok(());
         }
-        let mut rows = rows(self.grid, &self.cells);
-        rows.retain(|row| row.runs + row.refused > 0);
+        let rows = rows(self.grid, &self.cells);
         let mut columns = Columns::of(self.grid, &rows);
         if !measures.is_empty() {
             columns = columns.only(measures);
@@ -153,17 +135,15 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Ends a complete table and returns the exit code. It is an error if no run was possible.
+    /// Whether any run was possible.
+    pub(crate) fn has_runs(&self) -> bool {
+        self.cells.iter().any(|cell| cell.runs > 0)
+    }
+
+    /// Ends the table and returns the exit code.
     pub(crate) fn finish(self) -> io::Result<u8> {
         let Self { grid, cells, out, .. } = self;
         let runs = cells.iter().map(|cell| cell.runs).sum();
-        if runs == 0 {
-            let text = grid.cells().first().map_or("", |cell| cell.text());
-            for error in &preview(text, Source::File).errors {
-                eprintln!("bivouac: {}", sentences::error(error));
-            }
-            return Err(invalid_input("no cell of the sweep is a scenario that runs"));
-        }
         out.finish()?;
         print_refused(grid, &cells, runs);
         print_errors(grid, &cells, runs);
@@ -172,7 +152,7 @@ impl<'a> Table<'a> {
 }
 
 /// If some runs were refused, prints how many, and the reason for the first one.
-fn print_refused(grid: &Grid, cells: &[Partial], runs: u64) {
+fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     let refused: u64 = cells.iter().map(|cell| cell.refused).sum();
     let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
     let cell = &grid.cells()[index];
@@ -184,7 +164,7 @@ fn print_refused(grid: &Grid, cells: &[Partial], runs: u64) {
 }
 
 /// If the program failed in some runs, prints in how many, and the error of the first one.
-fn print_errors(grid: &Grid, cells: &[Partial], runs: u64) {
+fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let errors: u64 = cells.iter().map(|cell| cell.errors).sum();
     let first =
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));

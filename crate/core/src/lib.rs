@@ -15,11 +15,11 @@ mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{assignment, check, map, search, sweep};
+pub use bivouac_analysis::{assignment, check, sweep};
 pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
 pub use bivouac_protocols::protocol::analyses::{
-    Count, Forecast, HeardCounts, Level, LoyalDecisions, PathMessage, PathMessages, ProgramCall,
-    Reply, ReportTree, Tally, Variable, path_messages,
+    Count, Forecast, HeardCounts, Level, LoyalDecisions, ProgramCall, Reply, ReportTree, Tally,
+    Variable,
 };
 pub use bivouac_protocols::protocol::preview::{Cost, Nearest, Preview, Valid, preview};
 pub use bivouac_protocols::protocol::properties::{self, Condition};

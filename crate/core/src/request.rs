@@ -1,6 +1,5 @@
 //! What the page can ask of the core. `crate/wasm` answers.
 
-use crate::search::Goal;
 use crate::sweep::Sample;
 use serde::Deserialize;
 
@@ -17,8 +16,6 @@ pub enum Request {
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// Looks for the fewest lies that reach a goal, in at most `budget` tables of lies.
-    Search { text: String, goal: Goal, budget: u64 },
     /// The least finding of the checker in the runs from `from` up to, not including, `to`.
     Check { text: String, from: u32, to: u32 },
     /// The result of a check of so many runs. The run with the number `found` is shrunk for it.
@@ -37,20 +34,14 @@ pub enum Request {
     ReportTree { t: f64, node: u32 },
     /// What a peer's program did in its last call up to a moment. Null stands for any peer.
     ProgramCall { t: f64, node: Option<u32> },
-    /// The messages along a path of a scenario that need not be run.
-    PathMessages { text: String, path: Vec<u32> },
     /// Runs with the seeds numbered from `from` up to, not including, `to`.
     Sample { text: String, from: u64, to: u64 },
-    /// The same with verdicts only, which is faster for generals.
-    Verdicts { text: String, from: u64, to: u64 },
     /// The results of all parts together. Their order does not matter.
     Outcome {
         text: String,
         #[cfg_attr(feature = "types", ts(type = "unknown[]"))]
         parts: Vec<Sample>,
     },
-    /// Whether lies break a cell of the map. Tries at most `tries` tables per set of traitors.
-    Judge { text: String, tries: u64 },
     /// A question of a lesson about a scenario.
     Question { question: String, text: String },
     /// A new seed.

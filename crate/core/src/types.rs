@@ -48,8 +48,6 @@ fn scenarios(text: &mut Vec<String>) {
         protocol::analyses::Forecast,
         protocol::analyses::HeardCounts,
         protocol::analyses::LoyalDecisions,
-        protocol::analyses::PathMessages,
-        protocol::analyses::PathMessage,
     );
 }
 
@@ -104,9 +102,6 @@ fn results(text: &mut Vec<String>) {
         protocol::analyses::ReportTree,
         protocol::analyses::Level,
         protocol::analyses::Count,
-        protocol::analyses::Ground,
-        protocol::analyses::Finding,
-        protocol::analyses::WorstCase,
         bivouac_analysis::questions::QuestionAnswer,
         bivouac_analysis::questions::RunSet,
         bivouac_protocols::payments::formulas::Formula,
@@ -114,9 +109,6 @@ fn results(text: &mut Vec<String>) {
         bivouac_analysis::sweep::Distribution,
         bivouac_analysis::sweep::Bin,
         bivouac_analysis::sweep::Share,
-        protocol::analyses::SearchProgress,
-        protocol::analyses::SearchReport,
-        protocol::analyses::Goal,
         crate::MessageKind,
         protocol::encode::Header,
         protocol::encode::Table,

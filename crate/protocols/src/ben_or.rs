@@ -9,7 +9,6 @@
 //! A decision is valid if it is the value that all loyal peers start with, if they start with one.
 //! In protocol A all peers count, because a peer is sincere until it crashes.
 
-pub mod evaluation;
 mod params;
 mod payment_votes;
 mod peer;
@@ -20,7 +19,6 @@ pub use peer::{Peer, peers};
 use crate::protocol::cost::Cost;
 use crate::protocol::properties::{Condition, Validity, deciders, keeps_unanimous_input};
 use crate::protocol::report::{Measure, measure};
-use crate::protocol::run_result::RunResult;
 use crate::protocol::{
     Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
     PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
@@ -128,10 +126,6 @@ impl Protocol for BenOr {
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "f").then(|| scenario.config::<BenOrConfig>().f.to_string())
-    }
-
-    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
-        evaluation::evaluate(scenario)
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {

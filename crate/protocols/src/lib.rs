@@ -2,7 +2,6 @@
 //! in Python need no entry: the build finds their folders.
 
 pub mod ben_or;
-pub mod consistency;
 pub mod gossip;
 pub mod lottery;
 pub mod majority;
@@ -30,7 +29,6 @@ static BUILT_IN: &[&dyn Protocol] = &[
     &om::OralMessages,
     &majority::MAJORITY,
     &neighbours::NEIGHBOURS,
-    &consistency::Consistency,
     &ben_or::BenOr,
     &program::OWN_PROGRAM,
     &payments::Gossip,

@@ -5,12 +5,11 @@
 //! value along a path of at most m generals acts as the commander of OM(m-1) and sends it to all
 //! who are not on the path. Step 3: each lieutenant takes the majority of what it received, see
 //! [`eig_tree`]. Silence counts as RETREAT. With the rule `flat` the same messages are sent, and
-//! every report counts as a vote. Two generals can send receipts instead, see [`receipts`].
+//! every report counts as a vote.
 //!
 //! A decision is valid if the lieutenants obey a loyal commander.
 //!
-//! The engine runs [`general`]. Sweeps, the map and huge runs use [`evaluation`]. [`search`] finds
-//! lies that violate agreement or validity.
+//! The engine runs [`general`]. Sweeps and huge runs use [`evaluation`].
 
 mod bit_counters;
 mod eig_tree;
@@ -18,13 +17,10 @@ pub mod evaluation;
 mod forecast;
 mod general;
 mod lies;
-mod map;
 mod params;
 mod payment_votes;
-mod receipts;
 mod report;
 mod report_tree;
-mod search;
 
 pub use general::{General, Report, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
@@ -69,6 +65,7 @@ static ALGORITHM: Algorithm = Algorithm {
     alphabet: Alphabet::Orders,
     capabilities: Capabilities {
         commander: true,
+        relays: true,
         valid: ValidDecision::Order,
         ..Capabilities::NONE
     },
@@ -79,12 +76,8 @@ static ALGORITHM: Algorithm = Algorithm {
         answers: Some(report_tree::reply),
         report_tree: Some(report_tree::report_tree),
         program_call: None,
-        path_messages: Some(forecast::path_messages),
         forecast: Some(forecast::forecast),
         loyal_decisions: Some(forecast::loyal_decisions),
-        verdict: Some(map::verdict),
-        search: Some(search::begin),
-        judge: Some(map::check_cell),
     },
 };
 
@@ -107,8 +100,7 @@ impl Protocol for OralMessages {
 
     fn cost(&self, scenario: &Scenario) -> Cost {
         let om: &OmConfig = scenario.config();
-        let messages = messages(scenario.n.into(), om.m.into());
-        Cost::exact(messages.map(|messages| messages + u128::from(om.receipts)))
+        Cost::exact(messages(scenario.n.into(), om.m.into()))
     }
 
     fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
@@ -123,10 +115,6 @@ impl Protocol for OralMessages {
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let record = if record == Record::Everything { record } else { Record::Rows };
         let instance = scenario.instance().with_rounds(rounds(scenario));
-        if scenario.config::<OmConfig>().receipts > 0 {
-            let generals = receipts::generals(scenario);
-            return scenario.engine(instance, generals, record);
-        }
         scenario.engine(instance, generals(scenario), record)
     }
 
@@ -143,8 +131,7 @@ impl Protocol for OralMessages {
 
     fn command(&self, scenario: &Scenario) -> Option<Command> {
         let om: &OmConfig = scenario.config();
-        let decides = om.receipts > 0;
-        Some(Command { commander: COMMANDER, order: om.order, depth: om.m, decides })
+        Some(Command { commander: COMMANDER, order: om.order, depth: om.m })
     }
 
     /// Lamport 1982, Theorem 1.

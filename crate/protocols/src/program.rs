@@ -97,6 +97,12 @@ const ALGORITHM: Algorithm = Algorithm {
     analyses: CALLS,
 };
 
+/// A program whose nodes are shown as generals. Its values are `r` and `a`, as those of OM(m).
+const OF_GENERALS: Algorithm = Algorithm {
+    capabilities: Capabilities { commander: true, editable: true, ..Capabilities::NONE },
+    ..ALGORITHM
+};
+
 /// What a program did at a moment. The program may follow gossip.
 pub(super) const CALLS: Analyses =
     Analyses { program_call: Some(watch::last_call), ..Analyses::NONE };
@@ -244,7 +250,7 @@ impl Protocol for InPython {
             timers,
             requests,
             observer: config.end == End::Agreed,
-            ..ALGORITHM.capabilities
+            ..self.algorithm.capabilities
         }
     }
 

@@ -126,7 +126,7 @@ pub trait Protocol: Sync {
 
     /// Whether a node has to decide if it is loyal.
     fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
-        self.command(scenario).is_none_or(|command| command.decides || command.commander != node)
+        self.command(scenario).is_none_or(|command| command.commander != node)
     }
 
     /// The conditions under which the protocol keeps its promise.
@@ -196,8 +196,6 @@ pub struct Command {
     pub order: Value,
     /// How many times reports about it are relayed.
     pub(crate) depth: u32,
-    /// Whether he decides, too: only if he waits for receipts.
-    pub(crate) decides: bool,
 }
 
 /// The terms for clients and merchants.

@@ -13,12 +13,10 @@ from ._run import (
     CheckResult,
     ProgramError,
     Run,
-    SearchResult,
     Verdict,
     Violation,
     check,
     run,
-    search,
 )
 from ._sweep import sweep
 
@@ -30,14 +28,12 @@ __all__ = [
     "Node",
     "ProgramError",
     "Run",
-    "SearchResult",
     "Verdict",
     "Violation",
     "check",
     "describe",
     "program",
     "run",
-    "search",
     "sweep",
 ]
 __version__: str = _version()

@@ -19,9 +19,6 @@ from tqdm import TqdmWarning
 with warnings.catch_warnings(action="ignore", category=TqdmWarning):
     from tqdm.auto import tqdm
 
-# The exit code of a command that was stopped with Ctrl+C.
-_STOPPED = 130
-
 
 class BivouacError(ValueError):
     """A scenario or a setting that is refused. The text says what would be allowed."""
@@ -40,13 +37,18 @@ class Answer:
     code: int
 
     def warn(self):
-        """Raises the notes as warnings, at the first caller outside this package."""
-        frame, level = sys._getframe(), 1
-        while frame.f_back and frame.f_globals.get("__package__") == __package__:
-            frame, level = frame.f_back, level + 1
-        for note in self.notes:
-            warnings.warn(note, BivouacWarning, stacklevel=level)
+        """Raises the notes as warnings."""
+        warn(self.notes)
         return self
+
+
+def warn(notes):
+    """Raises warnings at the first caller outside this package."""
+    frame, level = sys._getframe(), 1
+    while frame.f_back and frame.f_globals.get("__package__") == __package__:
+        frame, level = frame.f_back, level + 1
+    for note in notes:
+        warnings.warn(note, BivouacWarning, stacklevel=level)
 
 
 def executable():
@@ -94,8 +96,6 @@ def call(*words, progress=False):
             process.kill()
         output.seek(0)
         answer = Answer(output.read(), notes, process.returncode)
-    if answer.code == _STOPPED:
-        raise KeyboardInterrupt
     if answer.code and not (answer.code == 1 and answer.output):
         # The caller has not written the escapes in the values that are quoted.
         message = re.sub("“.*?”", lambda got: unquote(got[0]), "\n".join(notes))

@@ -1,4 +1,4 @@
-"""One run, and the searches for one."""
+"""One run, and the check that looks for one."""
 
 import ast
 import io
@@ -116,21 +116,6 @@ class CheckResult:
         raise TypeError("a check is neither true nor false; look at its result or its violation")
 
 
-@dataclass(frozen=True)
-class SearchResult:
-    """The result of `search`."""
-
-    scenario: str | None
-    """The run with the lies, if some reach the goal."""
-    lies: int
-    harm: int
-    """How many loyal lieutenants they mislead."""
-    exhausted: bool
-    """Whether all lies were considered."""
-    report: dict = field(repr=False)
-    """All that the command reports."""
-
-
 def _value(name):
     """The value with a name, which is a letter or a literal."""
     if not isinstance(name, str):
@@ -222,18 +207,3 @@ def check(
     report = _report(call("check", *given, progress=progress).warn())
     known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
     return CheckResult(**known, violation=_violation(report), report=report)
-
-
-def search(scenario=None, /, *, goal="most", budget=10_000_000, **settings) -> SearchResult:
-    """Finds the lies that do the most harm to OM(m), or break "agreement" or "validity"."""
-    given = [
-        *words(scenario, settings),
-        "--goal",
-        goal,
-        *options(budget=budget),
-        "--format",
-        "json",
-    ]
-    report = _report(call("search", *given).warn())
-    known = {key: report[key] for key in ("scenario", "lies", "harm", "exhausted")}
-    return SearchResult(**known, report=report)

@@ -2,6 +2,7 @@
 
 import io
 import json
+import os
 import tempfile
 from collections.abc import Mapping
 from concurrent.futures import Executor, as_completed
@@ -10,11 +11,8 @@ from pathlib import Path
 import pandas
 import pyarrow.json
 
-from ._command import call, describe, progress_bar
+from ._command import call, describe, progress_bar, warn
 from ._settings import is_list, options, text, words
-
-# A shard with this number has no runs.
-_NO_SHARD = 2**63
 
 
 def sweep(
@@ -23,7 +21,6 @@ def sweep(
     *,
     vary=None,
     seeds=100,
-    each="cell",
     threads=None,
     executor: Executor | None = None,
     tasks=None,
@@ -33,8 +30,7 @@ def sweep(
     """Runs a grid of scenarios with many seeds.
 
     `vary` names keys and their values: {"n": range(4, 17), "loss": [0, 0.05]}. Keys that vary
-    together are a tuple: {("n", "t"): [(4, 1), (7, 2)]}. There is a row for each cell of the grid,
-    or with each="run" one for each run.
+    together are a tuple: {("n", "t"): [(4, 1), (7, 2)]}. There is a row for each run.
 
     Without an `executor`, all cores of this machine work, or so many `threads`. An executor gets 64
     or so many `tasks`, each for one core. Its workers need this package, but no shared files.
@@ -42,19 +38,14 @@ def sweep(
     if (tasks if executor is None else threads) is not None:
         raise TypeError("threads is allowed only without an executor, and tasks only with one")
     axes = _axes({} if vary is None else vary)
-    grid = [*options(seeds=seeds), "--each", each, *map(_vary, axes)]
+    grid = [*options(seeds=seeds), "--each=run", "--format=json", *map(_vary, axes)]
     given = words(scenario, settings)
-    form = ["--format", "json" if each == "run" else "csv"]
     if executor is None:
-        answer = call("sweep", *given, *grid, *options(threads=threads), *form, progress=progress)
+        answer = call("sweep", *given, *grid, *options(threads=threads), progress=progress)
+        table = _read_runs(answer.warn().output)
     else:
-        if tasks is not None and tasks not in range(1, 100_001):
-            raise ValueError(f"tasks: got {tasks!r}; allowed is a whole number from 1 to 100000")
-        with tempfile.TemporaryDirectory() as folder:
-            shards = _write_shards(executor, given, grid, int(tasks or 64), Path(folder), progress)
-            answer = call("merge", *shards, *form)
-    output, columns = answer.warn().output, {key: it for axis in axes for key, it in axis.items()}
-    table = _read_runs(output) if each == "run" else _read_cells(output, columns)
+        table = _sweep_with(executor, [*given, *grid], 64 if tasks is None else tasks, progress)
+    columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
         # Shares and paths are shown as they were given.
         labels = {text(key, value): value for value in values if not is_list(value)}
@@ -87,38 +78,43 @@ def _vary(axis):
     return f"--vary={'-'.join(axis)}={cells}"
 
 
-def _shard(arguments, part, parts):
-    """The task of a worker."""
-    return call("sweep", *arguments, "--shard", f"{part}/{parts}", "--threads", 1)
+def _shard(arguments, program, shard):
+    """The task of a worker. The text of a `program` replaces the file in the first argument."""
+    with tempfile.TemporaryDirectory() as folder:
+        if program is not None:
+            arguments = [Path(folder) / "program.py", *arguments[1:]]
+            arguments[0].write_bytes(program)
+        return call("sweep", *arguments, f"--shard={shard}", "--threads=1")
 
 
-def _write_shards(executor, given, grid, tasks, folder, progress):
-    """Lets an executor compute all shards, and returns their files."""
+def _sweep_with(executor, arguments, tasks, progress):
+    """Lets an executor compute the shards of a table."""
     if not isinstance(executor, Executor):
         allowed = "a concurrent.futures.Executor, such as client.get_executor() of Dask"
         raise TypeError(f"executor: got {executor!r}; allowed is {allowed}")
-    # This reports errors and warnings once. Its header has the text of a program's file.
-    header = json.loads(_shard([*given, *grid], _NO_SHARD, _NO_SHARD).warn().output)
-    arguments = [header["sweep"]["scenario"], *grid]
-    files = [folder / str(part) for part in range(1, tasks + 1)]
-    pending = {executor.submit(_shard, arguments, file.name, tasks): file for file in files}
+    if tasks not in range(1, 100_001):
+        raise ValueError(f"tasks: got {tasks!r}; allowed is a whole number from 1 to 100000")
+    is_file = arguments[0].endswith(".py") and os.path.isfile(arguments[0])
+    program = Path(arguments[0]).read_bytes() if is_file else None
+    shards = [f"{part + 1}/{int(tasks)}" for part in range(int(tasks))]
+    futures = [executor.submit(_shard, arguments, program, shard) for shard in shards]
     try:
         with progress_bar(progress, tasks) as bar:
-            for future in as_completed(pending):
-                pending.pop(future).write_bytes(future.result().output)
+            for future in as_completed(futures):
+                future.result()
                 bar.update()
+        answers = [future.result() for future in futures]
     finally:
-        for future in pending:
+        for future in futures:
             future.cancel()
-    return files
-
-
-def _read_cells(csv, keys):
-    # The ids 0.1 and 0.10 are different texts, not the same number.
-    as_text = dict.fromkeys(keys, str)
-    table = pandas.read_csv(io.BytesIO(csv), dtype=as_text).fillna(dict.fromkeys(as_text, ""))
-    numbers = [key for key in as_text if table[key].str.isdecimal().all()]
-    return table.assign(**{key: pandas.to_numeric(table[key]) for key in numbers})
+    table = _read_runs(b"".join(answer.output for answer in answers))
+    # Notes on the settings are those that all shards have. The others count the runs of one shard.
+    notes = [note for note in answers[0].notes if all(note in it.notes for it in answers)]
+    for column, what in [("refused", "were refused"), ("error", "had an error of the program")]:
+        if column in table and table[column].any():
+            notes.append(f"{table[column].sum()} of {len(table)} runs {what}")
+    warn(notes)
+    return table
 
 
 def _read_runs(lines):

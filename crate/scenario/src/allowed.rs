@@ -186,13 +186,6 @@ pub enum Allowed {
         /// The nearest pairs that would run.
         nearest: Vec<String>,
     },
-    /// So many messages whose content a search may choose.
-    Lies {
-        /// The most.
-        max: usize,
-    },
-    /// Generals that a search can judge.
-    NoLosses,
     /// A whole fault model.
     Model,
     /// Synchronous timing, because the ends of rounds detect failures.

@@ -28,7 +28,7 @@ pub use error::{InputError, Notice, Reason, SCENARIO};
 pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;
-pub use script::{Lie, step_lie_error, text as script_text, vote_lie_error};
+pub use script::{Lie, step_lie_error, vote_lie_error};
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape};
 pub use value_table::{ValueName, ValueTable};

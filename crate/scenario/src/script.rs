@@ -71,7 +71,7 @@ pub fn step_lie_error(lie: &Lie, n: u32, proposals: bool) -> Option<Allowed> {
 }
 
 /// A lie as a scenario writes it.
-pub fn text(lie: &Lie) -> String {
+pub(crate) fn text(lie: &Lie) -> String {
     let (mut pieces, alphabet): (Vec<String>, Alphabet) = match lie.key {
         MessageKey::Path(path) => {
             (path.hops().iter().map(ToString::to_string).collect(), Alphabet::Orders)

@@ -2,7 +2,7 @@
 //! scenario's values, and grows when the program holds, decides or signs a new one. Of the values
 //! of messages it takes only numbers and strings, and only while it has much room.
 
-use crate::{Allowed, Alphabet, ParamReader, ParamType, labels};
+use crate::{Allowed, Alphabet, ParamReader, ParamType, RETREAT, labels};
 use bivouac_interpreter::{Arguments, Data, Problem};
 use bivouac_sim::rng::{Purpose, Stream};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, TAMPERED, VALUES_MAX, Value};
@@ -227,6 +227,9 @@ fn letter(data: &Data) -> Option<Value> {
 fn name(data: &Data) -> ValueName {
     if let Some(letter) = letter(data) {
         return Alphabet::Letters.name(letter).into();
+    }
+    if *data == Alphabet::Orders.name(RETREAT).into() {
+        return Alphabet::Orders.name(RETREAT).into();
     }
     let literal = data.to_string();
     if labels::checked(&literal, literal.len()).as_ref() == Some(&literal) {

@@ -10,7 +10,7 @@ pub mod message_key;
 pub mod network;
 pub mod node;
 pub mod omissions;
-pub mod queue;
+mod queue;
 pub mod rng;
 pub mod schedule;
 pub mod trace;

@@ -16,7 +16,7 @@ const KEPT: usize = 1024;
 
 /// Events to come, in the total order (tick, sequence).
 #[derive(Debug)]
-pub struct Queue<E> {
+pub(crate) struct Queue<E> {
     /// The present tick: that of the next event, once it was asked for.
     now: Tick,
     /// The events at this tick.
@@ -35,7 +35,7 @@ impl<E> Default for Queue<E> {
 
 impl<E> Queue<E> {
     /// A queue without events.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let later = (0..DIGITS << BITS).map(|_| Vec::new()).collect();
         Self { now: 0, due: VecDeque::new(), later, filled: [0; DIGITS] }
     }
@@ -43,7 +43,7 @@ impl<E> Queue<E> {
     /// Adds an event; of two at one tick the one added first comes first. No event is added for a
     /// tick before that of the last one taken.
     #[inline]
-    pub fn push(&mut self, tick: Tick, event: E) {
+    pub(crate) fn push(&mut self, tick: Tick, event: E) {
         let Some(bit) = (tick ^ self.now).checked_ilog2() else {
             return self.due.push_back(event);
         };
@@ -99,23 +99,23 @@ impl<E> Queue<E> {
 
     /// Takes the next event.
     #[inline]
-    pub fn pop(&mut self) -> Option<(Tick, E)> {
+    pub(crate) fn pop(&mut self) -> Option<(Tick, E)> {
         Some((self.next_tick()?, self.due.pop_front()?))
     }
 
     /// Whether no event is left.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.due.is_empty() && self.filled == [0; DIGITS]
     }
 
     /// All events that have not been taken, in any order.
-    pub fn all(&self) -> impl Iterator<Item = (Tick, &E)> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = (Tick, &E)> {
         let later = self.later.iter().flatten().map(|(tick, event)| (*tick, event));
         self.due.iter().map(|event| (self.now, event)).chain(later)
     }
 
     /// Removes the events for which `unwanted` is true, and says how many.
-    pub fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
+    pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
         let mut removed = 0;
         let mut keep = |tick, event: &E| {
             let goes = unwanted(tick, event);
@@ -133,7 +133,7 @@ impl<E> Queue<E> {
     }
 
     /// Takes all events, in order.
-    pub fn drain(&mut self) -> Vec<(Tick, E)> {
+    pub(crate) fn drain(&mut self) -> Vec<(Tick, E)> {
         std::iter::from_fn(|| self.pop()).collect()
     }
 }

@@ -50,7 +50,7 @@ impl Purpose {
     pub const TIMER: Self = Self(21);
     /// The seed of one instance among several.
     pub const INSTANCE: Self = Self(25);
-    /// The choices of the checker, and the order in which a search removes lies.
+    /// The choices of the checker.
     pub const SEARCH: Self = Self(100);
 }
 

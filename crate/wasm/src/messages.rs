@@ -20,9 +20,8 @@ pub(crate) struct Message {
 /// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, InputError, WorstCase, Outcome, PathMessages,
-  Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
-  SearchReport, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
+import type { Description, InputError, Outcome, Preview, ProgramCall, Progress, QuestionAnswer, Reply,
+  Report, ReportTree, Request, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade } from './types.js';
 
@@ -33,7 +32,6 @@ export interface Answers {
   describe: Description;
   parse: Preview;
   run: RunAnswer;
-  search: SearchReport;
   check: CheckFinding | null;
   check_report: CheckReport;
   check_all: CheckReport;
@@ -43,12 +41,8 @@ export interface Answers {
   answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
-  path_messages: PathMessages;
   sample: SamplePart;
-  verdicts: SamplePart;
   outcome: Outcome;
-  /** Null if the text is not a scenario of generals. */
-  judge: WorstCase | null;
   question: QuestionAnswer;
   /** 64 random bits, as text. */
   random_seed: string;
@@ -71,7 +65,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | SearchProgress | ExhaustiveProgress | number | null }
+  | { type: 'progress', id: number, value: Progress | ExhaustiveProgress | number | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

@@ -8,9 +8,8 @@ use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Shrinker};
 use bivouac::questions;
-use bivouac::search::{Goal, Search};
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario, Source, map, sweep};
+use bivouac::{Run, Scenario, Source, sweep};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -41,7 +40,6 @@ pub(crate) struct Session {
 /// The work in progress.
 enum Work {
     Run,
-    Search(Box<Search>),
     Grade(Box<Grader>),
     CheckAll { search: Box<Exhaustive>, runs: u32 },
     Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
@@ -65,9 +63,6 @@ impl Session {
     pub(crate) fn begin(&mut self, request: Request) -> Result<Option<JsValue>, Failure> {
         Ok(Some(match request {
             Request::Run { text } => return self.begin_run(&text),
-            Request::Search { text, goal, budget } => {
-                return self.begin_search(&text, goal, budget);
-            }
             Request::Check { text, from, to } => to_js(&self.checker(text)?.search(from..to)),
             Request::CheckReport { text, runs, found } => {
                 return self.begin_report(text, runs, found);
@@ -96,15 +91,8 @@ impl Session {
                 to_js(&self.run()?.report_tree(t as u64, node).ok_or_else(no_general)?)
             }
             Request::ProgramCall { t, node } => to_js(&self.run()?.program_call(t as u64, node)),
-            Request::PathMessages { text, path } => {
-                let messages = bivouac::path_messages(&Scenario::parse(&text)?, &path);
-                let no_path = || Failure::misuse("the scenario has no such path");
-                to_js(&messages.ok_or_else(no_path)?)
-            }
             Request::Sample { text, from, to } => sample_to_js(&sweep::sample(&text, from..to)),
-            Request::Verdicts { text, from, to } => sample_to_js(&map::verdicts(&text, from..to)),
             Request::Outcome { text, parts } => to_js(&sweep::outcome(&text, &parts)),
-            Request::Judge { text, tries } => to_js(&map::judge(&text, tries).ok()),
             Request::Question { question, text } => to_js(&questions::answer(&question, &text)?),
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
@@ -118,18 +106,6 @@ impl Session {
         *self = Self::new();
         self.run = Some(Run::of(Scenario::parse(text)?, Record::Everything)?);
         self.work = Some(Work::Run);
-        Ok(None)
-    }
-
-    fn begin_search(
-        &mut self,
-        text: &str,
-        goal: Goal,
-        budget: u64,
-    ) -> Result<Option<JsValue>, Failure> {
-        self.stop();
-        let search = Search::begin(&Scenario::parse(text)?, goal, budget)?;
-        self.work = Some(Work::Search(Box::new(search)));
         Ok(None)
     }
 
@@ -175,7 +151,7 @@ impl Session {
         self.work = None;
     }
 
-    /// Handles at most `amount` events of a run, or tries about as many tables of a search.
+    /// Handles at most `amount` events of a run, or does about as much work of a search.
     pub(crate) fn advance(&mut self, amount: u32) -> Result<Step, Failure> {
         let (progress, done) = match &mut self.work {
             Some(Work::Run) => {
@@ -184,10 +160,6 @@ impl Session {
                 crate::sabotage::fail_as_asked(&run.scenario().text());
                 let progress = run.advance(amount);
                 self.check_memory()?;
-                (to_js(&progress), progress.done)
-            }
-            Some(Work::Search(search)) => {
-                let progress = search.advance(amount.into());
                 (to_js(&progress), progress.done)
             }
             Some(Work::Shrink { checker, shrinker, .. }) => {
@@ -208,7 +180,6 @@ impl Session {
 
     fn finish(&mut self) -> Result<Step, Failure> {
         Ok(Step::Done(match self.work.take() {
-            Some(Work::Search(search)) => to_js(&search.report()),
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)
             }

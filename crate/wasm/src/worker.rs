@@ -101,7 +101,6 @@ impl Worker {
             request,
             Request::Run { .. }
                 | Request::Grade { .. }
-                | Request::Search { .. }
                 | Request::CheckReport { .. }
                 | Request::CheckAll { .. }
         ) {

@@ -68,14 +68,6 @@ const SCENES = {
       await page.locator('.lie-forms summary').click();
     },
   },
-  worst: {
-    run: 'three-m',
-    go: async (page) => {
-      await page.getByRole('button', { name: 'Find the worst lie' }).click();
-      await page.locator('.worst-lie progress').waitFor({ state: 'detached' });
-      await page.waitForTimeout(1500);
-    },
-  },
   map: {
     run: 'four-one',
     go: async (page) => {

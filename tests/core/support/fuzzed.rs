@@ -4,7 +4,7 @@
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
 use bivouac::trace::Record;
-use bivouac::{Notice, Run, Scenario, Source, path_messages, preview};
+use bivouac::{Notice, Run, Scenario, Source, preview};
 use std::fmt::Write;
 
 use super::written;
@@ -52,10 +52,6 @@ pub(crate) fn message(bytes: &[u8]) {
         let run = Run::begin("alg=om&n=4&m=1&bad=3").expect("a valid scenario").finish();
         assert_eq!(run.answers(t, node).is_some(), node < 4);
         assert_eq!(run.report_tree(t, node).is_some(), node < 4);
-        assert!(
-            path_messages(run.scenario(), &[0, node])
-                .is_none_or(|path_messages| path_messages.path == [0, node])
-        );
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     // A grid of a million cells is allowed but slow. So long ranges and many values are skipped.

@@ -1,7 +1,6 @@
 //! What several tests need.
 
 pub(crate) mod command;
-pub(crate) mod cores;
 pub(crate) mod folder;
 pub(crate) mod fuzzed;
 pub(crate) mod long;

@@ -1,6 +1,5 @@
 //! Scenarios for the property tests, drawn from a seed or written out exhaustively.
 
-use bivouac::protocols::om::OmConfig;
 use bivouac::{Purpose, below, draw};
 
 /// Picks random values, always the same ones for the same seed.
@@ -113,17 +112,4 @@ pub(crate) fn exhaustive_tables(n: u32) -> Vec<String> {
 /// Every table of one traitor who always says something.
 pub(crate) fn tables_without_silence(n: u32) -> Vec<String> {
     tables(n, &["a", "r"])
-}
-
-/// Every table of the traitors of a scenario of generals, silence included.
-pub(crate) fn tables_of(text: &str) -> Vec<String> {
-    let scenario = bivouac::Scenario::parse(text).expect("a valid text");
-    let m = scenario.config::<OmConfig>().m;
-    let messages = traitor_messages(scenario.n, m, &scenario.faulty);
-    let table = |number: usize| {
-        let says = |index: usize| ["a", "r", "x"][number / 3_usize.pow(index as u32) % 3];
-        let lies = messages.iter().enumerate().map(|(index, key)| format!("{key}-{}", says(index)));
-        format!("{text}&adv=scripted&say={}", lies.collect::<Vec<_>>().join("."))
-    };
-    (0..3_usize.pow(messages.len() as u32)).map(table).collect()
 }

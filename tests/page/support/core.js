@@ -25,9 +25,6 @@ export const answers = (t, node) => call({ answers: { t, node } });
 /** @param {number} t @param {number} node */
 export const reportTree = (t, node) => call({ report_tree: { t, node } });
 
-/** @param {string} text @param {number[]} path */
-export const pathMessages = (text, path) => call({ path_messages: { text, path } });
-
 /** @param {string} question as lessons ask it @param {string} text */
 export const ask = (question, text) => call({ question: { question, text } });
 

@@ -100,6 +100,7 @@ export function smallNetwork(more = {}) {
         clients: 1,
         algorithm: 'gossip',
         commander: null,
+        capabilities: {},
         ticks: 10_000,
         values: ['a', 'b'],
         edges: [

@@ -29,7 +29,7 @@ export function load(text) {
  */
 export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
-  const { n, bad, ticks, commander } = known.trace.header;
+  const { n, bad, ticks, capabilities } = known.trace.header;
   const t = Math.round(ticks * share);
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
@@ -39,7 +39,7 @@ export function storeAt(text, share = 0.5, change = {}) {
     matchesLink: true,
   });
   state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, bad, ticks, at: t });
-  if (commander !== null && n > 1) {
+  if (capabilities.relays && n > 1) {
     state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
   }
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };

@@ -164,7 +164,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
       verdicts: [],
       interventions: [],
       values: ['r', 'a'],
-      capabilities: {},
+      capabilities: { relays: true },
       kinds: KINDS,
       outcomes: OUTCOMES,
       message_kinds: carried ? MESSAGE_KINDS : [],

@@ -69,23 +69,6 @@ about-neighbours = { core-algorithms.neighbours }
         denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
-about-consistency = { core-algorithms.consistency }
-    .summary = Das sind die byzantinischen Generäle ohne Befehlshaber. Hier heißen sie Knoten. Jeder
-        hat einen eigenen Plan, seinen Wert. Zuerst finden alle die Werte aller anderen heraus. Dann
-        verwenden alle dieselbe Regel, also wählen sie denselben Wert.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
-    .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Knoten mit demselben Wert beginnen,
-        entscheiden sie sich für diesen Wert.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich.
-    .assumption-1 = Höchstens f Knoten sind fehlerhaft, und es gibt mindestens 3f + 1 Knoten. Auf
-        dieser Seite ist f 0 oder 1.
-    .assumption-2 = Jede Nachricht kommt an, und der Empfänger weiß, wer sie gesendet hat.
-    .step-tell = Runde 1. Jeder Knoten sagt allen anderen seinen Wert.
-    .step-relay = Runde 2. Jeder Knoten sagt den anderen, welche Werte er gehört hat. So zeigt sich,
-        ob jemand ihnen verschiedene Werte gesagt hat.
-    .step-decide = Nimm für jeden Knoten den Wert, den die meisten Nachrichten nennen. Entscheide dich
-        dann für den häufigsten dieser Werte. Ein [tie:Gleichstand] bedeutet A, den Standardwert.
-
 about-benor = { core-algorithms.benor }
     .summary = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
         immer entscheiden (der Satz [flp:FLP]). Darum werfen die Knoten [coin:Münzen], wenn die

@@ -88,16 +88,6 @@ notice-failure =
         Die Simulation ist abgestürzt. Die Seite hat sie neu gestartet. Dein Szenario bleibt
         erhalten.
     .other = Der Lauf ist fehlgeschlagen: { $detail }. Dein Szenario bleibt erhalten.
-notice-search =
-    .stopped =
-        { $tried ->
-            [one] Angehalten nach 1 Kombination.
-           *[other] Angehalten nach { $tried } Kombinationen.
-        }
-    .failed = Die Suche ist fehlgeschlagen. { $message }
-    .refused =
-        Die Seite kann diesen Lauf nicht durchsuchen. Es dürfen nur wenige Generäle sein, und keine
-        Nachricht darf verloren gehen.
 notice-no-moment =
     Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
 

@@ -121,8 +121,6 @@ core-allowed =
     .unpacked_keys = v, c, e und req außerhalb von z, alle anderen Schlüssel darin
     .messages = höchstens { $max } Nachrichten
     .messages_or = höchstens { $max } Nachrichten; diese Änderungen würden helfen: { $nearest }
-    .lies = höchstens { $max } Nachrichten von Verrätern
-    .no_losses = ein Szenario mit weniger Generälen und ohne verlorene Nachrichten
     .model = ein Fehlermodell mit faults, timing und problem. Es kann in der ersten Zeile des
         Programms stehen, zum Beispiel „# bivouac: n=3 f=1 faults=crash timing=async
         problem=consensus“
@@ -265,7 +263,6 @@ core-algorithms =
     .om = Mündliche Nachrichten (OM)
     .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
-    .consistency = Interaktive Konsistenz
     .benor = Ben-Or-Algorithmus
     .program = Dein eigener Algorithmus
     .gossip = Gossip
@@ -293,8 +290,6 @@ core-help =
     .pick = Welche Knoten fehlerhaft sind, wenn nur ihre Zahl gegeben ist: die letzten oder
         zufällige.
     .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
-    .receipts = Wie viele Quittungen auf den Befehl folgen, wenn es zwei Generäle sind. Jede
-        bestätigt die Nachricht davor.
     .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
     .domain = Die Werte eines Programms anstelle von Buchstaben, etwa 0.1 oder ['ja', 'nein'].
@@ -305,8 +300,6 @@ core-help =
         sind alle gleich wahrscheinlich.
     .mode = Welche Version des Algorithmus läuft: b wird mit Lügen fertig, a mit Ausfällen, seed ist
         wie b, übernimmt einen Wert aber bei mehr als 5 Vorschlägen und entscheidet bei mehr als 15.
-    .consistency-f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertig wird. Mit 1 geben die
-        Knoten auch weiter, welche Werte sie gehört haben.
     .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
         n - f Nachrichten.
     .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
@@ -568,29 +561,9 @@ core-sweep =
     .unknown_measure = „bivouac describe“ nennt die Urteile und Messwerte
     .measures_of_runs = --measures wählt Spalten von Zellen. Eine Tabelle von Läufen hat alle
         Spalten.
-    .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv,
-        json und arrow.
-
-# What is known of the lies that were searched for.
-core-search =
-    .most = Lügen: { $lies }. Loyale Generäle, die sie irreführen: { $harm }.
-    .agreement = Lügen: { $lies }. Zwei loyale Generäle entscheiden verschieden.
-    .validity = Lügen: { $lies }. Ein loyaler General gehorcht dem Befehlshaber nicht.
-    .too_many = Lügen können das verletzen, aber sie sind zu viele, um sie aufzuschreiben.
-    .fewest = Weniger Lügen schaffen das nie.
-    .fewest_found = Das sind die wenigsten, die gefunden wurden.
-    .worst = Keine Lügen führen mehr irre.
-    .perhaps_worse = Andere Lügen führen vielleicht mehr irre.
-    .none = Keine Lügen verletzen das.
-    .too_many_tables = Es gibt zu viele Kombinationen von Lügen, um alle zu versuchen. „Prüfen“
-        versucht zufällige.
-    .few_loyal = Nichts kann verletzt werden: Es gibt zu wenige loyale Generäle.
-    .nobody_obeys = Nichts kann verletzt werden: Der Befehlshaber ist ein Verräter, also muss
-        niemand gehorchen.
-    .loyal_commander = Das gilt für die Verräter { $traitors } und einen loyalen Befehlshaber.
-    .traitor_commander = Das gilt für die Verräter { $traitors }. Der Befehlshaber ist einer von
-        ihnen.
-    .tried = Versuchte Kombinationen von Lügen: { $tried }.
+    .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv
+        und json.
+    .shard_of_cells = Ein Teil (--shard) hat eine Zeile für jeden Lauf. --each cell passt nicht dazu.
 
 core-check =
     .not_found = Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.

@@ -56,10 +56,6 @@ card-neighbours-cell = Mehrheit der Nachbarn: nacheinander
 card-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
     .text = Jeder Knoten hört nur seine Nachbarn, und alle stimmen gleichzeitig ab. Darum hören sie
         die Werte der vorigen Runde. Das dauert drei Runden.
-card-own-plans = Interaktive Konsistenz
-    .text = Jeder Knoten hat einen eigenen Wert. Knoten 3 lügt: Er sagt Knoten 1 einen anderen Wert als
-        den anderen. Die ehrlichen Knoten sagen einander, was sie gehört haben. So entscheiden sich
-        alle für B.
 card-benor-cell = Ben-Or: Münzen werfen
     .text = Kein Wert hat genug Stimmen. Darum schlägt jeder Knoten nichts vor („?“) und wirft eine
         Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.

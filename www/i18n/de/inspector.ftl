@@ -69,7 +69,6 @@ inspector-message =
             [1] Nachricht in Runde { $round }, Phase 1: Werte
            *[2] Nachricht in Runde { $round }, Phase 2: Vorschläge
         }
-    .relay = Gibt weiter, was { $node } gesagt hat
     .kind = Art
     .value = Sagt
     .held = Müsste sagen
@@ -129,24 +128,6 @@ inspector-majority = Wenn er jetzt entschiede
            *[other] { $a } Stimmen
         } für { $attack } und { $r } für { $retreat }. OM gibt jedem General eine
         Stimme, egal wie oft eine Nachricht weitergegeben wird.
-inspector-search = Die schlimmsten Lügen
-    .intro =
-        Die Seite kann Lügen dieser Verräter suchen, die Übereinstimmung oder Gültigkeit verletzen.
-    .most = Die schlimmsten Lügen suchen
-    .agreement = Wenigste Lügen gegen Übereinstimmung
-    .validity = Wenigste Lügen gegen Gültigkeit
-    .stop = Anhalten
-    .open = Diesen Lauf zeigen
-    .opened = Das ist der gezeigte Lauf.
-    .progress =
-        { $tried } { $tried ->
-            [one] Kombination
-           *[other] Kombinationen
-        } von Lügen probiert. { $harm ->
-            [0] Bisher schadet keine.
-            [one] Bei der schlimmsten entscheidet 1 loyaler General falsch.
-           *[other] Bei der schlimmsten entscheiden { $harm } loyale Generäle falsch.
-        }
 
 inspector-predicted = Eine Formel liefert dieses Ergebnis. Es wurde keine Nachricht gesendet.
     .lemma =
@@ -155,16 +136,6 @@ inspector-predicted = Eine Formel liefert dieses Ergebnis. Es wurde keine Nachri
            *[other] { $paths } Pfade von { $all } können
         } ändern, wie die loyalen Generäle entscheiden (Lemma 1). Darum kann die
         Seite das Ergebnis berechnen.
-inspector-path = Nachrichten
-    .intro =
-        Du kannst trotzdem jede Nachricht ansehen. Die Seite berechnet sie, wenn du sie öffnest.
-    .begin = Die Nachrichten des Befehlshabers zeigen
-    .label = Pfad
-    .sender = { $node } hat auf diesem Pfad { $value } gehört und sagt:
-    .to = An
-    .lie = eine Lüge
-    .follow = Was { $node } weitergibt
-    .range = Nachrichten { $first } bis { $last } von { $all } in Runde { $round }.
 
 inspector-votes =
     .values = Werte der ehrlichen Knoten
@@ -186,10 +157,6 @@ inspector-votes =
 inspector-received = Zuletzt gehört
     .phase = { inspector-all-messages } aus Runde { $round }, Phase { $phase }
     .neighbours = jeweils die letzte Nachricht von { $all } Nachbarn
-inspector-reports = Gehört über jeden Knoten
-    .help =
-        Die Zahlen sagen, wie viele Nachrichten einen Wert nennen. Für jeden Knoten zählt der
-        häufigste Wert.
 
 inspector-hops =
     { $hop ->

@@ -50,7 +50,6 @@ lesson-pause = Pause
 ## The task “Be the traitor”.
 
 lesson-lies-count = Deine Lügen: { $lies }.
-lesson-lies-fewest = So wenige genügen: { $fewest }.
 
 ## The runs behind a question about many runs. $fact is the name of a measure.
 

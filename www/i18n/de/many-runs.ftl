@@ -1,25 +1,8 @@
 ## The map.
 
 map-title = Welche Einstellungen sind sicher?
-map-rule =
-    { $rule ->
-        [flat] Jede Nachricht zählt als eine Stimme.
-       *[other] Die Generäle verwenden OM.
-    }
-map-intro =
-    .lies =
-        Jedes Feld zeigt, ob irgendwelche Verräter mit irgendwelchen Lügen Übereinstimmung oder
-        Gültigkeit verletzen können.
-    .runs = Für jedes Feld startet die Seite dieses Szenario viele Male, mit verschiedenen Seeds.
-map-about = Welche Lügen
-map-about-name =
-    .lies = Beliebige Lügen
-    .runs = Lügen dieses Szenarios
+map-intro = Für jedes Feld startet die Seite dieses Szenario viele Male, mit verschiedenen Seeds.
 map-show = Zeigen
-map-property =
-    .both = Übereinstimmung und Gültigkeit
-    .agreement = Übereinstimmung
-    .validity = Gültigkeit
 map-verdict =
     .agreed = Übereinstimmung
     .valid = Gültigkeit
@@ -106,16 +89,7 @@ map-grid =
     Enter öffnet seinen Lauf.
 map-legend =
     .error = das Programm brach ab
-    .theorem = sicher: Ein Satz beweist es
-    .exhausted = sicher: jede Lüge probiert
-    .unbroken = noch keine schädliche Lüge gefunden
-    .some = einige Lügen schaden
-    .most = die meisten Lügen schaden
-    .vacuous = nichts zu beurteilen
-    .none = nicht möglich
     .pending = noch nicht berechnet
-    .share = Anteil der Läufe
-    .mean = Durchschnitt
 map-bound =
     .n-3m-1 = die Grenze n = 3m + 1
     .n-5f-1 = die Grenze n = 5f + 1
@@ -123,16 +97,10 @@ map-bound =
     .n-2f-1 = die Grenze n = 2f + 1
     .same_to_all = fehlerhafte Knoten sagen allen dasselbe
     .honest_power-faulty_power = ehrliche Knoten haben mehr Leistung
-map-property-inline =
-    .both = Übereinstimmung oder Gültigkeit
-    .agreement = die Übereinstimmung
-    .validity = die Gültigkeit
 map-opens = Diesen Lauf zeigen
 map-worst = Einen misslungenen Lauf zeigen
 map-usual = Einen gelungenen Lauf zeigen
 map-opens-mean = Einen durchschnittlichen Lauf zeigen
-map-too-long = Das sind zu viele Lügen für eine Liste.
-map-opened = Das ist der gezeigte Lauf.
 map-bars = Histogramm
 map-bar =
     { $what }: { $isRange ->
@@ -142,7 +110,6 @@ map-bar =
         [one] Lauf
        *[other] Läufen
     }. Klicke, um den ersten zu zeigen.
-map-depth = OM({ $m })
 map-thousands = { $value } Tsd.
 map-millions = { $value } Mio.
 map-cell =
@@ -150,23 +117,6 @@ map-cell =
     .none = Dieses Szenario ist nicht möglich oder zu groß.
     .error = Das Programm brach in { map-of-runs } mit einem Fehler ab.
     .vacuous = Es gibt nichts zu beurteilen: Zu wenige sind loyal, oder kein Lauf kam so weit.
-    .theorem =
-        Sicher: n ist mindestens 3m + 1. Ein Satz beweist, dass keine Lügen { $what } verletzen.
-    .exhausted =
-        Sicher: Die Seite hat alle Lügen probiert, auf die es ankommt ({ map-combinations }). Keine
-        verletzt { $what }.
-    .unbroken =
-        Die Seite hat { map-combinations } von Lügen probiert. Keine verletzt { $what }. Aber das
-        waren nicht alle.
-    .violated =
-        { $lies ->
-            [0] Nicht sicher: Einige Lügen verletzen { $what }.
-            [one] Nicht sicher: Eine Lüge verletzt { $what }.
-           *[other] Nicht sicher: { $lies } Lügen verletzen { $what }.
-        }
-    .sampled =
-        { map-cell.violated } In { map-of-runs } mit zufälligen Lügen gelang es ({ $share },
-        { sweep-interval }).
     .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
     .mean =
         { $what }: im Durchschnitt { $mean } in { $runs } { $runs ->
@@ -177,11 +127,6 @@ map-of-runs =
     { $count } von { $all } { $all ->
         [one] Lauf
        *[other] Läufen
-    }
-map-combinations =
-    { $tried } { $tried ->
-        [one] Kombination
-       *[other] Kombinationen
     }
 map-distribution =
     Durchschnitt { $mean }, Median { $p50 }, 90 % höchstens { $p90 }, größter Wert { $max }.

@@ -94,7 +94,6 @@ narration-broadcast =
         [true] Jeder Knoten sagt allen anderen seinen Wert.
        *[false] Jeder Knoten sagt seinen Nachbarn seinen Wert.
     }
-narration-relays = Jeder Knoten sagt den anderen, welche Werte er gehört hat.
 narration-proposals = Jeder Knoten schlägt einen Wert vor, den er oft genug gehört hat: { $counts }.
     .empty =
         { $count ->
@@ -154,7 +153,8 @@ narration-chains =
 ending-generals =
     .no-receipt =
         Eine Nachricht ging verloren, also blieben die Quittungen aus. Beide Generäle entscheiden
-        sich für { $retreat }.
+        sich für { $value }.
+    .both = Beide Generäle entscheiden sich für { $value }.
     .nobody = Kein loyaler General ist übrig, der entscheidet.
     .capped = Der Lauf endete, bevor jeder loyale General entschieden hatte.
     .split =

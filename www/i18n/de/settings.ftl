@@ -173,7 +173,6 @@ param-say = Liste der Lügen
 param-pick = Fehlerhaft sind
     .last = die letzten Knoten
     .random = zufällige Knoten
-param-receipts = Quittungen
 param-gossip = Zahlungen verbreiten sich durch
     .push = Push: einigen sagen
     .pull = Pull: einige fragen

@@ -101,8 +101,6 @@ inbox-note =
 ## Tabellen neben einer Abstimmung.
 
 votes-table-inboxes = Was jeder ehrliche Knoten zählt
-    .values = Wert von Knoten
-    .reports = Wert von Knoten
     .proposals = Vorschlag von Knoten
 votes-table-count = Anzahl
 votes-table-needed = { $needed } gleiche nötig
@@ -128,9 +126,6 @@ votes-table-event =
     .rest = der Rest entscheidet
     .all = alle entscheiden
 votes-table-note =
-    .values = Gestrichelt: eine Lüge. Der häufigste Wert gewinnt. Bei Gleichstand gewinnt A.
-    .reports = Kleine Buchstaben: was der Knoten über diesen Wert gehört hat, vom Besitzer und von den
-        anderen. Der häufigste zählt, bei Gleichstand A. Gestrichelt: eine Lüge.
     .proposals = Das sind die Vorschläge der Runde, in der der Knoten entscheidet. Gestrichelt: eine
         Lüge. Leer: nicht angekommen. ?: kein Vorschlag.
     .rounds = Kreis: Kein Wert hatte genug Stimmen, darum warf der Knoten eine Münze. Quadrat: Er nahm
@@ -158,7 +153,7 @@ lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt:
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
 lesson-problem-rows = Nur der Posteingang eines Generals hat Zeilen. Folge einem General mit ::show.
 lesson-problem-tally = In ::remark braucht „liars“ auch „tally“, und „tally“ braucht „node“.
-lesson-problem-table = Nur Läufe mit alg=benor oder alg=consistency haben diese Tabelle.
+lesson-problem-table = Nur Läufe mit alg=benor haben diese Tabelle.
 lesson-problem-view = Dieser Lauf hat die Ansicht „{ $view }“ nicht.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.

@@ -55,7 +55,6 @@ lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber
     { $choices }.
 lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
     nicht einstellen.
-lesson-problem-no-lies = Keine Lügen dieser Verräter erreichen dieses Ziel.
 lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
 lesson-problem-large-text = Der Text hat { $got } { lesson-problem-unit }. Erlaubt sind höchstens

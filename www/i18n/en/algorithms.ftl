@@ -63,23 +63,6 @@ about-neighbours = { core-algorithms.neighbours }
         value. No node can see this. A node can stop when nothing has changed for some time, but
         that is sometimes too early.
 
-about-consistency = { core-algorithms.consistency }
-    .summary = These are the Byzantine generals without a commander, called nodes here. Each has a
-        plan of its own, its value. First all find out the values of all others. Then all use the
-        same rule, so they choose the same value.
-    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
-    .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, they decide
-        this value.
-    .guarantee-3 = [termination:Termination]: Every honest node decides.
-    .assumption-1 = At most f nodes are faulty, and there are at least 3f + 1 nodes. On this page f
-        is 0 or 1.
-    .assumption-2 = Every message arrives, and the receiver knows who sent it.
-    .step-tell = Round 1. Each node tells all others its value.
-    .step-relay = Round 2. Each node tells the others which values it heard. This shows if somebody
-        told them different values.
-    .step-decide = For each node, take the value that most messages name. Then decide the most
-        common of these values. A [tie] means A, the default.
-
 about-benor = { core-algorithms.benor }
     .summary = If messages may take any time, no algorithm without chance can always decide
         (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide nothing.

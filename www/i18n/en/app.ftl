@@ -91,15 +91,6 @@ notice-failure =
         the bivouac command.
     .CRASH = The simulation crashed. The page started it again. Your scenario is kept.
     .other = The run failed: { $detail }. Your scenario is kept.
-notice-search =
-    .stopped =
-        { $tried ->
-            [one] Stopped after 1 combination.
-           *[other] Stopped after { $tried } combinations.
-        }
-    .failed = The search failed. { $message }
-    .refused =
-        The page cannot search this run. It must have few generals, and no message may be lost.
 notice-no-moment = This run has no moment called { $moment }. It has { $allowed }, or a number.
 
 ## Opening and saving files.

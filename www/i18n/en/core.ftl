@@ -115,8 +115,6 @@ core-allowed =
     .unpacked_keys = v, c, e and req outside z, all other keys in it
     .messages = at most { $max } messages
     .messages_or = at most { $max } messages; these changes would help: { $nearest }
-    .lies = at most { $max } messages of traitors
-    .no_losses = a scenario with fewer generals and without lost messages
     .model = a fault model with faults, timing and problem. State it in the first line of the
         program, for example “# bivouac: n=3 f=1 faults=crash timing=async problem=consensus”
     .synchronous = sync, because this algorithm waits for the ends of rounds (end_round), which
@@ -244,7 +242,6 @@ core-algorithms =
     .om = Oral messages (OM)
     .majority = Majority of all nodes
     .neighbours = Majority of neighbours
-    .consistency = Interactive consistency
     .benor = Ben-Or’s algorithm
     .program = Your own algorithm
     .gossip = Gossip
@@ -271,8 +268,6 @@ core-help =
         ones.
     .pick = Which nodes are faulty if only their number is given: the last ones, or random ones.
     .m = How many times a message is passed on. OM(m) tolerates m traitors.
-    .receipts = How many receipts follow the order, if there are two generals. Each one confirms the
-        message before it.
     .order = What the commander orders: attack, retreat, or one of them at random.
     .values = How many values there are to choose from: a, b, c and so on.
     .domain = The values of a program in place of letters, such as 0.1 or ['yes', 'no']. Random
@@ -283,8 +278,6 @@ core-help =
         them, all are equally likely.
     .mode = Which version of the algorithm runs: b tolerates lies, a tolerates crashes, seed is
         like b, but adopts a value with more than 5 proposals and decides it with more than 15.
-    .consistency-f = How many faulty nodes the algorithm tolerates. With 1, the nodes also pass on
-        the values that they heard.
     .f = How many faulty nodes the algorithm is built to tolerate. Each node waits for n - f
         messages.
     .coin = Whether each node tosses its own coin, or all nodes see the same coin.
@@ -529,26 +522,8 @@ core-sweep =
     .judged = of { $count }
     .unknown_measure = “bivouac describe” lists the verdicts and measures
     .measures_of_runs = --measures chooses columns of cells. A table of runs has all columns.
-    .table_of_runs = A table for people has a row for each cell. For runs choose csv, json or arrow.
-
-# What is known of the lies that were searched for.
-core-search =
-    .most = Lies: { $lies }. Loyal generals that they mislead: { $harm }.
-    .agreement = Lies: { $lies }. Two loyal generals decide differently.
-    .validity = Lies: { $lies }. A loyal general disobeys the commander.
-    .too_many = Lies can break this, but they are too many to write down.
-    .fewest = Fewer lies never do this.
-    .fewest_found = These are the fewest that were found.
-    .worst = No lies mislead more.
-    .perhaps_worse = Other lies may mislead more.
-    .none = No lies break this.
-    .too_many_tables = There are too many combinations of lies to try them all. Check tries random
-        ones.
-    .few_loyal = Nothing can be broken: there are too few loyal generals.
-    .nobody_obeys = Nothing can be broken: the commander is a traitor, so nobody has to obey.
-    .loyal_commander = This holds for the traitors { $traitors } and a loyal commander.
-    .traitor_commander = This holds for the traitors { $traitors }. The commander is one of them.
-    .tried = Combinations of lies tried: { $tried }.
+    .table_of_runs = A table for people has a row for each cell. For runs choose csv or json.
+    .shard_of_cells = A shard has a row for each run. Leave out --each cell.
 
 # The result of a check, and its fault model.
 core-check =

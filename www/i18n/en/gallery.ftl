@@ -55,9 +55,6 @@ card-neighbours-cell = Majority of neighbours: one by one
 card-neighbours-sync = Majority of neighbours: all at once
     .text = Each node hears only its neighbours, and all nodes vote at the same time. So they hear
         the values of the previous round. This takes three rounds.
-card-own-plans = Interactive consistency
-    .text = Every node has a value of its own. Node 3 lies: it tells node 1 another value than the
-        others. The honest nodes tell each other what they heard. So all of them decide B.
 card-benor-cell = Ben-Or: tossing coins
     .text = No value has enough votes. So every node proposes nothing (“?”) and tosses a coin. This
         repeats until enough coins show the same value.

@@ -75,7 +75,6 @@ inspector-message =
             [1] Message in round { $round }, phase 1: values
            *[2] Message in round { $round }, phase 2: proposals
         }
-    .relay = Passes on what { $node } said
     .kind = Kind
     .value = Says
     .held = Should say
@@ -137,23 +136,6 @@ inspector-majority = If it decided now
            *[other] are { $a } votes
         } for { $attack } and { $r } for { $retreat }. OM gives each general one
         vote, however often a message is passed on.
-inspector-search = The worst lies
-    .intro = The page can search for lies of these traitors that break agreement or validity.
-    .most = Find the worst lies
-    .agreement = Fewest lies against agreement
-    .validity = Fewest lies against validity
-    .stop = Stop
-    .open = Show this run
-    .opened = This is the run shown.
-    .progress =
-        { $tried } { $tried ->
-            [one] combination
-           *[other] combinations
-        } of lies tried. { $harm ->
-            [0] None does any harm so far.
-            [one] The worst one makes 1 loyal general decide wrongly.
-           *[other] The worst one makes { $harm } loyal generals decide wrongly.
-        }
 
 ## A run of generals that is too large to simulate.
 
@@ -164,15 +146,6 @@ inspector-predicted = A formula gives this result. No message was sent.
            *[other] paths
         } of { $all } can change what the loyal generals decide (Lemma 1). So the
         page can compute the result.
-inspector-path = Messages
-    .intro = You can still look at every message. The page computes it when you open it.
-    .begin = Show the commander’s messages
-    .label = Path
-    .sender = { $node } heard { $value } on this path and says:
-    .to = To
-    .lie = a lie
-    .follow = What { $node } passes on
-    .range = Messages { $first } to { $last } of { $all } in round { $round }.
 
 ## Votes.
 
@@ -200,9 +173,6 @@ inspector-received = Heard last
             [one] the last message from 1 neighbour
            *[other] the last message from each of { $all } neighbours
         }
-inspector-reports = Heard about each node
-    .help =
-        The numbers say how many messages name a value. For each node, the most common value counts.
 
 ## Gossip and blockchains.
 

@@ -49,7 +49,6 @@ lesson-pause = Pause
 ## The task “Be the traitor”.
 
 lesson-lies-count = Your lies: { $lies }.
-lesson-lies-fewest = The fewest that can do it: { $fewest }.
 
 ## The runs behind a question about many runs. $fact is the name of a measure.
 

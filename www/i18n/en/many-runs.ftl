@@ -1,23 +1,8 @@
 ## The map.
 
 map-title = Which settings are safe?
-map-rule =
-    { $rule ->
-        [flat] Every message counts as a vote.
-       *[other] The generals use OM.
-    }
-map-intro =
-    .lies = Each cell shows whether any traitors with any lies can break agreement or validity.
-    .runs = For each cell the page runs this scenario many times, with different seeds.
-map-about = Which lies
-map-about-name =
-    .lies = Any lies
-    .runs = Lies of this scenario
+map-intro = For each cell the page runs this scenario many times, with different seeds.
 map-show = Show
-map-property =
-    .both = Agreement and validity
-    .agreement = Agreement
-    .validity = Validity
 map-verdict =
     .agreed = Agreement
     .valid = Validity
@@ -103,16 +88,7 @@ map-grid =
     opens its run.
 map-legend =
     .error = the program failed
-    .theorem = safe: a theorem proves it
-    .exhausted = safe: every lie was tried
-    .unbroken = no harmful lie found yet
-    .some = some lies do harm
-    .most = most lies do harm
-    .vacuous = nothing to judge
-    .none = not possible
     .pending = not computed yet
-    .share = share of runs
-    .mean = average
 map-bound =
     .n-3m-1 = the bound n = 3m + 1
     .n-5f-1 = the bound n = 5f + 1
@@ -120,16 +96,10 @@ map-bound =
     .n-2f-1 = the bound n = 2f + 1
     .same_to_all = faulty nodes say the same to all
     .honest_power-faulty_power = honest nodes have more power
-map-property-inline =
-    .both = agreement or validity
-    .agreement = agreement
-    .validity = validity
 map-opens = Show this run
 map-worst = Show a run that fails
 map-usual = Show a run that works
 map-opens-mean = Show an average run
-map-too-long = These are too many lies to list.
-map-opened = This is the run shown.
 map-bars = Histogram of
 map-bar =
     { $what }: { $isRange ->
@@ -139,7 +109,6 @@ map-bar =
         [one] run
        *[other] runs
     }. Click to show the first one.
-map-depth = OM({ $m })
 map-thousands = { $value }k
 map-millions = { $value }M
 map-cell =
@@ -147,22 +116,6 @@ map-cell =
     .none = This scenario is not possible or too large.
     .error = The program failed in { map-of-runs }.
     .vacuous = There is nothing to judge: too few are loyal, or no run got so far.
-    .theorem = Safe: n is at least 3m + 1. A theorem proves that no lies break { $what }.
-    .exhausted =
-        Safe: the page tried all lies that could matter ({ map-combinations }). None breaks
-        { $what }.
-    .unbroken =
-        The page tried { map-combinations } of lies. None broke { $what }. But it did not try all of
-        them.
-    .violated =
-        { $lies ->
-            [0] Not safe: some lies break { $what }.
-            [one] Not safe: one lie breaks { $what }.
-           *[other] Not safe: { $lies } lies break { $what }.
-        }
-    .sampled =
-        { map-cell.violated } In { map-of-runs } with random lies they broke it ({ $share },
-        { sweep-interval }).
     .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
     .mean =
         { $what }: { $mean } on average in { $runs } { $runs ->
@@ -173,11 +126,6 @@ map-of-runs =
     { $count } of { $all } { $all ->
         [one] run
        *[other] runs
-    }
-map-combinations =
-    { $tried } { $tried ->
-        [one] combination
-       *[other] combinations
     }
 map-distribution = Average { $mean }, median { $p50 }, 90 % at most { $p90 }, largest { $max }.
 map-progress =

@@ -102,7 +102,6 @@ narration-broadcast =
         [true] Every node tells all others its value.
        *[false] Every node tells its neighbours its value.
     }
-narration-relays = Every node tells the others which values it heard.
 narration-proposals = Every node proposes a value that it heard often enough: { $counts }.
     .empty =
         { $count ->
@@ -162,7 +161,8 @@ narration-chains =
 ## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
 
 ending-generals =
-    .no-receipt = A message was lost, so the receipts stopped. Both generals decide to { $retreat }.
+    .no-receipt = A message was lost, so the receipts stopped. Both generals decide to { $value }.
+    .both = Both generals decide to { $value }.
     .nobody = No loyal general is left to decide.
     .capped = The run ended before every loyal general had decided.
     .split = The loyal generals disagree: some attack, others retreat.

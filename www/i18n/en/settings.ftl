@@ -185,7 +185,6 @@ param-say = List of lies
 param-pick = Faulty are
     .last = the last nodes
     .random = random nodes
-param-receipts = Receipts
 param-gossip = Payments spread by
     .push = push: tell a few
     .pull = pull: ask a few

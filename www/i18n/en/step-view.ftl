@@ -104,8 +104,6 @@ inbox-note =
 ## Tables beside a vote.
 
 votes-table-inboxes = What each honest node counts
-    .values = Value of node
-    .reports = Value of node
     .proposals = Proposal from node
 votes-table-count = count
 votes-table-needed = { $needed } equal needed
@@ -131,9 +129,6 @@ votes-table-event =
     .rest = the rest decide
     .all = all decide
 votes-table-note =
-    .values = Dashed: a lie. The most common value wins. In a tie, A wins.
-    .reports = Small letters: what the node heard about this value, from its owner and from the
-        others. The most common one counts. In a tie, A counts. Dashed: a lie.
     .proposals = These are the proposals of the round in which the node decides. Dashed: a lie.
         Empty: the node has not got it. ?: no proposal.
     .rounds = Circle: no value had enough votes, so the node tossed a coin. Square: it took a value
@@ -161,7 +156,7 @@ lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
 lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
-lesson-problem-table = Only runs with alg=benor or alg=consistency have this table.
+lesson-problem-table = Only runs with alg=benor have this table.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.

@@ -49,7 +49,6 @@ lesson-problem-answer-missing = The correct answer is "{ $answer }", but the ans
     are { $choices }.
 lesson-problem-out-of-reach = The student cannot set the solution { $solution } with the settings in
     the list.
-lesson-problem-no-lies = No lies of these traitors reach this goal.
 lesson-problem-reached-before = The goal is reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 lesson-problem-large-text = The text has { $got } { lesson-problem-unit }. It may have at most

@@ -8,7 +8,6 @@ import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
 import { createDrawMap } from './map.js';
 import { createOpenRun } from './open-run.js';
-import { createSearch } from './search.js';
 import { createSweep } from './sweep.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
@@ -34,8 +33,7 @@ import { sleep } from '../../platform/browser.js';
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts } = parts;
-  const search = createSearch(store, client);
-  const { openRun, stopRun } = createOpenRun(store, client, search.abort);
+  const { openRun, stopRun } = createOpenRun(store, client);
   const program = createEditProgram(store, client, openRun, programDrafts);
   const assignments = createAssignments(store, { client, pool, openRun, programDrafts, program });
   return {
@@ -55,7 +53,6 @@ export function createCommands(parts) {
     ...program,
     ...assignments,
     computeRuns: createComputeRuns(otherClient),
-    search,
     ...createCheck(store, pool, openRun, program.runProgram),
     sweep: createSweep(store, client, pool),
     ...createDrawMap(store, pool),

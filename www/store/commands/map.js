@@ -1,18 +1,9 @@
-// Draws the map over two settings: judges or samples each cell, and shows the cells that are known
+// Draws the map over two settings: samples each cell, and shows the cells that are known
 // while it works.
 
 import { chunkFor, sampleAll } from '../../worker/sampler.js';
 import { algorithmIn } from '../algorithms.js';
-import {
-  cellsOf,
-  cellText,
-  EMPTY,
-  planOf,
-  requestFor,
-  samePlan,
-  wantsSample,
-  withRandomLies,
-} from '../map.js';
+import { cellsOf, cellText, EMPTY, planOf, requestFor, samePlan } from '../map.js';
 import { createTask } from './task.js';
 import { failureText } from './sweep.js';
 
@@ -22,12 +13,8 @@ import { failureText } from './sweep.js';
 /** @import { Store } from '../store.js' */
 /** @import { TaskContext } from './task.js' */
 
-/** How many tables of lies are tried for each choice of traitors. */
-const TRIES = 50_000;
 /** New cells are shown at most this often. A worker gets no task while the page draws the map. */
 const SHOW_MS = 250;
-/** A task has this many times as many runs if only their verdicts are computed. */
-const VERDICTS_PER_RUN = 4;
 
 /** @param {State} state @returns {{ request: MapRequest, plan: Plan } | null} */
 function planFor(state) {
@@ -46,7 +33,7 @@ function largestSize(plan) {
 }
 
 /**
- * Draws one map: judges or samples every cell.
+ * Draws one map: samples every cell.
  * @param {Pool} pool @param {Plan} plan @param {number} chunk how many runs a task has at most
  * @param {TaskContext<MapState>} context
  */
@@ -64,48 +51,17 @@ async function draw(pool, plan, chunk, { signal, update }) {
     update({ cells, left });
   }
 
-  /** @param {number} index @param {Partial<MapCell>} change */
-  function put(index, change) {
-    cells = cells.map((cell, at) => (at === index ? { ...cell, ...change } : cell));
-    timer ??= setTimeout(show, SHOW_MS);
-  }
-
-  /** @param {number[]} indexes @param {'sample' | 'verdicts'} request */
-  function sample(indexes, request) {
-    const sampled = indexes.map((at) =>
-      request === 'sample' ? texts[at] : withRandomLies(texts[at]),
-    );
-    return sampleAll(pool, sampled, {
-      request,
-      seeds: plan.seeds,
-      chunk: request === 'sample' ? chunk : VERDICTS_PER_RUN * chunk,
-      signal,
-      onOutcome: (index, outcome, fault) => {
-        left -= 1;
-        put(indexes[index], { outcome, fault });
-      },
-    });
-  }
-
-  async function tryAllLies() {
-    await pool.run(
-      texts.map((text) => ({ judge: { text, tries: TRIES } })),
-      {
-        signal,
-        onAnswer: (index, worstCase) => {
-          if (!wantsSample(worstCase)) left -= 1;
-          put(index, { worstCase, refused: worstCase === null });
-        },
-      },
-    );
-    await sample(
-      cells.flatMap(({ worstCase }, at) => (wantsSample(worstCase) ? [at] : [])),
-      'verdicts',
-    );
-  }
-
   show();
-  await (plan.about === 'runs' ? sample([...texts.keys()], 'sample') : tryAllLies()).finally(show);
+  await sampleAll(pool, texts, {
+    seeds: plan.seeds,
+    chunk,
+    signal,
+    onOutcome: (index, outcome, fault) => {
+      left -= 1;
+      cells = cells.with(index, { outcome, fault });
+      timer ??= setTimeout(show, SHOW_MS);
+    },
+  }).finally(show);
 }
 
 /** Whether the map must be drawn again without a click: it shows another scenario, or its runs are

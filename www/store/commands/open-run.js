@@ -145,9 +145,8 @@ export async function computeRun(client, scenario, options) {
 /**
  * @param {Store} store
  * @param {Client} client
- * @param {() => void} abortTasks ends the work that is about the run on the page
  */
-export function createOpenRun(store, client, abortTasks) {
+export function createOpenRun(store, client) {
   const { dispatch } = store;
 
   /** The settings need the table of parameters. If the worker is broken, the run says so. */
@@ -216,7 +215,6 @@ export function createOpenRun(store, client, abortTasks) {
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
   async function openRun(text, { confirmed, notice, ...options } = {}) {
-    abortTasks();
     describe();
     dispatch({ type: 'open', from: 'gallery', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);

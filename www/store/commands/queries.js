@@ -24,7 +24,7 @@ export function lieutenantOf(state, run) {
   const { selection, why, reportTree } = state;
   const { header, rows, messages } = run.trace;
   const { n, bad, commander } = header;
-  if (commander === null || n < 2) return null;
+  if (!header.capabilities.relays || n < 2) return null;
   const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
   const requested = [
     followedNode(state, run),
@@ -72,7 +72,7 @@ export function createQueries(store, client, sleep) {
     /** What the selected general would decide now. */
     loadAnswers() {
       const { run, t, node } = now();
-      if (!run || node === null || run.trace.header.commander === null) return;
+      if (!run || node === null || !run.trace.header.capabilities.relays) return;
       votes({ answers: { t, node } }, (answers) => ({ answers }));
     },
     /** The reports that a lieutenant has now, and the majorities of them. */
@@ -89,12 +89,5 @@ export function createQueries(store, client, sleep) {
       const until = Math.max(t, t < store.state().ticks ? 0 : (run.report.output?.fault?.t ?? 0));
       call({ program_call: { t: until, node } }, (programCall) => ({ programCall }));
     },
-    /** The messages along a path of a scenario that is too large to run. */
-    loadPathMessages: latest(async (signal, /** @type {number[]} */ path) => {
-      const request = { path_messages: { text: store.state().scenario, path } };
-      const pathMessages = await client.request(request).catch(() => null);
-      if (!pathMessages || signal.aborted) return;
-      store.dispatch({ type: 'detailsLoaded', change: { pathMessages } });
-    }),
   };
 }

@@ -47,7 +47,7 @@ export function casesOf({ sweep: { cases }, preview }) {
   const { capabilities, n = 4, bad = [] } = preview?.valid ?? {};
   const faulty = bad.filter((id) => id < n).length;
   const beside =
-    (capabilities?.commander ?? true)
+    (capabilities?.relays ?? true)
       ? ['9,3', '4,2']
       : [`${n},0`, ...(faulty < n ? [`${n},${faulty + 1}`] : [])];
   return cases ?? [...new Set([`${n},${faulty}`, ...beside])].join('; ');

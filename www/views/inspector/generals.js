@@ -1,24 +1,18 @@
-// What OM(m) adds to the inspector: the orders that each general received, its majority under both
-// rules, the path of a message, and the search for the worst lies.
+// What generals add to the inspector: the orders that each general received, its majority under both
+// rules, and the path of a message.
 
 import { html } from 'lit';
-import { searchText } from '../../i18n/core.js';
 import { formatNumber, t } from '../../i18n/index.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { sameRun, withParams } from '../../trace/scenario.js';
 import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedOrders, orderNumber, valueLabel } from '../../ui/values.js';
-import { sentences } from '../../ui/events.js';
-import { fact, note, section } from './parts.js';
+import { fact, section } from './parts.js';
 
-/** @import { Goal, Reply } from '../../pkg/types.js' */
+/** @import { Reply } from '../../pkg/types.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Column, Context, Family } from './parts.js' */
 /** @typedef {Record<'a' | 'r', number | string | bigint>} Orders how many of each were received */
 /** @typedef {{ decisions: (string | null)[] }} RuleResult */
-
-/** @type {Goal[]} */
-const GOALS = ['most', 'agreement', 'validity'];
 
 /** @param {Orders} orders */
 const pairText = ({ a, r }) => `${formatNumber(BigInt(a))} / ${formatNumber(BigInt(r))}`;
@@ -109,44 +103,6 @@ function majority({ run }, { flat, recursive }) {
   );
 }
 
-/** The search for the lies that do the most harm. @param {Context} context */
-function worstLies({ state, commands }) {
-  const { search, scenario } = state;
-  if (state.bad.length === 0) return null;
-  const found = search.report?.scenario;
-  const isOpened = Boolean(found && sameRun(found, scenario));
-  const { report, message } =
-    isOpened || search.text === scenario ? search : { report: null, message: '' };
-  const result = sentences(
-    report ? searchText(report) : message,
-    isOpened && t('inspector-search.opened'),
-  );
-  const open = () => {
-    commands.openRun(withParams(found ?? '', { title: null }), { play: true });
-    // On a narrow page the stage is far above this button.
-    document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
-  };
-  /** @param {string} name @param {() => void} onClick */
-  const button = (name, onClick) => html`<button class=${name === 'open' ? 'primary' : ''}
-    data-action="search-${name}" @click=${onClick}>${t(`inspector-search.${name}`)}</button>`;
-  const buttons = [
-    report?.scenario && !isOpened ? button('open', open) : null,
-    GOALS.filter((goal) => goal !== report?.goal).map((goal) =>
-      button(goal, () => commands.search(goal)),
-    ),
-  ];
-  const isBusy = search.phase !== 'idle';
-  const progress = t('inspector-search.progress', { tried: search.tried, harm: search.harm });
-  return html`<section class="worst-lie" aria-label=${t('inspector-search')}>
-    ${note(t('inspector-search.intro'))}
-    ${isBusy ? html`<p data-search-progress>${progress}</p>` : null}
-    <p role="status" data-search=${search.phase}>${isBusy ? '' : result}</p>
-    <div class="worst-lie-actions">
-      ${isBusy ? button('stop', () => commands.search.abort()) : buttons}
-    </div>
-  </section>`;
-}
-
 /** A commander decides only if it waits for receipts.
  * @param {Context} context @param {number} node @param {string} pending */
 function decision({ state, run }, node, pending) {
@@ -159,6 +115,7 @@ export const generals = {
   run(context) {
     const { state } = context;
     const { trace, index, report } = context.run;
+    const { relays } = trace.header.capabilities;
     const isOver = state.t >= state.ticks;
     const received = Array.from({ length: trace.header.n }, (_, node) => {
       const [r, a] = index.heard(state.t, node);
@@ -169,12 +126,11 @@ export const generals = {
         ? valueLabel(trace.header, orderNumber(report.plan), t('inspector-generals.no-plan'))
         : t('inspector-not-yet');
     return {
-      facts: [fact(t('inspector-generals.plan'), plan)],
+      facts: [relays && fact(t('inspector-generals.plan'), plan)],
       columns: [
-        ...ruleColumns(received, isOver ? report : {}),
+        ...(relays ? ruleColumns(received, isOver ? report : {}) : []),
         { head: t('inspector-generals.decides'), cell: (node) => decision(context, node, '…') },
       ],
-      tools: worstLies(context),
     };
   },
 

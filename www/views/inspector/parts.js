@@ -18,7 +18,6 @@ import { COMMANDER, nodeName, timeText } from '../../ui/names.js';
  * @property {unknown[]} [facts]
  * @property {unknown} [sections] they follow the facts
  * @property {Column[]} [columns] of the run's table of nodes
- * @property {unknown} [tools] at the end of the run's card
  */
 /**
  * @typedef {object} Family
@@ -82,9 +81,9 @@ export function roleOf({ t: tick, preview }, run, node) {
 /**
  * A row for each of these nodes. In a run, a row selects its node.
  * @param {{ state: State, store: Store, run: Run | null }} context
- * @param {number[]} nodes @param {Column[]} columns @param {string} [head] above the names
+ * @param {number[]} nodes @param {Column[]} columns
  */
-export function nodeTable({ state, store, run }, nodes, columns, head) {
+export function nodeTable({ state, store, run }, nodes, columns) {
   const row = (/** @type {number} */ id) => {
     const { role, isFaulty, text } = roleOf(state, run, id);
     const name = nodeName(state.names, id);
@@ -102,7 +101,7 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
     </tr>`;
   };
   const role = state.preview?.valid?.capabilities.commander ? 'general' : 'peer';
-  const heads = [head ?? t(`inspector-column.${role}`), ...columns.map((one) => one.head)];
+  const heads = [t(`inspector-column.${role}`), ...columns.map((one) => one.head)];
   const totals = columns.map(({ total }) => total);
   return table(heads, nodes.map(row), totals, run ? 'tally' : 'tally tally-dense');
 }

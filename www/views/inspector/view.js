@@ -63,7 +63,7 @@ function runCard(context, own) {
     ${replicatedLogs(context, nodes)} ${facts(own.facts ?? [])} ${own.sections}
     ${nodeTable(context, nodes, own.columns ?? [])}
     ${note(n > NODES_MAX && t('inspector-more-nodes', { count: n - NODES_MAX }))}
-    ${faultList(state, store, run, commands)} ${own.tools}
+    ${faultList(state, store, run, commands)}
   </article>`;
 }
 
@@ -287,8 +287,6 @@ export const mount = defineView(
       'scenario',
       'names',
       'followedItem',
-      'search',
-      'pathMessages',
     ],
   }),
 );

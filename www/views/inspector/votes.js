@@ -3,10 +3,8 @@
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { latestVotes, literalOf, valueName } from '../../trace/votes.js';
-import { fullName, nodeNamesOf } from '../../ui/names.js';
 import { countValues, letterLabel, valueLabel } from '../../ui/values.js';
-import { fact, facts, note, roleOf, section } from './parts.js';
-import { countedValue } from '../../draw/values.js';
+import { fact, note, roleOf, section } from './parts.js';
 
 /** @import { VoteHistory } from '../../trace/votes.js' */
 /** @import { Context, Family } from './parts.js' */
@@ -49,27 +47,6 @@ function received(context, node) {
   const id =
     historyOf(context).phases > 1 ? 'inspector-received.phase' : 'inspector-received.neighbours';
   return section(t('inspector-received'), countBars(counts), note(t(id, source)));
-}
-
-/** Where peers relay values: what a peer received about each other one, the most common first.
- * @param {Context} context @param {number} node */
-function reports(context, node) {
-  const { state, run } = context;
-  const { header, messages, rows } = run.trace;
-  /** @type {number[][]} */
-  const byOrigin = [];
-  for (const row of run.index.arrivals(state.t, node)) {
-    const id = rows.message[row];
-    (byOrigin[historyOf(context).about(id) ?? messages.from[id]] ??= []).push(messages.value[id]);
-  }
-  if (byOrigin.length === 0) return null;
-  const lines = byOrigin.map((values, origin) => {
-    const counts = countValues(header, values)
-      .sort((a, b) => b.count - a.count)
-      .map(({ letter, count }) => html` ${letterLabel(letter)}${countedValue(letter, count, '')}`);
-    return fact(fullName(state, origin), counts);
-  });
-  return section(t('inspector-reports'), facts(lines), note(t('inspector-reports.help')));
 }
 
 /** @type {Family} */
@@ -123,18 +100,14 @@ export const votes = {
       ],
       sections: [
         note(roleOf(state, run, node).isFaulty && t('inspector-votes.faulty')),
-        header.capabilities.relays ? reports(context, node) : received(context, node),
+        received(context, node),
       ],
     };
   },
 
   message(context, id) {
-    const { header, messages } = context.run.trace;
-    const { about, hasRounds, rounds, phases } = historyOf(context);
-    const origin = about(id);
-    if (origin !== null) {
-      return { subtitle: t('inspector-message.relay', { node: nodeNamesOf(header).name(origin) }) };
-    }
+    const { messages } = context.run.trace;
+    const { hasRounds, rounds, phases } = historyOf(context);
     if (!hasRounds) return {};
     const round = messages.round[id];
     const when = { round, rounds: Math.max(round, rounds), phase: messages.phase[id] };

@@ -1,6 +1,7 @@
-// Lays out and draws the map: its cells, the theorem's bound, the axes and the legend. Each kind of
-// cell has a colour and a sign. Solid cells are proven, hatched cells are sampled.
+// Lays out and draws the map: its cells, the theorem's bound, the axes and the legend. A cell is a bar
+// for its share or its mean, or else a sign.
 
+import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -91,8 +92,8 @@ function cornerOf({ left, top, cellWidth, cellHeight, columns }, index) {
  * @property {number | null} chosen  the cell that is looked at
  */
 
-/** Narrow cells have room for either the sign or the number; the narrowest for neither. */
-const MIN_WIDTH = { both: 56, figure: 36, sign: 17 };
+/** A narrower cell has no room for its number. */
+const FIGURE_FROM = 36;
 
 /** @param {Pen} pen @param {MapScene} scene @param {MapLayout} layout */
 export function drawMap(pen, scene, layout) {
@@ -110,7 +111,7 @@ export function drawMap(pen, scene, layout) {
         .move(x + 2, y + 8)
         .line(x + 20, y + 8)
         .paint('map-bound');
-    else drawSign(pen, sign, { x, y: y - 1, width: 22, height: 17 }, 'sign');
+    else drawSign(pen, sign, { x, y: y - 1, width: 22, height: 17 });
     pen.text(text, x + 29, y + 12, 'map-legend');
   });
 }
@@ -158,20 +159,18 @@ function drawSides(pen, { columns, rows, across, down }, layout) {
 function drawCell(pen, scene, layout, state, index) {
   const { x, y } = cornerOf(layout, index);
   const box = { x: x + 1, y: y + 1, width: layout.cellWidth - 3, height: layout.cellHeight - 3 };
-  const alone = state.kind === 'share' || state.kind === 'mean';
-  const figure =
-    layout.cellWidth >= (alone ? MIN_WIDTH.figure : MIN_WIDTH.both) ? scene.figure(state) : '';
-  pen.group({ data: { cell: index, kind: state.kind } }, () => {
-    const share =
-      state.kind === 'mean'
-        ? (state.mean ?? 0) / Math.max(scene.most, 1e-9)
-        : (state.share?.share ?? 0);
-    if (alone) drawGauge(pen, state.kind === 'share' ? 'share' : 'mean', box, share);
-    else
-      drawSign(pen, state.kind, box, layout.cellWidth < MIN_WIDTH.sign ? 'none' : 'sign', figure);
-    if (figure && alone) {
-      pen.text(figure, box.x + box.width / 2, box.y + box.height / 2 + 4.5, 'map-figure');
-    }
+  const { kind } = state;
+  pen.group({ data: { cell: index, kind } }, () => {
+    if (kind !== 'share' && kind !== 'mean') return drawSign(pen, kind, box);
+    const mean = (state.mean ?? 0) / Math.max(scene.most, 1e-9);
+    drawGauge(pen, kind, box, state.share?.share ?? mean);
+    if (layout.cellWidth < FIGURE_FROM) return;
+    pen.text(
+      scene.figure(state),
+      box.x + box.width / 2,
+      box.y + box.height / 2 + 4.5,
+      'map-figure',
+    );
   });
 }
 
@@ -212,76 +211,19 @@ function drawBound(pen, { bounds }, layout) {
 }
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
-/** @typedef {{ground: string, rim?: string, hatch?: boolean, sign?: 'tick' | 'cross' | 'dash'
- *   | 'dots' | 'ask', ink?: string, text?: string}} CellStyle */
 
-/** @type {Record<string, CellStyle>} */
-const CELL_STYLES = {
-  theorem: { ground: 'map-held', sign: 'tick', ink: 'map-sign-light' },
-  exhausted: {
-    ground: 'map-held',
-    rim: 'map-rim',
-    sign: 'tick',
-    ink: 'map-sign-light',
-    text: 'map-text-light',
-  },
-  unbroken: { ground: 'map-open', hatch: true, sign: 'ask' },
-  some: { ground: 'map-some', sign: 'cross', ink: 'map-sign-violated', text: 'map-text-violated' },
-  most: { ground: 'map-most', sign: 'cross', ink: 'map-sign-light', text: 'map-text-light' },
-  error: { ground: 'map-none', sign: 'cross', ink: 'map-sign-violated' },
-  vacuous: { ground: 'map-none', sign: 'dash', ink: 'map-sign-faint' },
-  none: { ground: 'map-none' },
-  pending: { ground: 'map-pending', sign: 'dots', ink: 'map-sign-faint' },
-  share: { ground: 'map-empty' },
-};
-
-const HATCH = 6;
-
-/**
- * @param {Pen} pen @param {string} kind @param {Box} box
- * @param {'sign' | 'none'} detail @param {string} [figure]  beside the sign
- */
-function drawSign(pen, kind, box, detail, figure = '') {
-  const look = CELL_STYLES[kind] ?? CELL_STYLES.none;
-  pen.rect(box.x, box.y, box.width, box.height).paint(look.ground);
-  if (look.hatch) hatch(pen, box);
-  if (look.rim && box.width > 12) {
-    pen.rect(box.x + 3, box.y + 3, box.width - 6, box.height - 6).paint(look.rim);
-  }
-  if (detail === 'none' || !look.sign) return;
-  const wide = figure && look.text ? 8 + figure.length * 6.4 : 0;
-  const x = box.x + (box.width - wide) / 2;
-  const y = box.y + box.height / 2;
-  drawMark(pen, look, x, y, Math.min(box.height / 34, box.width / 26, 1));
-  if (wide > 0) pen.text(figure, x + 9, y + 4.2, look.text ?? 'map-figure');
-}
-
-/** @param {Pen} pen @param {CellStyle} look @param {number} x @param {number} y @param {number} scale */
-function drawMark(pen, { sign, ink = 'map-sign-faint' }, x, y, scale) {
-  const s = 5 * Math.max(scale, 0.7);
-  if (sign === 'tick')
+/** Draws a cell without a number. @param {Pen} pen @param {string} kind @param {Box} box */
+function drawSign(pen, kind, { x: left, y: top, width, height }) {
+  pen.rect(left, top, width, height).paint(kind === 'pending' ? 'map-pending' : 'map-none');
+  const [x, y] = [left + width / 2, top + height / 2];
+  if (kind === 'error') pen.group({ x, y }, () => cross(pen, 4).paint('map-sign-violated'));
+  if (kind === 'vacuous')
     pen
-      .move(x - s, y)
-      .line(x - s * 0.2, y + s * 0.8)
-      .line(x + s, y - s * 0.8);
-  if (sign === 'cross') {
-    pen
-      .move(x - s * 0.8, y - s * 0.8)
-      .line(x + s * 0.8, y + s * 0.8)
-      .move(x + s * 0.8, y - s * 0.8)
-      .line(x - s * 0.8, y + s * 0.8);
+      .move(x - 3, y)
+      .line(x + 3, y)
+      .paint('map-sign-faint');
+  if (kind === 'pending') {
+    for (const at of [x - 4, x, x + 4]) pen.move(at, y).line(at, y);
+    pen.paint('map-sign-faint');
   }
-  if (sign === 'dash') pen.move(x - s * 0.6, y).line(x + s * 0.6, y);
-  if (sign === 'dots') for (const at of [-1, 0, 1]) pen.move(x + at * s, y).line(x + at * s, y);
-  if (sign === 'ask') pen.text('?', x, y + 4.8, 'map-ask', { size: 14 * Math.max(scale, 0.85) });
-  else pen.paint(ink);
-}
-
-/** Draws slanted lines inside a box. @param {Pen} pen @param {Box} box */
-function hatch(pen, { x, y, width, height }) {
-  for (let at = HATCH / 2; at < width + height; at += HATCH) {
-    const [from, to] = [Math.max(0, at - height), Math.min(width, at)];
-    pen.move(x + from, y + at - from).line(x + to, y + at - to);
-  }
-  pen.paint('map-hatch');
 }

@@ -2,18 +2,15 @@
 // table.
 
 import { capitalize, formatShortPercent, has, t } from '../../i18n/index.js';
-import { boundOf, cellsOf, lieState, runState, VERDICTS } from '../../store/map.js';
+import { cellsOf, runState, VERDICTS } from '../../store/map.js';
 import { labelOf } from '../../ui/fields.js';
 import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';
 
 /** @import { Capabilities } from '../../pkg/types.js' */
-/** @import { CellState, MapCell, Plan, Property } from '../../store/map.js' */
+/** @import { CellState, MapCell, Plan } from '../../store/map.js' */
 /** @import { MapState, State } from '../../store/state.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
-
-/** What a map of all lies can show. */
-export const PROPERTIES = ['both', 'agreement', 'validity'];
 
 /** @param {State} state @returns {Plan | null} the plan, if it belongs to the scenario on the
  * page */
@@ -22,9 +19,10 @@ export function planShown({ map: { plan }, preview }) {
 }
 
 /** @param {MapState} map @param {Plan} plan @returns {string} what is shown */
-export function shownOf({ show, cells }, { about }) {
-  const known = about === 'lies' ? PROPERTIES : [...VERDICTS, ...measuresOf(cells)];
-  return show !== null && known.includes(show) ? show : about === 'lies' ? 'both' : 'agreed';
+export function shownOf({ show, cells }, { algorithm }) {
+  if (show !== null && [...VERDICTS, ...measuresOf(cells)].includes(show)) return show;
+  // The usual traitors of OM(m) all say retreat. That can break validity, but not agreement.
+  return algorithm === 'om' ? 'valid' : 'agreed';
 }
 
 /** @param {MapState['cells']} cells @returns {string[]} the measures that any cell has */
@@ -35,16 +33,12 @@ export function measuresOf(cells) {
 /** @param {MapState} map @param {Plan} plan @returns {CellState[]} */
 export function statesOf(map, plan) {
   const show = shownOf(map, plan);
-  return map.cells.map((cell) =>
-    plan.about === 'lies' ? lieState(cell, /** @type {Property} */ (show)) : runState(cell, show),
-  );
+  return map.cells.map((cell) => runState(cell, show));
 }
 
-/** @param {Plan} plan @param {string} show @returns {string} what the sentences call it */
-export function subjectName({ about }, show) {
-  if (about === 'lies') return t(`map-property-inline.${show}`);
-  return VERDICTS.includes(show) ? t(`map-verdict.${show}`) : capitalize(measureName(show));
-}
+/** @param {string} show @returns {string} what the sentences call it */
+export const subjectName = (show) =>
+  VERDICTS.includes(show) ? t(`map-verdict.${show}`) : capitalize(measureName(show));
 
 /** @param {string} name */
 export const measureName = (name) => t(`map-measure.${name}`);
@@ -55,24 +49,13 @@ function settingName(capabilities, key) {
   return has(own) ? t(own) : labelOf({ capabilities }, key);
 }
 
-const SIGNS = /** @type {const} */ ([
-  'theorem',
-  'exhausted',
-  'unbroken',
-  'some',
-  'most',
-  'vacuous',
-]);
-
-/** @param {CellState[]} states @param {Plan} plan @param {string} show @param {State} state */
-function legendOf(states, { about }, show, { preview }) {
+/** @param {CellState[]} states @param {State} state */
+function legendOf(states, { preview }) {
   const there = (/** @type {string} */ kind) => states.some((one) => one.kind === kind);
-  const kinds = about === 'lies' ? SIGNS.filter(there) : [];
   const [condition] = preview?.valid?.conditions ?? [];
   const id = `map-bound.${condition?.name.replace(/\W+/g, '-')}`;
   const bound = has(id) && t(id);
   return [
-    ...kinds.map((kind) => ({ sign: kind, text: t(`map-legend.${kind}`) })),
     ...(bound ? [{ sign: 'bound', text: bound }] : []),
     ...(there('error') ? [{ sign: 'error', text: t('map-legend.error') }] : []),
     ...(there('pending') ? [{ sign: 'pending', text: t('map-legend.pending') }] : []),
@@ -87,8 +70,8 @@ export function sceneOf(state, width, touch) {
   if (!plan || !preview?.valid || map.cells.length === 0 || width < 60) return null;
   const { capabilities } = preview.valid;
   const states = statesOf(map, plan);
-  const bounds = map.cells.map(boundOf);
-  const legend = legendOf(states, plan, shownOf(map, plan), state).filter(
+  const bounds = map.cells.map(({ outcome }) => outcome?.bound ?? null);
+  const legend = legendOf(states, state).filter(
     ({ sign }) => sign !== 'bound' || new Set(bounds).size > 1,
   );
   const [columns, rows] = [plan.across.values, plan.down.values];
@@ -117,7 +100,7 @@ export function sceneOf(state, width, touch) {
 export function cellDescriptions(state) {
   const plan = planShown(state);
   if (!plan) return [];
-  const [settings, what] = [cellsOf(plan), subjectName(plan, shownOf(state.map, plan))];
+  const [settings, what] = [cellsOf(plan), subjectName(shownOf(state.map, plan))];
   return statesOf(state.map, plan).map(
     (cell, index) => `${settingsText(settings[index])}. ${cellSentence(cell, what)}`,
   );
@@ -131,20 +114,16 @@ export function formatCompact(value) {
 }
 
 /** @param {CellState} cell @returns {string} the number inside the cell */
-export function cellLabel({ kind, share, mean, tried }) {
-  if (['some', 'most', 'share'].includes(kind)) return share ? formatShortPercent(share.share) : '';
+export function cellLabel({ kind, share, mean }) {
   if (kind === 'mean') return formatCompact(mean ?? 0);
-  return kind === 'exhausted' ? formatCompact(tried) : '';
+  return kind === 'share' && share ? formatShortPercent(share.share) : '';
 }
 
 /** @param {CellState} cell @param {string} what the property or the measure */
-export function cellSentence({ kind, tried, runs, share, mean, lies }, what) {
-  const violation = share && runs > 0 ? 'sampled' : 'violated';
-  return t(`map-cell.${kind === 'some' || kind === 'most' ? violation : kind}`, {
+export function cellSentence({ kind, runs, share, mean }, what) {
+  return t(`map-cell.${kind}`, {
     what,
     runs,
-    lies,
-    tried: kind === 'unbroken' ? tried + runs : tried,
     mean: formatCompact(mean ?? 0),
     ...(share && { ...share, ...formatShare(share) }),
   });

@@ -10,12 +10,10 @@ import {
   requestFor,
   seeded,
   SEEDS_MAX,
-  triesLies,
   valuesFor,
   variable,
   VERDICTS,
 } from '../../store/map.js';
-import { paramsOf, sameRun } from '../../trace/scenario.js';
 import { labelOf } from '../../ui/fields.js';
 import * as icons from '../../ui/icons.js';
 import { behaviourLine, fewHonestNote, programFault, settingsText } from '../../ui/many-runs.js';
@@ -28,7 +26,6 @@ import {
   measureName,
   measuresOf,
   planShown,
-  PROPERTIES,
   sceneOf,
   shownOf,
   statesOf,
@@ -38,7 +35,7 @@ import {
 /** @import { Algorithm, Bin, Outcome } from '../../pkg/types.js' */
 /** @import { MapState, State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { About, CellState, MapRequest, Plan } from '../../store/map.js' */
+/** @import { CellState, MapRequest, Plan } from '../../store/map.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
@@ -93,19 +90,8 @@ function formError({ across, down, seeds }) {
   return fits ? '' : t('map-no-seeds', { most: SEEDS_MAX });
 }
 
-/** @typedef {(alter: (request: MapRequest) => Partial<MapRequest>, change?: Partial<MapState>) =>
- * void} EditRequest
+/** @typedef {(alter: (request: MapRequest) => Partial<MapRequest>) => void} EditRequest
  *   changes the newest request, because two fields may change within one frame */
-
-/** @param {MapRequest} request @param {EditRequest} edit */
-function question(request, edit) {
-  const option = (/** @type {About} */ about) => html`<label><input type="radio" name="map-about"
-    value=${about} .checked=${request.about === about}
-    @change=${() => edit(() => ({ about }), { autoUpdate: true })}>
-    <span>${t(`map-about-name.${about}`)}</span></label>`;
-  return html`<fieldset class="segmented"><legend class="unseen">${t('map-about')}</legend>
-    ${option('lies')}${option('runs')}</fieldset>`;
-}
 
 /** @param {State} state @param {Plan} plan @param {(change: Partial<MapState>) => void} set */
 function shown(state, plan, set) {
@@ -115,17 +101,13 @@ function shown(state, plan, set) {
   const measures = measuresOf(state.map.cells);
   return html`<label class="map-field">${t('map-show')}<select class="field" data-show
       @change=${(/** @type {Event} */ event) => set({ show: inputValue(event) })}>
+    ${VERDICTS.map((name) => one(name, t(`map-verdict.${name}`)))}
     ${
-      plan.about === 'lies'
-        ? PROPERTIES.map((key) => one(key, t(`map-property.${key}`)))
-        : html`${VERDICTS.map((name) => one(name, t(`map-verdict.${name}`)))}
-        ${
-          measures.length > 0
-            ? html`<optgroup label=${t('map-measures')}>${measures.map((name) =>
-                one(name, measureName(name)),
-              )}</optgroup>`
-            : nothing
-        }`
+      measures.length > 0
+        ? html`<optgroup label=${t('map-measures')}>${measures.map((name) =>
+            one(name, measureName(name)),
+          )}</optgroup>`
+        : nothing
     }</select></label>`;
 }
 
@@ -154,10 +136,6 @@ function axis({ description, preview, map }, algorithm, side, edit) {
       @input=${(/** @type {Event} */ event) => change({ values: inputValue(event) })}></label>`;
 }
 
-/** @param {State} state @returns {string} the rule by which the generals of the map decide */
-const ruleOf = ({ map: { plan }, preview }) =>
-  (plan ? paramsOf(plan.base).rule : preview?.valid?.values.rule) ?? 'recursive';
-
 /** What the faulty did in the runs of a map, and the first error of a program.
  * @param {State} state @param {Plan} plan */
 function aboutRuns(state, plan) {
@@ -165,7 +143,7 @@ function aboutRuns(state, plan) {
     map: { cells },
     preview,
   } = state;
-  if (plan.about === 'lies' || !preview?.valid) return nothing;
+  if (!preview?.valid) return nothing;
   const at = cells.findIndex(({ fault }) => fault);
   const fault = cells[at]?.fault;
   const varies = [plan.across.key, plan.down.key].includes('adv');
@@ -181,9 +159,9 @@ export function tools(state, store, { drawMap }) {
   if (!algorithm) return nothing;
   const set = (/** @type {Partial<MapState>} */ change) => store.dispatch({ type: 'map', change });
   /** @type {EditRequest} */
-  const edit = (how, change) => {
+  const edit = (how) => {
     const now = requestFor(store.state().map.request, algorithm, state.preview?.valid);
-    set({ ...change, request: { ...now, ...how(now) } });
+    set({ request: { ...now, ...how(now) } });
   };
   const request = requestFor(map.request, algorithm, state.preview?.valid);
   const wrong = formError(request);
@@ -201,12 +179,8 @@ export function tools(state, store, { drawMap }) {
           ? t('map-slow')
           : '');
   return html`<h2 class="map-title">${t('map-title')}</h2>
-    <p class="small quiet">${triesLies(algorithm) ? `${t('map-rule', { rule: ruleOf(state) })} ` : ''}${t(
-      `map-intro.${request.about}`,
-    )}</p>
-    <div class="map-row">${triesLies(algorithm) ? question(request, edit) : nothing}${
-      plan ? shown(state, plan, set) : nothing
-    }</div>
+    <p class="small quiet">${t('map-intro')}</p>
+    <div class="map-row">${plan ? shown(state, plan, set) : nothing}</div>
     <details class="more map-settings"><summary>${t('map-settings')}</summary>
       <div class="map-axes">${axis(state, algorithm, 'across', edit)}${axis(
         state,
@@ -316,7 +290,6 @@ function showRun(store, commands, text) {
 
 /** @param {CellState} cell @param {Store} store @param {Commands} commands */
 function runButtons({ kind, shows, usual }, store, commands) {
-  const opened = shows !== null && sameRun(shows, store.state().scenario);
   const button = (
     /** @type {string} */ name,
     /** @type {string | null} */ text,
@@ -326,12 +299,6 @@ function runButtons({ kind, shows, usual }, store, commands) {
       ? nothing
       : html`<button class=${first ? 'primary' : ''} data-open=${first ? 'shows' : 'usual'}
         @click=${() => showRun(store, commands, text)}>${name}</button>`;
-  if (kind === 'some' || kind === 'most') {
-    if (shows === null) return html`<p class="small quiet">${t('map-too-long')}</p>`;
-    return opened
-      ? html`<p class="small" data-opened>${t('map-opened')}</p>`
-      : button(t('map-opens'), shows, true);
-  }
   if (kind === 'error') return button(t('map-opens'), shows, true);
   if (kind === 'mean') return button(t('map-opens-mean'), shows, true);
   if (kind !== 'share') return nothing;
@@ -389,18 +356,14 @@ export function card(store, commands) {
   const plan = planShown(state);
   const cell = plan && statesOf(state.map, plan)[state.map.selectedCell];
   if (!plan || !cell) return nothing;
-  const { outcome, worstCase } = state.map.cells[state.map.selectedCell];
-  const what = subjectName(plan, shownOf(state.map, plan));
+  const { outcome } = state.map.cells[state.map.selectedCell];
+  const what = subjectName(shownOf(state.map, plan));
   return html`<section class="map-card" aria-label=${settingsText(
     cellsOf(plan)[state.map.selectedCell],
   )}>
-    <h3>${settingsText(cellsOf(plan)[state.map.selectedCell])}${
-      worstCase && paramsOf(plan.base).rule !== 'flat'
-        ? html` <span class="quiet">${t('map-depth', { m: worstCase.m })}</span>`
-        : nothing
-    }</h3>
+    <h3>${settingsText(cellsOf(plan)[state.map.selectedCell])}</h3>
     <p data-cell-says>${cellSentence(cell, what)}</p>
-    ${plan.about === 'runs' ? fewHonestNote(cellsOf(plan)[state.map.selectedCell]) : nothing}
+    ${fewHonestNote(cellsOf(plan)[state.map.selectedCell])}
     <div class="map-ways">${runButtons(cell, store, commands)}</div>
-    ${outcome && plan.about === 'runs' ? histogram(outcome, store, commands) : nothing}</section>`;
+    ${outcome ? histogram(outcome, store, commands) : nothing}</section>`;
 }

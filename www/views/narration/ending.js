@@ -26,21 +26,33 @@ export function endingOf(run, compareRules = true) {
   if (isReplicatedLog(run.trace))
     return violation ? violationText(violation) : logText(run, run.trace.header.ticks);
   if (isCustom(run.trace)) return violation ? violationText(violation) : t('narration-over');
-  return votes ? voteEnding(run, votes, verdict) : generalsEnding(run, verdict, compareRules);
+  if (votes) return voteEnding(run, votes, verdict);
+  if (run.trace.header.capabilities.relays) return generalsEnding(run, verdict, compareRules);
+  return twoGeneralsEnding(run, verdict);
+}
+
+/** @param {Run} run @param {Verdict} verdict */
+function twoGeneralsEnding({ trace: { header }, report }, { agreement, validity }) {
+  if (agreement === 'undecided') return t('ending-generals.capped');
+  if (agreement === 'violated') return t('ending-generals.split');
+  const value = markedValue(
+    header,
+    report.decisions.find((_, id) => !header.bad.includes(id)) ?? null,
+  );
+  return t(validity === 'violated' ? 'ending-generals.no-receipt' : 'ending-generals.both', {
+    value,
+  });
 }
 
 /** @param {Run} run @param {Verdict} verdict @param {boolean} compareRules */
 function generalsEnding(run, { agreement, validity, termination }, compareRules) {
   const { header } = run.trace;
   const { decisions, plan = null, order = null } = run.report;
-  // The commander decides only if it waits for receipts.
   const loyal = [...decisions.keys()].filter(
-    (node) => !header.bad.includes(node) && (node !== header.commander || decisions[node] !== null),
+    (node) => !header.bad.includes(node) && node !== header.commander,
   );
   if (loyal.length === 0) return t('ending-generals.nobody');
   if (termination === 'capped') return t('ending-generals.capped');
-  if (Number(header.settings.receipts) > 0 && agreement === 'held' && plan !== order)
-    return t('ending-generals.no-receipt', markedOrders());
   const obedience =
     validity === 'violated' ? 'disobeyed' : validity === 'vacuous' ? 'traitor' : 'obeyed';
   return sentences(
@@ -56,7 +68,7 @@ function generalsEnding(run, { agreement, validity, termination }, compareRules)
 
 /**
  * What the first loyal general received, and the first one who decided otherwise. It is empty where
- * the votes are not the messages themselves: from OM(2) on, with receipts, and if some are missing.
+ * the votes are not the messages themselves: from OM(2) on, and if some are missing.
  * @param {Run} run @param {number[]} loyal
  */
 function receivedText({ trace: { header }, report }, loyal) {
@@ -67,7 +79,7 @@ function receivedText({ trace: { header }, report }, loyal) {
     return { node: nodeNamesOf(header).name(node), a, r };
   });
   const expected = m === 0 ? 1 : header.n - 1;
-  if (m > 1 || header.rounds > m + 1 || counts.some(({ a, r }) => a + r !== expected)) return '';
+  if (m > 1 || counts.some(({ a, r }) => a + r !== expected)) return '';
   const isTie = header.settings.tie !== 'first' && counts.some(({ a, r }) => a === r);
   return sentences(
     ...counts.map(({ node, a, r }) =>

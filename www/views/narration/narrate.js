@@ -286,7 +286,6 @@ function voteSummary(run, votes, tick) {
   const turn = turnText(run, votes, tick);
   if (turn) return turn;
   const { round, phase } = progressAt(run, votes, tick);
-  if (header.capabilities.relays && round > 1) return t('narration-relays');
   if (phase === 2) {
     const proposals = loyal
       .map((node) => votes.proposal(round, node))

@@ -65,8 +65,8 @@ function ownNarration(state, run, hint) {
  * @param {Valid} valid @param {Verdict} verdict
  * @returns {{ step: string, changes: Record<string, string | null> } | null}
  */
-export function nextStepOf({ n, m, bad, values, capabilities }, { agreement, validity }) {
-  if (!capabilities.commander || values.adv === 'scripted' || m === null) return null;
+export function nextStepOf({ n, m, bad, values }, { agreement, validity }) {
+  if (values.adv === 'scripted' || m === null) return null;
   const traitors = bad.length;
   if (agreement !== 'violated' && validity !== 'violated') {
     const changes = { t: String(traitors + 1), bad: null, t_pm: null };

@@ -43,9 +43,9 @@ const haveInboxes = (worlds) => worlds.every((one) => one.triangle);
 /** One verdict: validity if a loyal commander gives an order, and else agreement.
  * @param {ShownWorld} world */
 function mainVerdict({ run, tick, triangle }) {
-  const { bad, commander, settings } = run.trace.header;
+  const { bad, commander, capabilities } = run.trace.header;
   const isGenerals = triangle || commander !== null;
-  const isOrdered = isGenerals && !bad.includes(0) && !Number(settings.receipts);
+  const isOrdered = (triangle || capabilities.relays) && !bad.includes(0);
   const property = violationIn(run, tick) ?? (isOrdered ? 'validity' : 'agreement');
   const { status } = run.index.verdict(tick, property);
   if (status !== 'held' && status !== 'violated') return nothing;

@@ -83,7 +83,7 @@ export function votesPart(scene) {
   const { followedNode: node, run, trace, index } = scene;
   const { n, values, settings } = trace.header;
   if (node === null || !scene.generals) return nothing;
-  if (Number(settings.receipts)) return receipts(scene, node);
+  if (!trace.header.capabilities.relays) return receipts(scene, node);
   const hasTable = n <= GENERALS_MAX && hasSources(run);
   const other = hasTable && Number(settings.m) > 0 ? counterpartOf(run, node) : null;
   const { counts, decided } = countsOf(scene, node);

@@ -1,7 +1,7 @@
 //! The table of a sweep as CSV. The values come from `table`.
 
 use super::grid::Grid;
-use super::partial::verdicts;
+use super::sums::verdicts;
 use super::table::{Row, Share, Summary};
 use bivouac_protocols::MEASURES;
 use bivouac_protocols::protocol::rounding;

@@ -3,13 +3,12 @@
 use bivouac_protocols::protocol::Scenario;
 use bivouac_scenario::{Allowed, InputError, ParamType};
 use bivouac_sim::rng::{Purpose, draw};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::OnceLock;
 
 /// What is swept.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
     /// The scenario, in which each cell replaces the keys that vary.
     scenario: String,
@@ -17,12 +16,11 @@ pub struct Grid {
     axes: Vec<Axis>,
     /// How many seeds each cell runs.
     seeds: u64,
-    #[serde(skip)]
     cells: Vec<Cell>,
 }
 
 /// Keys that vary together, and the values they take in turn.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Axis {
     keys: Vec<String>,
     values: Vec<Vec<String>>,
@@ -49,7 +47,7 @@ pub struct Block {
     pub seeds: Range<u64>,
 }
 
-/// How many seeds a block has. The parts of a sweep are counted in blocks, so it must not change.
+/// How many seeds a block has.
 const BLOCK: u64 = 64;
 /// The most cells, and the most seeds of one.
 const CELLS_MAX: usize = 1_000_000;
@@ -65,16 +63,6 @@ impl Grid {
     pub fn new(scenario: &str, axes: &[String], seeds: u64) -> Result<Self, InputError> {
         let axes = axes.iter().map(|axis| read_axis(axis)).collect::<Result<Vec<_>, _>>()?;
         let grid = Self { scenario: unpacked_text(scenario), axes, seeds, cells: Vec::new() };
-        grid.with_cells()
-    }
-
-    /// A grid that was written as JSON.
-    ///
-    /// # Errors
-    /// A grid that could not have been written.
-    pub fn from_json(json: &serde_json::Value) -> Result<Self, InputError> {
-        let unreadable = |_| InputError::value("sweep", &json.to_string(), Allowed::Axis);
-        let grid: Self = serde_json::from_value(json.clone()).map_err(unreadable)?;
         grid.with_cells()
     }
 

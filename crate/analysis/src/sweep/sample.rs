@@ -2,8 +2,8 @@
 //! seed of the first run that shows it. Parts can be added in any order.
 
 use super::grid::{Block, Grid};
-use super::partial::{Histogram, Partial};
 use super::results;
+use super::sums::{Histogram, Sums};
 use super::table::{self, Share};
 use bivouac_protocols::protocol::Scenario;
 use bivouac_protocols::protocol::properties::conditions_hold;
@@ -19,7 +19,7 @@ const BARS_MAX: u64 = 12;
 /// Some runs: their sums, and which was the first of each kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sample {
-    sums: Partial,
+    sums: Sums,
     firsts: Firsts,
 }
 
@@ -108,19 +108,6 @@ pub fn sample(scenario: &str, seeds: Range<u64>) -> Sample {
     runs.fold(Sample::default(), |sample, (index, one)| sample.with(index, one.as_ref()))
 }
 
-/// The same, with another function that computes the result of a run.
-pub(crate) fn sample_by(
-    scenario: &str,
-    seeds: Range<u64>,
-    results: impl Fn(Scenario) -> Option<RunResult>,
-) -> Sample {
-    let grid = cell_of(scenario);
-    let runs = seeds.clone().zip(grid.scenarios(0, seeds));
-    runs.fold(Sample::default(), |sample, (index, run)| {
-        sample.with(index, run.and_then(&results).as_ref())
-    })
-}
-
 /// A grid of one cell. It has a seed for every number, however many runs there are.
 fn cell_of(scenario: &str) -> Grid {
     Grid::new(scenario, &[], 1).expect("a grid of one cell")
@@ -166,7 +153,7 @@ fn bound(text: &str) -> Option<bool> {
 
 impl Sample {
     fn with(mut self, index: u64, results: Option<&RunResult>) -> Self {
-        let mut one = Partial::default();
+        let mut one = Sums::default();
         one.add(index, results);
         self.firsts.note(index, &one);
         self.sums.merge(&one);
@@ -188,7 +175,7 @@ impl Sample {
 }
 
 impl Firsts {
-    fn note(&mut self, index: u64, one: &Partial) {
+    fn note(&mut self, index: u64, one: &Sums) {
         for name in one.verdicts.keys() {
             least(self.verdicts.entry(name.clone()), index);
         }

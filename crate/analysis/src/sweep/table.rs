@@ -1,7 +1,7 @@
 //! The table of a sweep: shares with their intervals, distributions with their quantiles.
 
 use super::grid::Grid;
-use super::partial::{Histogram, Partial};
+use super::sums::{Histogram, Sums};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -89,7 +89,7 @@ impl Row {
 
 impl Share {
     /// The share of a verdict; 0 if no run has it.
-    pub(super) fn of(verdict: &str, sums: &Partial) -> Self {
+    pub(super) fn of(verdict: &str, sums: &Sums) -> Self {
         let count = |name: &str| sums.verdicts.get(name).copied().unwrap_or(0);
         Self::with_interval(count(verdict), judged(verdict, sums.runs - sums.errors, count))
     }
@@ -138,7 +138,7 @@ impl Summary {
 }
 
 /// The table of a grid, from the sums of its cells.
-pub fn rows(grid: &Grid, sums: &[Partial]) -> Vec<Row> {
+pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
     grid.cells()
         .iter()
         .zip(sums)

@@ -74,38 +74,6 @@ pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()
     Ok(())
 }
 
-pub(super) fn junit(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
-    writeln!(out, r#"<?xml version="1.0" encoding="UTF-8"?>"#)?;
-    writeln!(out, "<testsuites>")?;
-    for it in submissions {
-        let (file, tests, failures) = (xml(&it.file), it.cases.len(), it.failed().count());
-        writeln!(out, r#"  <testsuite name="{file}" tests="{tests}" failures="{failures}">"#)?;
-        writeln!(out, "    <properties>")?;
-        for (name, value) in [("points", it.points()), ("max_points", it.max_points())] {
-            writeln!(out, r#"      <property name="{name}" value="{value}"/>"#)?;
-        }
-        writeln!(out, "    </properties>")?;
-        for case in &it.cases {
-            write!(out, r#"    <testcase classname="{file}" name="{}">"#, xml(&case.title()))?;
-            if !case.has_passed() {
-                let message = xml(case.feedback.lines().next().unwrap_or_default());
-                let text = xml(&case.with_replay());
-                write!(out, r#"<failure message="{message}">{text}</failure>"#)?;
-            }
-            writeln!(out, "</testcase>")?;
-        }
-        writeln!(out, "  </testsuite>")?;
-    }
-    writeln!(out, "</testsuites>")
-}
-
-/// Escapes a text without control characters. XML has no way to write U+FFFE and U+FFFF.
-fn xml(text: &str) -> String {
-    let entities = [('&', "&amp;"), ('<', "&lt;"), ('>', "&gt;"), ('"', "&quot;")];
-    let text = text.replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}");
-    entities.iter().fold(text, |text, (sign, entity)| text.replace(*sign, entity))
-}
-
 pub(super) fn gradescope(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     let test = |it: &GradedCase| {
         json!({

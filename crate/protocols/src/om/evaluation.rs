@@ -11,7 +11,7 @@
 //! receivers resolve what he sent, whatever the traitors do.
 
 use super::bit_counters::BitCounters;
-use super::lies::{Lies, ReceiverMasks, ScenarioLies};
+use super::lies::{Lies, ReceiverMasks};
 use super::params::{OmConfig, Rule, Tie};
 use super::{COMMANDER, messages};
 use crate::protocol::Scenario;
@@ -51,14 +51,14 @@ impl Evaluation {
 /// The result of a scenario's run; `None` if the scenario is not accepted.
 pub fn evaluate(scenario: &Scenario) -> Option<Evaluation> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.messages() <= MESSAGES_MAX)?;
-    Some(evaluator.evaluate(&ScenarioLies::new(scenario)))
+    Some(evaluator.evaluate(&Lies::new(scenario)))
 }
 
-/// What the loyal lieutenants decide by a rule; `None` for the others. `None` for all if the
+/// What the loyal lieutenants decide by OM(m); `None` for the others. `None` for all if the
 /// scenario is not accepted, or if its [`Evaluator::cost`] is above `cost_max`.
-pub fn decisions(scenario: &Scenario, rule: Rule, cost_max: u128) -> Option<Vec<Option<Value>>> {
-    let evaluator = Evaluator::new(scenario).filter(|it| it.cost(rule) <= cost_max)?;
-    let attackers = evaluator.loyal_attackers(rule, &ScenarioLies::new(scenario));
+pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value>>> {
+    let evaluator = Evaluator::new(scenario).filter(|it| it.cost() <= cost_max)?;
+    let attackers = Walk { evaluator, lies: &Lies::new(scenario), counter: &mut Pruned }.run();
     Some(evaluator.decisions(attackers, evaluator.loyal_lieutenants()))
 }
 
@@ -68,9 +68,9 @@ pub struct Evaluator {
     /// How many generals there are, the commander included.
     n: u32,
     /// How many times reports are relayed.
-    pub(super) m: u32,
+    m: u32,
     /// Whether the order is ATTACK.
-    pub(super) attack: bool,
+    attack: bool,
     /// The traitors.
     traitors: u64,
     tie: Tie,
@@ -92,20 +92,20 @@ impl Evaluator {
     }
 
     /// All but the commander.
-    pub(super) fn lieutenants(&self) -> u64 {
+    fn lieutenants(&self) -> u64 {
         u64::MAX >> (64 - self.n) & !(1 << COMMANDER)
     }
 
-    pub(super) fn loyal_lieutenants(&self) -> u64 {
+    fn loyal_lieutenants(&self) -> u64 {
         self.lieutenants() & !self.traitors
     }
 
-    pub(super) fn is_traitor(&self, id: NodeId) -> bool {
+    fn is_traitor(&self, id: NodeId) -> bool {
         self.traitors >> id & 1 == 1
     }
 
     /// Whether Lemma 1 holds for a loyal general who sends to the generals `to`.
-    pub(super) fn settles(&self, to: u64) -> bool {
+    fn settles(&self, to: u64) -> bool {
         self.tolerates((to & self.traitors).count_ones())
     }
 
@@ -114,21 +114,17 @@ impl Evaluator {
     }
 
     /// How many messages there are, silence included.
-    pub(super) fn messages(&self) -> u128 {
+    fn messages(&self) -> u128 {
         messages(self.n.into(), self.m.into()).unwrap_or(u128::MAX)
     }
 
     /// The same for one round. The first is 1.
-    pub(super) fn messages_in(&self, round: u32) -> u64 {
+    fn messages_in(&self, round: u32) -> u64 {
         (1..=round).map(|hops| u64::from(self.n - hops)).product()
     }
 
-    /// What the decisions of the loyal take: the paths that are not pruned, or all messages for the
-    /// flat count.
-    pub fn cost(&self, rule: Rule) -> u128 {
-        if rule == Rule::Flat {
-            return self.messages();
-        }
+    /// What the decisions of the loyal take: the paths that are not pruned.
+    pub fn cost(&self) -> u128 {
         let traitors = (self.traitors & self.lieutenants()).count_ones();
         if !self.is_traitor(COMMANDER) && self.tolerates(traitors) {
             return 1;
@@ -158,9 +154,9 @@ impl Evaluator {
 
     /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`.
     #[inline]
-    pub(super) fn sent(
+    fn sent(
         &self,
-        lies: &impl Lies,
+        lies: &Lies,
         before: Option<&Path>,
         sender: NodeId,
         attack: bool,
@@ -173,17 +169,8 @@ impl Evaluator {
         }
     }
 
-    /// The loyal lieutenants that decide ATTACK by a rule.
-    pub(super) fn loyal_attackers(&self, rule: Rule, lies: &impl Lies) -> u64 {
-        let attackers = match rule {
-            Rule::Recursive => Walk { evaluator: *self, lies, counter: &mut Pruned }.run(),
-            Rule::Flat => self.flat_attackers(lies, &self.evaluate(lies).heard),
-        };
-        attackers & self.loyal_lieutenants()
-    }
-
     /// Evaluates and counts all messages.
-    fn evaluate(&self, lies: &impl Lies) -> Evaluation {
+    fn evaluate(&self, lies: &Lies) -> Evaluation {
         let mut counts = Counts::new();
         let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
         let rounds = 1..=self.m + 1;
@@ -202,7 +189,7 @@ impl Evaluator {
     }
 
     /// The generals that decide ATTACK if every report counts as a vote.
-    fn flat_attackers(&self, lies: &impl Lies, heard: &[[u64; 2]]) -> u64 {
+    fn flat_attackers(&self, lies: &Lies, heard: &[[u64; 2]]) -> u64 {
         let on_tie = match self.tie {
             Tie::First => self.sent(lies, None, COMMANDER, self.attack, self.lieutenants()).attack,
             Tie::Retreat => 0,
@@ -224,13 +211,13 @@ impl Evaluator {
 /// One pass over the paths. In its methods, `to` are the generals that are not on the path, and
 /// `heard` those of them that received ATTACK along it. If paths are pruned, the result is right
 /// only for the generals in `wanted`.
-struct Walk<'a, L, C> {
+struct Walk<'a, C> {
     evaluator: Evaluator,
-    lies: &'a L,
+    lies: &'a Lies<'a>,
     counter: &'a mut C,
 }
 
-impl<L: Lies, C: Counter> Walk<'_, L, C> {
+impl<C: Counter> Walk<'_, C> {
     /// The lieutenants that decide ATTACK by OM(m).
     fn run(&mut self) -> u64 {
         let om = self.evaluator;

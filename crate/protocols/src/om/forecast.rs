@@ -1,12 +1,10 @@
 //! Facts about a run that may be too large to carry out: how many reports its generals receive,
-//! what they decide, and the messages along one path.
+//! and what they decide.
 
 use super::COMMANDER;
-use super::bit_counters::set_bits;
 use super::evaluation::{self, Evaluator};
-use super::lies::{ScenarioLies, extended};
-use super::params::{OmConfig, Rule, Tie};
-use crate::protocol::analyses::{Forecast, HeardCounts, LoyalDecisions, PathMessage, PathMessages};
+use super::params::{OmConfig, Tie};
+use crate::protocol::analyses::{Forecast, HeardCounts, LoyalDecisions};
 use crate::protocol::report::{Answer, names};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{Scenario, properties};
@@ -15,8 +13,6 @@ use bivouac_sim::{NodeId, Value};
 
 /// The most paths that are evaluated while somebody types.
 const PATHS_MAX: u128 = 1 << 18;
-/// The most messages that are numbered.
-const NUMBERS_MAX: u128 = 1 << 63;
 
 /// What one general receives and decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,8 +102,8 @@ fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
 
 /// What the loyal decide; `None` if too many paths would have to be evaluated.
 pub(super) fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
-    let paths = Evaluator::new(scenario)?.cost(Rule::Recursive);
-    let decisions = evaluation::decisions(scenario, Rule::Recursive, PATHS_MAX)?;
+    let paths = Evaluator::new(scenario)?.cost();
+    let decisions = evaluation::decisions(scenario, PATHS_MAX)?;
     Some(LoyalDecisions {
         agreement: properties::agreement(scenario, &decisions),
         validity: properties::validity(scenario, &decisions),
@@ -116,64 +112,10 @@ pub(super) fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
     })
 }
 
-/// The messages along a path; `None` if the scenario has no such path or is not accepted.
-///
-/// They follow from the order and the path alone, because lies are drawn by path. The messages of a
-/// round are numbered by their paths, then by their receivers.
-pub(super) fn path_messages(scenario: &Scenario, path: &[NodeId]) -> Option<PathMessages> {
-    let om = Evaluator::new(scenario).filter(|om| om.messages() <= NUMBERS_MAX)?;
-    let round = path.len() as u32;
-    if path.first() != Some(&COMMANDER) || round > om.m + 1 || scenario.n == 1 {
-        return None;
-    }
-    let lies = ScenarioLies::new(scenario);
-    let (mut hops, mut to) = (extended(None, COMMANDER), om.lieutenants());
-    let mut heard = Some(scenario.config::<OmConfig>().order);
-    let mut sent = om.sent(&lies, None, COMMANDER, om.attack, to);
-    let mut earlier_messages = 0;
-    for &relay in &path[1..] {
-        let rank = set_bits(to).position(|id| id == relay)?;
-        to &= !(1 << relay);
-        earlier_messages = (earlier_messages + rank as u64) * u64::from(to.count_ones());
-        heard = sent.get(relay);
-        sent = om.sent(&lies, Some(&hops), relay, heard == Some(ATTACK), to);
-        hops = hops.then(relay);
-    }
-    let name = |value: Option<Value>| value.map(|value| scenario.alphabet().name(value));
-    Some(PathMessages {
-        path: path.to_vec(),
-        heard: name(heard),
-        rows: set_bits(to).map(|to| PathMessage { to, says: name(sent.get(to)) }).collect(),
-        messages: om.messages_in(round).to_string(),
-        first: (earlier_messages + 1).to_string(),
-        goes_on: round <= om.m,
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::protocol::properties::Agreement;
-
-    fn messages_along(text: &str, path: &[NodeId]) -> Option<PathMessages> {
-        path_messages(&Scenario::parse(text).expect("a valid text"), path)
-    }
-
-    #[test]
-    fn the_messages_along_any_path_of_a_run_with_175_million_are_known() {
-        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=flip&order=a";
-        let order = messages_along(text, &[0]).expect("the commander's messages");
-        assert_eq!((order.heard, order.rows.len()), (Some("a"), 18));
-        assert!(order.rows.iter().all(|row| row.says == Some("r")), "a flipped order");
-        let deep = messages_along(text, &[0, 3, 15, 7, 14, 1, 2]).expect("the last round");
-        assert_eq!((deep.rows.len(), deep.messages.as_str()), (12, "160392960"));
-        // The commander flipped it, and so did two traitors on the path.
-        assert_eq!((deep.heard, deep.goes_on), (Some("r"), false));
-        assert!(deep.rows.iter().all(|row| row.says == Some("r")));
-        for wrong in [&[][..], &[1], &[0, 0], &[0, 19], &[0, 1, 2, 3, 4, 5, 6, 7]] {
-            assert!(messages_along(text, wrong).is_none(), "{wrong:?}");
-        }
-    }
 
     #[test]
     fn the_decisions_of_the_loyal_need_few_paths() {

@@ -74,7 +74,7 @@ pub fn generals(scenario: &Scenario) -> Vec<General> {
 /// How many rounds of messages a scenario has.
 pub fn rounds(scenario: &Scenario) -> Round {
     let om: &OmConfig = scenario.config();
-    (om.m + om.receipts) as Round + 1
+    om.m as Round + 1
 }
 
 impl Node for General {

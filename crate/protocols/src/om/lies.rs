@@ -3,33 +3,11 @@
 use super::bit_counters::set_bits;
 use crate::protocol::Scenario;
 use crate::protocol::scenario::Strategy;
-use bivouac_scenario::{ATTACK, Lie, RETREAT};
+use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::adversary::{Adversary, Script};
 use bivouac_sim::message_key::{MessageKey, Path};
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::{NodeId, Value};
-
-/// What the traitors send.
-pub(super) trait Lies {
-    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
-    /// commander has it from nobody.
-    fn sent(&self, before: Option<&Path>, sender: NodeId, attack: bool, to: u64) -> ReceiverMasks;
-
-    /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
-    /// one that has ATTACK; `None` if it depends on the path.
-    fn last_round(&self) -> Option<[u64; 2]>;
-}
-
-/// The path along which `sender` sends what it has from the path `before`.
-#[inline]
-pub(super) fn extended(before: Option<&Path>, sender: NodeId) -> Path {
-    before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender))
-}
-
-/// The lie that the message along a path has this value.
-pub(super) fn lie(path: Path, to: NodeId, says: Option<Value>) -> Lie {
-    Lie { key: MessageKey::Path(path), to, says }
-}
 
 /// The messages to a set of receivers. A receiver in neither mask gets RETREAT.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -43,18 +21,12 @@ pub(super) struct ReceiverMasks {
 impl ReceiverMasks {
     /// The same messages, to these receivers only.
     #[must_use]
-    pub(super) fn among(self, to: u64) -> Self {
+    fn among(self, to: u64) -> Self {
         Self { attack: self.attack & to, silence: self.silence & to }
     }
 
-    /// The message to one receiver; `None` for silence.
-    pub(super) fn get(self, receiver: NodeId) -> Option<Value> {
-        let value = if self.attack >> receiver & 1 == 1 { ATTACK } else { RETREAT };
-        (self.silence >> receiver & 1 == 0).then_some(value)
-    }
-
     /// Replaces the message to one receiver.
-    pub(super) fn set(&mut self, receiver: NodeId, value: Option<Value>) {
+    fn set(&mut self, receiver: NodeId, value: Option<Value>) {
         let others = self.among(!(1 << receiver));
         self.attack = others.attack | u64::from(value == Some(ATTACK)) << receiver;
         self.silence = others.silence | u64::from(value.is_none()) << receiver;
@@ -82,13 +54,13 @@ enum Choice {
 
 /// The strategy and the script of a scenario of at most 64 generals.
 #[derive(Debug)]
-pub(super) struct ScenarioLies<'a> {
+pub(super) struct Lies<'a> {
     adversary: Adversary,
     script: &'a Script,
     choice: Choice,
 }
 
-impl<'a> ScenarioLies<'a> {
+impl<'a> Lies<'a> {
     pub(super) fn new(scenario: &'a Scenario) -> Self {
         let adversary = scenario.adversary();
         let all = u64::MAX >> (64 - scenario.n);
@@ -104,12 +76,18 @@ impl<'a> ScenarioLies<'a> {
         };
         Self { adversary, script: &scenario.adversary_config.script, choice }
     }
-}
 
-impl Lies for ScenarioLies<'_> {
+    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
+    /// commander has it from nobody.
     #[inline]
-    fn sent(&self, before: Option<&Path>, sender: NodeId, attack: bool, to: u64) -> ReceiverMasks {
-        let path = || extended(before, sender);
+    pub(super) fn sent(
+        &self,
+        before: Option<&Path>,
+        sender: NodeId,
+        attack: bool,
+        to: u64,
+    ) -> ReceiverMasks {
+        let path = || before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender));
         let mut masks = match &self.choice {
             Choice::ByValue(masks) => masks[usize::from(attack)].among(to),
             Choice::Drawn(draw, receivers) => {
@@ -133,8 +111,10 @@ impl Lies for ScenarioLies<'_> {
         masks
     }
 
+    /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
+    /// one that has ATTACK; `None` if it depends on the path.
     #[inline]
-    fn last_round(&self) -> Option<[u64; 2]> {
+    pub(super) fn last_round(&self) -> Option<[u64; 2]> {
         match &self.choice {
             Choice::ByValue(masks) if self.script.is_empty() => {
                 Some(masks.map(|masks| masks.attack))

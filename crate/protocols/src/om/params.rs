@@ -1,6 +1,5 @@
 //! The parameters of oral messages, and which lies its messages can carry.
 
-use super::receipts::RECEIPTS_MAX;
 use crate::protocol::{Config, Participants, purposes};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Required, Value};
 use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
@@ -22,8 +21,6 @@ pub struct OmConfig {
     pub rule: Rule,
     /// The decision if the flat count is a tie.
     pub tie: Tie,
-    /// How many receipts follow the order; only between two generals.
-    pub receipts: u32,
 }
 
 choice! {
@@ -73,8 +70,6 @@ pub(super) const PARAMS: &[Param] = &[
     param("order", Algorithm, choice(Order::NAMES), Value("a")),
     param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")),
     param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")),
-    param("receipts", Algorithm, ParamType::Int { min: 0, max: RECEIPTS_MAX }, Value("0"))
-        .unit("messages"),
     param("adv", Generals, choice(STRATEGIES), Value("retreat")),
     param("say", Generals, ParamType::Paths, Nothing),
     param("messengers", Network, choice(&["own", "each"]), Value("own")),
@@ -86,9 +81,6 @@ pub(super) const PARAMS: &[Param] = &[
 pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -> Config {
     let deepest = participants.n.saturating_sub(2);
     reader.at_most("m", (0, deepest), "n - 2");
-    if participants.n != 2 {
-        reader.only_with("receipts", &["n=2".into()]);
-    }
     let m = reader.optional_int("m").map(|m| m as u32);
     Config::new(OmConfig {
         m: m.unwrap_or(deepest.min(participants.faulty.len() as u32)),
@@ -101,7 +93,6 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
         },
         rule: Rule::named(reader.word("rule")),
         tie: Tie::named(reader.word("tie")),
-        receipts: reader.int("receipts") as u32,
     })
 }
 

@@ -37,7 +37,6 @@ impl PaymentVotes for Votes {
             order: RETREAT,
             rule: Rule::Recursive,
             tie: Tie::Retreat,
-            receipts: 0,
         })
     }
 

@@ -8,8 +8,8 @@ use crate::protocol::report::{Answer, Generals, Measures, Verdict};
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{ProtocolReport, Scenario, properties};
 use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::Value;
 use bivouac_sim::trace::Trace;
-use bivouac_sim::{Round, Value};
 
 /// The report on a finished run.
 pub(super) fn report(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
@@ -33,7 +33,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
     let answer = |rule: fn(&Answers) -> Option<Value>| {
         let mut values: Vec<_> =
             answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
-        values[COMMANDER as usize] = decisions[COMMANDER as usize];
+        values[COMMANDER as usize] = None;
         Answer::of(scenario, &values)
     };
     Generals {
@@ -65,18 +65,5 @@ pub(super) fn result(scenario: &Scenario, evaluation: &Evaluation) -> RunResult 
         rounds: evaluation.rounds,
         sent: evaluation.sent,
         measures: measures(heard(ATTACK), heard(RETREAT)),
-    }
-}
-
-/// The result of a run of which only the decisions are known. Its traitors are not silent.
-pub(super) fn result_of_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> RunResult {
-    let m = scenario.config::<OmConfig>().m;
-    let sent = super::messages(scenario.n.into(), m.into()).unwrap_or(u128::MAX);
-    RunResult {
-        verdict: Ok(Verdict::of(scenario, decisions)),
-        generals: None,
-        rounds: m as Round + 1,
-        sent: u64::try_from(sent).unwrap_or(u64::MAX),
-        measures: Measures::new(),
     }
 }

@@ -3,7 +3,6 @@
 
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::{OmConfig, Tie};
-use super::receipts::counted_path;
 use crate::protocol::Scenario;
 use crate::protocol::analyses::{Count, Level, Reply, ReportTree, Tally};
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -24,7 +23,7 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answer
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
-    for_each_report((om, trace), t, |node, path, report| {
+    for_each_report(trace, t, |node, path, report| {
         trees[node as usize].record(path, report);
     });
     let answers =
@@ -53,7 +52,7 @@ pub(super) fn reply(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -
 fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree {
     let om: &OmConfig = scenario.config();
     let mut tree = EigTree::new(scenario.n, om.m, node);
-    for_each_report((om, trace), t, |other, path, report| {
+    for_each_report(trace, t, |other, path, report| {
         if other == node {
             tree.record(path, report);
         }
@@ -63,16 +62,7 @@ fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree
 
 /// Calls `record` for each report that reached a general up to tick `t`, and for each silence that
 /// one noticed.
-fn for_each_report(
-    (om, trace): (&OmConfig, &Trace),
-    t: Tick,
-    mut record: impl FnMut(NodeId, &[u16], Received),
-) {
-    let mut record = |node: NodeId, path: &[u16], report| {
-        if let Some(path) = counted_path(om, path) {
-            record(node, path, report);
-        }
-    };
+fn for_each_report(trace: &Trace, t: Tick, mut record: impl FnMut(NodeId, &[u16], Received)) {
     let rows = trace.rows();
     let until = rows.time.partition_point(|time| time <= t);
     for row in (0..until).filter(|&row| rows.kind[row] == EventKind::ARRIVE.0) {
@@ -90,7 +80,7 @@ pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: Nod
     let tie = om.tie;
     let tree = tree_at(scenario, trace, t, node);
     let votes = tree.resolved_levels();
-    let messages = messages(om, &tree, trace, (t, node));
+    let messages = messages(&tree, trace, (t, node));
     let complete = complete(&tree);
     let (pivotal, alone) = pivots(&tree, &votes);
     let flat = FlatPivots::of(&tree, tie);
@@ -139,19 +129,14 @@ fn other(value: Value) -> Value {
 }
 
 /// The message that came along each path up to tick `t`.
-fn messages(
-    om: &OmConfig,
-    tree: &EigTree,
-    trace: &Trace,
-    (t, node): (Tick, NodeId),
-) -> Vec<Vec<Option<u32>>> {
+fn messages(tree: &EigTree, trace: &Trace, (t, node): (Tick, NodeId)) -> Vec<Vec<Option<u32>>> {
     let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
     let rows = trace.rows();
     let until = rows.time.partition_point(|time| time <= t);
     for row in 0..until {
         let arrives = rows.kind[row] == EventKind::ARRIVE.0 && rows.node[row] == node;
-        let path = arrives.then(|| trace.path(rows.message[row]));
-        if let Some(path) = path.and_then(|path| counted_path(om, path)) {
+        if arrives {
+            let path = trace.path(rows.message[row]);
             found[path.len() - 1][tree.index(path)].get_or_insert(rows.message[row]);
         }
     }

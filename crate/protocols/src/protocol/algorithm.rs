@@ -25,9 +25,9 @@ pub struct Algorithm {
     pub speed: Speed,
     /// Its steps. An event belongs to the first one that fits it.
     pub steps: &'static [AlgorithmStep],
-    /// The names of the analyses that not every algorithm has.
-    #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
-    pub analyses: Analyses,
+    /// The analyses that not every algorithm has.
+    #[serde(skip)]
+    pub(crate) analyses: Analyses,
 }
 
 /// What kind of run a scenario makes.
@@ -38,7 +38,7 @@ pub struct Algorithm {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Capabilities {
-    /// Node 0 is a commander. The others pass his order on and are to obey it.
+    /// The nodes are generals, and node 0 is their commander.
     pub commander: bool,
     /// Peers hold values and vote about them in rounds.
     pub votes: bool,
@@ -50,8 +50,7 @@ pub struct Capabilities {
     pub editable: bool,
     /// All vote at the same time, and nobody sends a message of the next round before that.
     pub synchronous: bool,
-    /// In round 2, peers pass on what they heard. The phase of such a message is the id of the peer
-    /// whose value it says, plus one.
+    /// Generals pass the order on as in OM(m). Each message has the path that the order took.
     pub relays: bool,
     /// An observer ends the run; no node decides by itself.
     pub observer: bool,

@@ -251,7 +251,7 @@ fn header(
         clients: scenario.clients,
         capabilities: scenario.capabilities(),
         complete: scenario.graph == Graph::Complete,
-        commander: command.map(|command| command.commander),
+        commander: scenario.capabilities().commander.then_some(0),
         bad: faulty(scenario, trace),
         traitors: scenario.faulty.clone(),
         interventions: trace.details().to_vec(),

@@ -44,7 +44,7 @@ pub enum Termination {
     Capped,
 }
 
-/// The loyal participants that have to decide: a commander does only if he waits for receipts.
+/// The loyal participants that have to decide.
 pub fn deciders(scenario: &Scenario) -> impl Iterator<Item = NodeId> + '_ {
     (0..scenario.n).filter(move |&node| {
         scenario.is_honest(node) && scenario.protocol.must_decide(scenario, node)

@@ -384,10 +384,7 @@ impl ProtocolReport {
 
 /// The round in which the last loyal node decided; `None` if one did not, or if there are no
 /// rounds.
-pub(crate) fn rounds_until_decided(
-    scenario: &Scenario,
-    decided: &[Option<(Value, Round)>],
-) -> Option<Round> {
+fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
     let rounds: Option<Vec<Round>> = properties::deciders(scenario).map(round).collect();
     rounds?.into_iter().max().filter(|&last| last > 0)

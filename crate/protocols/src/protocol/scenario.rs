@@ -166,13 +166,6 @@ impl Scenario {
         self.settings.canonical()
     }
 
-    /// The canonical text without these keys.
-    pub(crate) fn text_without(&self, keys: &[&str]) -> String {
-        let text = self.text();
-        let stays = |pair: &&str| !keys.contains(&pair.split('=').next().unwrap_or_default());
-        text.split('&').filter(stays).collect::<Vec<_>>().join("&")
-    }
-
     /// All keys that have a value, with the value as text: given, by default, or derived from
     /// others.
     pub fn values_by_key(&self) -> BTreeMap<&'static str, String> {
@@ -258,11 +251,6 @@ impl Scenario {
         scenario.faulty.sort_unstable();
         scenario.faulty.dedup();
         scenario
-    }
-
-    /// Its interventions as the text has them.
-    pub(crate) fn schedule_text(&self) -> String {
-        self.settings.get("do").map_or_else(String::new, |setting| setting.text())
     }
 
     /// The participants that its interventions would make faulty.

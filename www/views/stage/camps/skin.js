@@ -192,8 +192,8 @@ function drawNodes(pen, frame) {
   drawEmptyRiders(pen, frame);
 }
 
-/** @param {Scene} scene */
-const hasReceipts = ({ trace }) => Number(trace.header.settings.receipts) > 0;
+/** Generals who do not pass the order on confirm it. @param {Scene} scene */
+const hasReceipts = ({ trace }) => !trace.header.capabilities.relays;
 
 /** Two generals count no votes, and the inbox of a followed general replaces the tallies.
  * @param {Scene} scene */

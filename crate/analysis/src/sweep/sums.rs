@@ -10,7 +10,7 @@ pub(crate) type Histogram = BTreeMap<u64, u64>;
 
 /// The sums of some runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Partial {
+pub struct Sums {
     /// How many runs there were.
     pub runs: u64,
     /// How many runs were not possible: the scenario is not valid, or too large.
@@ -58,14 +58,14 @@ pub fn verdicts() -> impl Iterator<Item = &'static str> {
     by_rule.chain(OF_THE_END).chain(OF_PLANS)
 }
 
-impl Partial {
+impl Sums {
     /// The sums of consecutive runs, of which the first has this number.
-    pub(super) fn of(first: u64, results: &[Option<RunResult>]) -> Self {
-        let mut partial = Self::default();
+    pub fn of(first: u64, results: &[Option<RunResult>]) -> Self {
+        let mut sums = Self::default();
         for (index, result) in (first..).zip(results) {
-            partial.add(index, result.as_ref());
+            sums.add(index, result.as_ref());
         }
-        partial
+        sums
     }
 
     /// Adds the run with this number; `None` stands for one that was not possible.

@@ -1,0 +1,27 @@
+//! The threads on which `sweep`, `check` and `grade` work.
+
+use clap::value_parser;
+use std::io;
+
+/// The stack of a thread. Programs may recurse as deeply as on the main thread.
+const STACK_BYTES: usize = 16 << 20;
+
+/// The option `--threads`.
+#[derive(clap::Args)]
+pub(crate) struct Threads {
+    /// How many threads; by default one for each core. The result does not depend on it.
+    #[arg(long, allow_negative_numbers = true, value_parser = value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+}
+
+impl Threads {
+    /// Starts the threads of all parallel iterators.
+    ///
+    /// # Errors
+    /// The system refuses a thread.
+    pub(crate) fn start(&self) -> io::Result<()> {
+        // With 0, rayon counts the cores.
+        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.threads.map_or(0, usize::from));
+        pool.stack_size(STACK_BYTES).build_global().map_err(io::Error::other)
+    }
+}

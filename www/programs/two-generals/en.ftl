@@ -1,0 +1,10 @@
+about-two-generals = Two generals
+    .summary = The commander sends its order. Then the two generals confirm each message with a
+        receipt, one in each [round]. A general retreats if a message for it is missing.
+    .guarantee-1 = [agreement:Agreement]: Both generals decide the same.
+    .assumption-1 = No message is lost. If the last one is, one general attacks alone. No number of
+        receipts prevents that.
+
+card-two-generals-fails = Two generals
+    .text = Both are loyal, but the last receipt is lost. Its sender cannot know that, and attacks
+        alone.
