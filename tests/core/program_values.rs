@@ -128,7 +128,7 @@ fn liars_and_faults_change_values() {
 /// Node 1 sends this value to node 0, which prints it.
 fn received(value: &str, settings: &str) -> Vec<String> {
     let program = format!(
-        "import dataclasses, enum, fractions
+        "import dataclasses, enum
 @dataclasses.dataclass
 class Vote: term: int; choice: str
 class Seen(enum.Flag): ECHO = 1; READY = 2
@@ -154,7 +154,6 @@ fn the_value_of_a_message_is_any_data() {
         assert_eq!(received(value, ""), [value]);
     }
     assert_eq!(received("Seen.ECHO | Seen.READY", ""), ["<Seen.ECHO|READY: 3>"]);
-    assert_eq!(received("fractions.Fraction(2, 6)", ""), ["Fraction(1, 3)"]);
     assert_eq!(received("me.sign(['a'])", ""), ["['a']"]);
 }
 

@@ -47,8 +47,6 @@ pub(crate) struct Function {
     pub(crate) parameters: Vec<Parameter>,
     pub(crate) body: Vec<Statement>,
     pub(crate) decorators: Vec<Expression>,
-    /// Whether it is an `async def`: a generator function whose result is wrapped in a coroutine.
-    pub(crate) is_async: bool,
     /// Its variables by slot; the parameters come first. The parser lists those that are bound by
     /// other means than an assignment statement, and the resolver adds the rest.
     pub(crate) variables: Vec<Arc<str>>,

@@ -196,7 +196,7 @@ impl<'a> Evaluator<'a> {
                 return self.with_statement(manager, target.as_ref(), body, frame);
             }
             StatementKind::Generator(number, _) => {
-                return self.new_generator(*number, frame).map(Flow::Return);
+                return Ok(Flow::Return(self.new_generator(*number, frame)));
             }
             StatementKind::Yield(_) => unreachable!("only the body of a generator has it"),
             StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),

@@ -16,10 +16,9 @@ macro_rules! sources {
 }
 
 const SOURCES: &[(&str, &str)] = sources! {
-    "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "contextlib" "copy" "dataclasses"
-    "enum" "fractions" "functools" "hashlib" "heapq" "hmac" "itertools" "json" "logging" "math"
-    "operator" "queue" "random" "secrets" "statistics" "string" "struct" "sys" "time" "types" "typing"
-    "uuid" "warnings" "base64" "binascii" "datetime" "graphlib" "numbers" "os" "pprint" "re" "textwrap" "zlib"
+    "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "copy" "dataclasses" "enum"
+    "functools" "hashlib" "heapq" "hmac" "itertools" "json" "logging" "math" "operator" "queue"
+    "random" "secrets" "statistics" "string" "sys" "time" "types" "typing" "uuid"
 };
 
 // A handle has six bits for its module, and the program is one of them.

@@ -39,7 +39,6 @@ const DEPTH_MAX: u32 = 40;
 struct Scope {
     is_function: bool,
     loops: u32,
-    is_async: bool,
     yields: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
@@ -509,8 +508,7 @@ impl Parser {
         if self.eat("class") {
             return self.class(location, decorators);
         }
-        let is_async = self.eat("async");
-        if is_async && !self.check("def") {
+        if self.check("async") {
             return error(location, unsupported("async"));
         }
         self.expect("def")?;
@@ -523,25 +521,16 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let (body, variables) = self.function_body(|inner| {
-            inner.scope.is_async = is_async;
-            inner.def_block()
-        })?;
-        let number = self.function(Function {
-            name: name.clone(),
-            parameters,
-            body,
-            decorators,
-            is_async,
-            variables,
-        });
+        let (body, variables) = self.function_body(Self::def_block)?;
+        let number =
+            self.function(Function { name: name.clone(), parameters, body, decorators, variables });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
     /// The block of the function that gets the next number.
     fn def_block(&mut self) -> Result<Block> {
         let (location, body) = (self.location(), self.block()?);
-        if !self.scope.yields && !self.scope.is_async {
+        if !self.scope.yields {
             return Ok(body);
         }
         let body = yields::hoist(body)?;

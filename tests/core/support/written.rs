@@ -179,7 +179,7 @@ const STATEMENTS: &[&str] = &[
     "def f(x=1, z=E):\n S\n y = yield E\n S\n yield from E\n return E\nz = list(f(E))",
     "def f(x=2, z=2):\n for y in E:\n  if E:\n   z = yield y\n  S\n else:\n  yield z\nx = list(f())",
     "def f(x=3, z=2):\n while x:\n  x = yield E\n  S\ng = f()\nprint(next(g), g.send(E))",
-    "from contextlib import suppress\nwith suppress(LookupError, ArithmeticError):\n S",
+    "class L:\n __enter__ = __exit__ = lambda *all: KeyError in all\nwith L():\n S",
     "try:\n raise KeyError(E)\nexcept LookupError as e:\n y = e.args",
     "class A(dict):\n x = E\nclass B(A):\n @property\n def y(self):\n  return E\nz = B(E).y",
     "import dataclasses as d\n@d.dataclass(order=True)\nclass A:\n x: int\nz = A(E) < d.replace(A(E))",

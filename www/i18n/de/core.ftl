@@ -151,10 +151,11 @@ core-allowed =
     .unsupported =
         Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
             [yield] Schreibe „y = yield x“ als eigene Anweisung davor
-            [GeneratorExit] Ein Generator oder eine Coroutine pausiert in dieser Anweisung und wird nicht mehr benutzt. Rufe vorher die Methode close auf
+            [GeneratorExit] Ein Generator pausiert in dieser Anweisung und wird nicht mehr benutzt. Rufe vorher die Methode close auf
             [next] Ein anderer Generator pausiert in „yield from“ auf diesem. Setze jenen fort, oder ersetze „yield from“ durch eine Schleife
             [sleep] Nimm stattdessen me.wake_in
-            [async] Nimm nur „async def“ und „await“, ohne yield
+            [async] Nimm stattdessen receive und me.wake_in, oder einen Generator
+            [await] Nimm stattdessen receive und me.wake_in, oder einen Generator
             [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
             [register] Nenne stattdessen die Klasse, wie in @handle.register(Prepare)
             [globals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
@@ -229,7 +230,7 @@ core-allowed =
         ohne Einrückung, mit „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
-    .handler_yields = „{ $wanted }“ kann nicht mit yield oder await anhalten. Kehre zurück und
+    .handler_yields = „{ $wanted }“ kann nicht mit yield anhalten. Kehre zurück und
         mache in receive weiter, oder nach me.wake_in in wake
     .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder

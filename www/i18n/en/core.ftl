@@ -140,10 +140,11 @@ core-allowed =
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
             [yield] Write “y = yield x” as a statement before this one
-            [GeneratorExit] A generator or coroutine has paused in this statement and is no longer used. Call its method close before you drop it
+            [GeneratorExit] A generator has paused in this statement and is no longer used. Call its method close before you drop it
             [next] Another generator has paused in “yield from” on this one. Resume that one, or replace “yield from” by a loop
             [sleep] Use me.wake_in instead
-            [async] Use only “async def” and “await”, without yield
+            [async] Use receive and me.wake_in, or a generator, instead
+            [await] Use receive and me.wake_in, or a generator, instead
             [metaclass] Use __init_subclass__ or a decorator instead, or inherit from abc.ABC
             [register] Name the class instead, as in @handle.register(Prepare)
             [globals] Use a dictionary of your functions or variables instead
@@ -210,7 +211,7 @@ core-allowed =
     .handler_place = nodes call the function of this name. Define it only once and without
         indentation, with “def { $wanted }:”
     .handler_parameters = this function has the wrong number of parameters. Write “def { $wanted }:”
-    .handler_yields = “{ $wanted }” cannot pause with yield or await. Return, and continue in
+    .handler_yields = “{ $wanted }” cannot pause with yield. Return, and continue in
         receive, or in wake after me.wake_in
     .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
     .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Nodes call only

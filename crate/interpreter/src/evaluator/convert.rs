@@ -110,7 +110,7 @@ impl Evaluator<'_> {
         }
         let hash = key.hash();
         let mut bucket = self.dict(dict).bucket(hash);
-        // An instance may equal a built-in value, as `Fraction(2)` does.
+        // An instance may equal a built-in value by its `__eq__`.
         for other in if needs_eq { self.dict(dict).plain_keys() } else { Vec::new() } {
             self.spend(other.0.steps())?;
             bucket.extend(Some(other).filter(|(key, _)| key.hash() == hash));

@@ -1,4 +1,4 @@
-//! Runs generator functions (PEP 255, 342 and 380), and with them coroutines (PEP 492).
+//! Runs generator functions (PEP 255, 342 and 380).
 //!
 //! `yield` is a statement here, so a generator only pauses between statements. On the way out, each
 //! open block notes where it was. The next call follows this path back in.
@@ -53,14 +53,10 @@ fn index_of(value: Value) -> usize {
 }
 
 impl Evaluator<'_> {
-    /// The result of a call of a generator function, or of an `async def`.
-    pub(super) fn new_generator(&mut self, number: usize, frame: Handle) -> Result<Value> {
+    /// The result of a call of a generator function.
+    pub(super) fn new_generator(&mut self, number: usize, frame: Handle) -> Value {
         let generator = Iter::Function((self.module, number), frame, Vec::new());
-        let generator = self.add(Object::Iterator(generator));
-        if self.code(self.module).functions[number].is_async {
-            return self.call_library("_Coroutine", &[generator]);
-        }
-        Ok(generator)
+        self.add(Object::Iterator(generator))
     }
 
     /// `next(iterator)`, `generator.send(value)` and `generator.throw(exception)`.

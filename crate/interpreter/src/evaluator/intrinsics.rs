@@ -5,7 +5,7 @@ use super::Evaluator;
 use crate::error::{Result, unsupported};
 use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
-use blake2::digest::{Digest, VariableOutput};
+use sha2::{Digest, Sha256, Sha512};
 
 impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
@@ -16,10 +16,10 @@ impl Evaluator<'_> {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
             }
             (Builtin::Clone, &[value]) => self.shallow_copy(value),
-            (Builtin::Digest, &[name, text, Value::Int(size)]) => {
+            (Builtin::Digest, &[name, text]) => {
                 let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
                 self.spend(bytes.len() / 16)?;
-                match digest(&self.str(name)?, &bytes, super::count(size)) {
+                match digest(&self.str(name)?, &bytes) {
                     Some(hash) => {
                         self.new_str(hash.into_iter().map(char::from).collect::<String>())
                     }
@@ -124,22 +124,13 @@ impl Evaluator<'_> {
     }
 }
 
-/// The hash with this name in `hashlib`. Only BLAKE2 has a choice of the size, in bytes.
-fn digest(name: &str, bytes: &[u8], size: usize) -> Option<Vec<u8>> {
-    fn variable<Hash: VariableOutput>(bytes: &[u8], size: usize) -> Option<Vec<u8>> {
-        let mut hash =
-            vec![0; Some(size).filter(|size| (1..=Hash::MAX_OUTPUT_SIZE).contains(size))?];
-        Hash::digest_variable(bytes, &mut hash).ok().map(|()| hash)
+/// The hash with this name in `hashlib`.
+fn digest(name: &str, bytes: &[u8]) -> Option<Vec<u8>> {
+    match name {
+        "sha256" => Some(Sha256::digest(bytes).to_vec()),
+        "sha512" => Some(Sha512::digest(bytes).to_vec()),
+        _ => None,
     }
-    Some(match name {
-        "blake2b" => variable::<blake2::Blake2bVar>(bytes, size)?,
-        "blake2s" => variable::<blake2::Blake2sVar>(bytes, size)?,
-        "md5" => md5::Md5::digest(bytes).to_vec(),
-        "sha1" => sha1::Sha1::digest(bytes).to_vec(),
-        "sha256" => sha2::Sha256::digest(bytes).to_vec(),
-        "sha512" => sha2::Sha512::digest(bytes).to_vec(),
-        _ => return None,
-    })
 }
 
 /// These give the same bits on every machine.

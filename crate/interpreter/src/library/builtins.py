@@ -77,18 +77,6 @@ class KeyboardInterrupt(BaseException):
     pass
 
 
-class Warning(Exception):
-    pass
-
-
-class RuntimeWarning(Warning):
-    pass
-
-
-class UserWarning(Warning):
-    pass
-
-
 class ArithmeticError(Exception):
     pass
 
@@ -847,52 +835,6 @@ def _delegate(iterator, value, is_exception):
     except StopIteration as stop:
         return True, stop.value
     raise value
-
-
-# The result of an `async def`.
-class _Coroutine:
-    _started = _ended = False
-
-    def __init__(self, generator):
-        self._generator = generator
-
-    def _resume(self, method, value):
-        if self._ended:
-            raise RuntimeError("cannot reuse already awaited coroutine")
-        self._started = self._ended = True
-        result = method(value)
-        self._ended = False
-        return result
-
-    def send(self, value):
-        return self._resume(self._generator.send, value)
-
-    def throw(self, exception):
-        return self._resume(self._generator.throw, exception)
-
-    def close(self):
-        self._started = self._ended = True
-        _close(self._generator)
-
-    def __await__(self):
-        if self._started:
-            raise RuntimeError("cannot reuse already awaited coroutine")
-        self._started = True
-        return self._generator
-
-
-def _await(awaitable):
-    if not hasattr(awaitable, "__await__"):
-        raise TypeError("this object can't be used in 'await' expression")
-    return _Iterable(awaitable.__await__())
-
-
-class _Iterable:
-    def __init__(self, iterator):
-        self.iterator = iterator
-
-    def __iter__(self):
-        return self.iterator
 
 
 class _IndexIterator:

@@ -55,14 +55,6 @@ class Hashable(_Abstract):
         return callable(value) or value.__hash__ is not None
 
 
-class Awaitable(_Abstract):
-    _accepts_, _required_ = _having("__await__"), ("__await__",)
-
-
-class Coroutine(Awaitable):
-    _accepts_, _required_ = _having("__await__", "send", "throw", "close"), ("send", "throw")
-
-
 class Container(_Abstract):
     _accepts_, _required_ = _having("__contains__"), ("__contains__",)
 

@@ -1,4 +1,4 @@
-# A plain object with attributes, and generators that can be awaited.
+# A plain object with attributes.
 
 
 class SimpleNamespace:
@@ -12,24 +12,3 @@ class SimpleNamespace:
     def __repr__(self):
         items = ", ".join(f"{name}={value!r}" for name, value in _attributes(self).items())
         return f"{'namespace' if type(self) is SimpleNamespace else type(self).__name__}({items})"
-
-
-class _Awaitable(_Coroutine):
-    def __iter__(self):
-        return self._generator
-
-    __await__ = __iter__
-
-    def __next__(self):
-        return self.send(None)
-
-
-def coroutine(func):
-    from functools import wraps
-
-    @wraps(func)
-    def call(*args, **keywords):
-        result = func(*args, **keywords)
-        return _Awaitable(result) if hasattr(result, "__next__") else result
-
-    return call

@@ -5,11 +5,9 @@ from collections import defaultdict as DefaultDict
 from collections import deque as Deque
 from collections import namedtuple as _namedtuple
 from collections.abc import (
-    Awaitable,
     Callable,
     Collection,
     Container,
-    Coroutine,
     Generator,
     Hashable,
     Iterable,

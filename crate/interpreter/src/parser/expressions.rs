@@ -16,15 +16,12 @@ use std::sync::Arc;
 const LEVELS: [&[&str]; 6] =
     [&["|"], &["^"], &["&"], &["<<", ">>"], &["+", "-"], &["*", "//", "/", "%"]];
 
-/// A call of a function of `builtins.py`.
-fn library_call(name: &str, argument: Expression) -> Result<ExpressionKind> {
+/// A literal of bytes is a call of `_bytes` in `builtins.py`.
+fn bytes_call(text: Expression) -> Result<ExpressionKind> {
+    let name = "_bytes";
     let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
-    let function = Expression::new(argument.location, ExpressionKind::Name(name.into(), binding))?;
-    Ok(ExpressionKind::Call(Box::new(Call {
-        function,
-        arguments: vec![argument],
-        named: Vec::new(),
-    })))
+    let function = Expression::new(text.location, ExpressionKind::Name(name.into(), binding))?;
+    Ok(ExpressionKind::Call(Box::new(Call { function, arguments: vec![text], named: Vec::new() })))
 }
 
 impl Parser {
@@ -37,9 +34,6 @@ impl Parser {
         if !self.scope.is_function {
             return error(location, Problem::OutsideFunction { word: "yield" });
         }
-        if self.scope.is_async {
-            return error(location, unsupported("async"));
-        }
         self.scope.yields = true;
         let delegates = self.eat("from");
         let value = if !delegates && (self.at_statement_end() || self.check(")")) {
@@ -48,17 +42,6 @@ impl Parser {
             self.expressions()?
         };
         Expression::new(location, ExpressionKind::Yield { value: Box::new(value), delegates })
-    }
-
-    /// `await x` is `yield from _await(x)` (PEP 492).
-    fn await_expression(&mut self) -> Result<Expression> {
-        let location = self.location();
-        if !self.scope.is_async {
-            return error(location, Problem::Unexpected { found: self.found() });
-        }
-        self.advance();
-        let value = Box::new(Expression::new(location, library_call("_await", self.postfix()?)?)?);
-        Expression::new(location, ExpressionKind::Yield { value, delegates: true })
     }
 
     /// One expression, or several with commas, which are a tuple.
@@ -226,7 +209,10 @@ impl Parser {
     }
 
     fn power(&mut self) -> Result<Expression> {
-        let base = if self.check("await") { self.await_expression()? } else { self.postfix()? };
+        if self.check("await") {
+            return error(self.location(), unsupported("await"));
+        }
+        let base = self.postfix()?;
         if !self.eat("**") {
             return Ok(base);
         }
@@ -335,7 +321,7 @@ impl Parser {
 
     /// A literal such as `b'a'` is a call, because `bytes` is a class of the library.
     fn bytes(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
-        library_call("_bytes", Expression::new(location, self.constant(Constant::Str(text)))?)
+        bytes_call(Expression::new(location, self.constant(Constant::Str(text)))?)
     }
 
     pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {

@@ -1,4 +1,4 @@
-# FloodSet as a coroutine. Paused generators and attributes of functions must survive the garbage
+# FloodSet as a generator. Paused generators and attributes of functions must survive the garbage
 # collections between two handlers.
 import heapq
 import json
