@@ -1,5 +1,5 @@
-//! Compiles the core for the page into `www/pkg`: the module, its JavaScript, and the TypeScript
-//! types of its data.
+//! Compiles the core for the page into `www/pkg`: the module and its JavaScript. The TypeScript
+//! types of its data are a step of their own, because the page runs without them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -24,37 +24,44 @@ const MEMORY_MAX: u32 = 256 << 20;
 /// The file that holds the core, in the folder that its bindings are written into.
 const MODULE: &str = "bivouac_wasm_bg.wasm";
 
-/// Generates everything in `www/pkg` that comes from Rust.
-pub(crate) fn generate(profile: Profile) -> Result<()> {
+/// Writes a compiled module and its JavaScript into `www/pkg`.
+pub(crate) fn generate(compiled: &Path, profile: Profile) -> Result<()> {
     let package = shell::root().join("www/pkg");
-    let name = match profile {
-        Profile::Preview => "preview",
-        Profile::Full => "wasm",
-    };
-    compile(&["--profile", name])?;
-    bind(&compiled(name)?, &package)?;
+    bind(compiled, &package)?;
     if matches!(profile, Profile::Full) {
         shrink(&package.join(MODULE))?;
     }
-    fs::write(package.join("types.d.ts"), bivouac::types::declarations())
+    Ok(())
+}
+
+/// Writes `www/pkg/types.d.ts`. It uses the same build of the core as `cargo test`.
+pub(crate) fn types() -> Result<()> {
+    let words = ["cargo", "run", "--quiet", "--profile", "test", "--example", "types"];
+    let package = shell::root().join("www/pkg");
+    fs::create_dir_all(&package).context("cannot create www/pkg")?;
+    fs::write(package.join("types.d.ts"), shell::capture(&words)?)
         .context("cannot write www/pkg/types.d.ts")
 }
 
-/// Builds a module that fails if a scenario asks for it, to test how the page recovers. Returns its
-/// path. The page's own script loads it, so it must not differ in anything else.
-pub(crate) fn sabotaged() -> Result<PathBuf> {
-    let folder = shell::target_dir()?.join("sabotage");
-    compile(&["--features", "sabotage"])?;
-    bind(&compiled("debug")?, &folder)?;
-    Ok(folder.join(MODULE))
+/// Builds a module that fails if a scenario asks for it, to test how the page recovers. The page's
+/// own script loads it, so it must not differ in anything else.
+pub(crate) fn sabotaged() -> Result<()> {
+    let compiled = compile(Profile::Preview, &["--features", "sabotage"])?;
+    bind(&compiled, &shell::target_dir()?.join("sabotage"))
 }
 
-fn compile(how: &[&str]) -> Result<()> {
+/// Compiles the core with these arguments for its features. Returns the path of the module.
+pub(crate) fn compile(profile: Profile, features: &[&str]) -> Result<PathBuf> {
+    let profile = match profile {
+        Profile::Preview => "preview",
+        Profile::Full => "wasm",
+    };
     let flags = [remaps(), vec![format!("-Clink-arg=--max-memory={MEMORY_MAX}")]].concat();
     let flags = format!("target.{}.rustflags={flags:?}", setup::TARGET);
     let words = ["cargo", "build", "--package", "bivouac-wasm", "--target", setup::TARGET];
-    shell::run(&[&words[..], &["--config", &flags], how].concat())
-        .context("the core does not build for wasm")
+    shell::run(&[&words[..], &["--profile", profile, "--config", &flags], features].concat())
+        .context("the core does not build for wasm")?;
+    Ok(shell::target_dir()?.join(setup::TARGET).join(profile).join("bivouac_wasm.wasm"))
 }
 
 /// Replaces the paths of libraries in panic messages. So the module is the same on every machine
@@ -64,11 +71,6 @@ pub(crate) fn remaps() -> Vec<String> {
     let cargo = cargo.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();
     let sources = fs::read_dir(cargo.join("registry/src")).into_iter().flatten().flatten();
     sources.map(|entry| format!("--remap-path-prefix={}=crates", entry.path().display())).collect()
-}
-
-/// Where Cargo writes the module that is compiled with a profile.
-fn compiled(profile: &str) -> Result<PathBuf> {
-    Ok(shell::target_dir()?.join(setup::TARGET).join(profile).join("bivouac_wasm.wasm"))
 }
 
 /// Writes a compiled module, and its JavaScript, into `folder`.

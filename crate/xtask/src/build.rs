@@ -13,11 +13,8 @@ use crate::{notices, setup, shell};
 pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<PathBuf> {
     let folder = folder(out)?;
     let _lock = lock()?;
-    println!("1 of 3: installing packages");
-    setup::ready()?;
-    println!("2 of 3: compiling the simulation");
-    bindings::generate(profile)?;
-    println!("3 of 3: bundling the page");
+    core(profile)?;
+    println!("Bundling the page");
     let path = shell::text(&folder)?;
     shell::run(&["node", "crate/xtask/build/site.js", path])?;
     notices::write(&folder)?;
@@ -26,10 +23,27 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// `cargo xtask dev`: builds the site, serves it and watches its sources until it is stopped.
+/// `cargo xtask dev`: builds what the page imports, serves it from its sources and watches them
+/// until it is stopped.
 pub(crate) fn dev(port: u16) -> Result<()> {
-    site(Profile::Preview, None)?;
+    let lock = lock()?;
+    core(Profile::Preview)?;
+    drop(lock);
     shell::run(&["node", "crate/xtask/build/dev.js", &port.to_string()])
+}
+
+/// Fills `www/pkg` with the core and with what is made from it. npm downloads its packages while
+/// Rust compiles.
+fn core(profile: Profile) -> Result<()> {
+    println!("Compiling the simulation");
+    setup::target()?;
+    let compiled = std::thread::scope(|scope| {
+        let packages = scope.spawn(setup::packages);
+        let compiled = bindings::compile(profile, &[]);
+        packages.join().expect("npm is started without a panic").and(compiled)
+    })?;
+    bindings::generate(&compiled, profile)?;
+    shell::run(&["node", "crate/xtask/build/pkg.js"])
 }
 
 /// The folder of the site. The build empties it first, so it must be new, empty or an earlier site.

@@ -33,6 +33,7 @@ cargo xtask release              packs the site, the command, and the package fo
                                  target/release-files/
 cargo xtask wheel                builds the Python package, and tests it as people install it
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
+cargo xtask types                writes the types of the core's data, for `npm run typecheck`
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery";
 
 fn main() -> ExitCode {
@@ -61,7 +62,8 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["wheel"] => run_steps(package::wheel),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
-        ["sabotage"] => bindings::sabotaged().map(drop),
+        ["sabotage"] => bindings::sabotaged(),
+        ["types"] => bindings::types(),
         [] | ["help" | "--help"] => {
             println!("{HELP}");
             Ok(())

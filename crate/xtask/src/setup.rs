@@ -13,7 +13,8 @@ pub(crate) fn ready() -> Result<()> {
     packages()
 }
 
-fn target() -> Result<()> {
+/// Adds the wasm target if it is missing.
+pub(crate) fn target() -> Result<()> {
     // Without rustup, the system's own packages must contain the target.
     let Ok(installed) = shell::capture(&["rustup", "target", "list", "--installed"]) else {
         return Ok(());
@@ -25,7 +26,8 @@ fn target() -> Result<()> {
         .context("the page needs Rust's wasm target, which could not be added")
 }
 
-fn packages() -> Result<()> {
+/// Installs the locked packages if they are missing or old.
+pub(crate) fn packages() -> Result<()> {
     if fresh().unwrap_or(false) {
         return Ok(());
     }

@@ -7,15 +7,19 @@ use crate::{python, setup, shell};
 
 /// Checks the format and the lints of all sources.
 pub(crate) fn lint(tally: &mut Tally) {
-    let clippy = |which: &[&str]| {
-        shell::run(&[&["cargo", "clippy", "--quiet"], which, &["--", "-D", "warnings"]].concat())
-    };
+    tally.parallel(of_rust, of_scripts);
+}
+
+/// Checks the format and the lints of Rust.
+pub(crate) fn of_rust(tally: &mut Tally) {
     tally.check("rustfmt", || shell::run(&["cargo", "fmt", "--all", "--check"]));
-    tally
-        .check("clippy", || clippy(&["--workspace", "--exclude", "bivouac-wasm", "--all-targets"]));
-    tally.check("clippy for wasm", || {
-        clippy(&["--package", "bivouac-wasm", "--all-features", "--target", setup::TARGET])
-    });
+    let all = ["--workspace", "--all-targets", "--all-features"];
+    let clippy = [&["cargo", "clippy", "--quiet"], &all[..], &["--", "-D", "warnings"]].concat();
+    tally.check("clippy", || shell::run(&clippy));
+}
+
+/// Checks the format and the lints of JavaScript, CSS and Python.
+pub(crate) fn of_scripts(tally: &mut Tally) {
     tally.check("Prettier and ESLint", || shell::run(&["npm", "run", "lint"]));
     match python::missing() {
         None => tally.check("ruff", || ruff(&["format", "--check"]).and(ruff(&["check"]))),

@@ -10,21 +10,25 @@ use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT};
 use crate::tally::{self, Counts, Tally};
 use crate::{build, package, python, shell, style};
 
-/// Runs every step, also after a failure. Without `long` some tests run a sample of their cases,
-/// and the wheel is left out. Steps that use one core run in pairs.
+/// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
+/// use only one core. Without `long` some tests run a sample of their cases, the site is the quick
+/// build, and the wheel is left out.
 pub(crate) fn everything(tally: &mut Tally, long: bool) {
+    let profile = if long { Profile::Full } else { Profile::Preview };
     tally.parallel(
         |tally| {
-            tally.check("the site builds", || build::site(Profile::Full, None).map(drop));
-            tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
+            style::of_rust(tally);
+            native(tally, long);
+            tally.check("the types of the core", bindings::types);
         },
         |tally| {
             tally.check("the browsers can be installed", browsers::install);
-            tally.check("a core that fails on purpose builds", || bindings::sabotaged().map(drop));
+            tally.check("the site builds", || build::site(profile, None).map(drop));
+            tally.check("a core that fails on purpose builds", bindings::sabotaged);
+            style::of_scripts(tally);
         },
     );
-    style::lint(tally);
-    native(tally, long);
+    tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
     tally.parallel(
         |tally| tally.count("tests under Node", || under_node(long)),
         |tally| {
