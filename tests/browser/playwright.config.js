@@ -2,7 +2,6 @@
 // slow on a small machine.
 
 import { defineConfig } from '@playwright/test';
-import { LONG } from '../page/support/long.js';
 
 const chromiumFlags = [
   '--no-sandbox',
@@ -18,23 +17,14 @@ const chromiumFlags = [
 // tests must not either.
 const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 
-/** What the page's own script does the same way in every browser: one of them is enough. What
- * depends on a browser, such as its history, frames, files and keys, runs in both. */
-const OWN_SCRIPT = [
-  'axe',
-  'check',
-  'idle',
-  'faults',
-  'map',
-  'network',
-  'pictures',
-  'sweep',
-  'table',
-  'views',
-  'votes',
-];
-/** Without `--long`, Firefox runs only the specs in which browsers differ most. */
-const FIREFOX_SAMPLE = /\/(back|digest|embed|every-use|export|play|recovery|site)\.spec\.js$/;
+/** Chromium runs all specs. Firefox runs those about things in which browsers differ. */
+const IN_FIREFOX = {
+  digests: ['digest'],
+  workers: ['recovery'],
+  frames: ['embed'],
+  storage: ['back', 'drafts', 'export'],
+  input: ['play', 'typing'],
+};
 
 export default defineConfig({
   testDir: '.',
@@ -62,8 +52,7 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testMatch: LONG ? '*.spec.js' : FIREFOX_SAMPLE,
-      testIgnore: OWN_SCRIPT.map((name) => `${name}.spec.js`),
+      testMatch: Object.values(IN_FIREFOX).flatMap((names) => names.map((name) => `${name}.spec.js`)),
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',

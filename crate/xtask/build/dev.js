@@ -12,14 +12,15 @@ const ROOT = join(import.meta.dirname, '../../..');
 const HOST = '127.0.0.1';
 /** The sources of www/pkg. The page needs it, so a change starts a build at once. */
 const PKG_SOURCES = /\.rs$|Cargo\.toml$|^www\/(programs\/|scenarios\/|worker\/)/;
-/** Addresses that only the built site has. They are built again when a browser asks for them. */
+/** Addresses that only the built site has. It is built when a browser asks for them. */
 const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
 
 // `preview` would choose production for the whole process. Builds keep the caller's environment.
 const env = { ...process.env };
 process.env.NODE_ENV = 'development';
 
-let isStale = false;
+// The first page needs no built site, so there is none at the start.
+let isStale = true;
 let lastBuild = Promise.resolve(true);
 
 /** @returns {Promise<boolean>} false after an error, which the terminal and the page show */

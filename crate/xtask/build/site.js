@@ -1,5 +1,6 @@
-// Builds the site from www/ into a folder: node crate/xtask/build/site.js FOLDER. The files that
-// Rust generates must already be in www/pkg.
+// Builds the site from www/ into a folder: node crate/xtask/build/site.js FOLDER. The compiled core
+// must already be in www/pkg. Without a folder, it only adds the other files that the page imports
+// from there.
 
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
@@ -8,11 +9,11 @@ import { writeLibrary } from './library.js';
 import { embed, page, worker } from './vite.config.js';
 
 const WWW = new URL('../../../www/', import.meta.url);
-const SITE = pathToFileURL(`${process.argv[2]}/`);
+const [, , folder] = process.argv;
 
-/** @param {import('vite').UserConfig} config @param {URL} folder @param {boolean} [empty] */
-async function bundle(config, folder, empty = false) {
-  const outDir = fileURLToPath(folder);
+/** @param {import('vite').UserConfig} config @param {URL} into @param {boolean} [empty] */
+async function bundle(config, into, empty = false) {
+  const outDir = fileURLToPath(into);
   await build({
     ...config,
     configFile: false,
@@ -25,6 +26,9 @@ writeLibrary();
 // The code that draws needs the file of the library, so it is loaded only now.
 (await import('./thumbnails.js')).writeThumbnails();
 await bundle(worker, new URL('pkg/', WWW));
-await bundle(page, SITE, true);
-await bundle(embed, SITE);
-writeGuides(SITE);
+if (folder) {
+  const site = pathToFileURL(`${folder}/`);
+  await bundle(page, site, true);
+  await bundle(embed, site);
+  writeGuides(site);
+}

@@ -28,12 +28,12 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<PathBuf> {
 pub(crate) fn dev(port: u16) -> Result<()> {
     let lock = lock()?;
     core(Profile::Preview)?;
+    shell::run(&["node", "crate/xtask/build/site.js"])?;
     drop(lock);
     shell::run(&["node", "crate/xtask/build/dev.js", &port.to_string()])
 }
 
-/// Fills `www/pkg` with the core and with what is made from it. npm downloads its packages while
-/// Rust compiles.
+/// Puts the compiled core into `www/pkg`. npm downloads its packages while Rust compiles.
 fn core(profile: Profile) -> Result<()> {
     println!("Compiling the simulation");
     setup::target()?;
@@ -42,8 +42,7 @@ fn core(profile: Profile) -> Result<()> {
         let compiled = bindings::compile(profile, &[]);
         packages.join().expect("npm is started without a panic").and(compiled)
     })?;
-    bindings::generate(&compiled, profile)?;
-    shell::run(&["node", "crate/xtask/build/pkg.js"])
+    bindings::generate(&compiled, profile)
 }
 
 /// The folder of the site. The build empties it first, so it must be new, empty or an earlier site.

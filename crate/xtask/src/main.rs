@@ -27,8 +27,8 @@ cargo xtask build --quick        builds a larger and slower site in dist/, in le
 cargo xtask dev [--port N]       serves the page on this machine, and reloads it after each change
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
-cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long adds the
-                                 wheel, and all cases of tests that else use a sample
+cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long tests the
+                                 optimised site, the wheel, and all cases instead of a sample
 cargo xtask release              packs the site, the command, and the package for Python into
                                  target/release-files/
 cargo xtask wheel                builds the Python package, and tests it as people install it
