@@ -14,17 +14,14 @@ import { built } from './support/site.js';
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
 const OTHER = 'v=1&alg=om&n=2';
-/** Without `--long`, each browser runs only these. @type {Record<string, string[]>} */
-const SAMPLE = {
-  chromium: ['om', 'neighbours', 'lottery', 'raft', 'pbft', 'longest.py'],
-  firefox: ['longest.py'],
-};
+/** Without `--long`, only these run: the ways do not depend on the algorithm. */
+const SAMPLE = ['om', 'raft', 'longest.py'];
 
 /** @type {{ name: string, program?: string }[]} */
 const CASES = [
   ...describe().algorithms.map(({ name }) => ({ name })),
   { name: 'longest.py', program: longestProgram() },
-];
+].filter(({ name }) => LONG || SAMPLE.includes(name));
 
 /** @param {string[]} args @returns {{ scenario: string, digest: string }} */
 const command = (...args) =>
@@ -84,8 +81,7 @@ const lessonWith = (link) => `# A lesson\n\nAbout a run.\n\n## The run\n
 ::run{scenario="${link}"}\n\nWatch it.\n`;
 
 for (const { name, program } of CASES) {
-  test(`${name} is the same run by every way to use it`, async ({ page, browserName }, info) => {
-    test.skip(!LONG && !SAMPLE[browserName].includes(name), 'only with --long');
+  test(`${name} is the same run by every way to use it`, async ({ page }, info) => {
     if (program) writeFileSync(info.outputPath(name), program);
     const { scenario, digest } = program
       ? command(info.outputPath(name), 'n=5')

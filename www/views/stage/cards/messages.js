@@ -118,7 +118,7 @@ export function drawEnvelope(pen, hue, hasFlap = true) {
 }
 
 /** @param {Pen} pen @param {boolean} isYes */
-export function drawAnswer(pen, isYes) {
+function drawAnswer(pen, isYes) {
   if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
   else cross(pen, 3.5).paint('undelivered');
 }
