@@ -92,8 +92,7 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
   await expect(page.locator('.crumb-title')).toContainText('3m generals');
 });
 
-test('in forced colours all information is there', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium can imitate forced colours');
+test('in forced colours all information is there', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, `./#${FOUR}`);
   await page.keyboard.press('End');
@@ -113,8 +112,7 @@ test('in forced colours all information is there', async ({ page, browserName })
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
-  test('every control is at least 44 pixels large', async ({ page, browserName }) => {
-    test.skip(browserName !== 'chromium', 'only Chromium can be a phone here');
+  test('every control is at least 44 pixels large', async ({ page }) => {
     await open(page, `./?touch#${FOUR}`);
     await openView(page, 'algorithm');
     await page.locator('[data-action=more]').click();
@@ -138,8 +136,7 @@ test.describe('on a touch screen', () => {
     expect(small).toEqual([]);
   });
 
-  test('a touched camp says where its details are', async ({ page, browserName }) => {
-    test.skip(browserName !== 'chromium', 'only Chromium can be a phone here');
+  test('a touched camp says where its details are', async ({ page }) => {
     await open(page, `./?touch#${FOUR}`);
     const {
       x = 0,

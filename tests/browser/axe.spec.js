@@ -198,7 +198,6 @@ async function complaints(page, rules) {
   );
 }
 
-test.skip(({ browserName }) => browserName !== 'chromium', 'one browser is enough for these rules');
 
 for (const [state, come] of sampleOf(Object.entries(STATES), 3)) {
   test(`axe finds nothing ${state}`, async ({ page }) => {

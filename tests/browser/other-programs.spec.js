@@ -56,7 +56,7 @@ for (const [name, address] of [
   });
 }
 
-test('the stage is drawn again at once on a sharper screen', async ({ page, browserName }) => {
+test('the stage is drawn again at once on a sharper screen', async ({ page }) => {
   await open(page, './#v=1&alg=om&n=4&t=1');
   const ratio = () =>
     page
@@ -65,7 +65,6 @@ test('the stage is drawn again at once on a sharper screen', async ({ page, brow
         Math.round(canvas.width / canvas.clientWidth),
       );
   await expect.poll(ratio).toBe(1);
-  if (browserName !== 'chromium') return;
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setDeviceMetricsOverride', {
     width: 1280,

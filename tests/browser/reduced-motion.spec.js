@@ -6,17 +6,6 @@ import { run } from '../page/support/core.js';
 
 const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
 
-// The driver of Firefox cannot change this setting later, so its browser starts with it.
-test.use({
-  launchOptions: [
-    async ({ launchOptions }, use) => {
-      const firefoxUserPrefs = { ...launchOptions.firefoxUserPrefs, 'ui.prefersReducedMotion': 1 };
-      await use({ ...launchOptions, firefoxUserPrefs });
-    },
-    { scope: 'worker' },
-  ],
-});
-
 /** @param {import('@playwright/test').Page} page @param {string} text */
 async function open(page, text) {
   await page.goto(`./#${text}`);
@@ -25,9 +14,8 @@ async function open(page, text) {
 
 test('with reduced motion a run plays in steps, and nothing moves between them', async ({
   page,
-  browserName,
 }) => {
-  if (browserName === 'chromium') await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, GENERALS);
   const { rows } = decode(run(GENERALS).buffer);
   const ticks = new Set(rows.time);

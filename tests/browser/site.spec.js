@@ -85,8 +85,7 @@ for (const [what, remove] of Object.entries(MISSING)) {
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
-  test('the page says what it needs and shows a picture', async ({ page, browserName }) => {
-    test.skip(browserName === 'firefox', 'this driver cannot turn it off there');
+  test('the page says what it needs and shows a picture', async ({ page }) => {
     await page.goto('./');
     await expect(page.getByText(/needs JavaScript, WebAssembly/).first()).toBeVisible();
     await expect(page.getByRole('img')).toBeVisible();

@@ -150,7 +150,7 @@ test('the ways to decide are compared, with their requirements', async ({ page }
   await expect(page).toHaveURL(/then=neighbours/);
 });
 
-test('the table scrolls in itself alone, and axe finds nothing', async ({ page, browserName }) => {
+test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, `${GOSSIP}&then=majority`, 'table');
   await seek(page, 0.9);
@@ -161,7 +161,6 @@ test('the table scrolls in itself alone, and axe finds nothing', async ({ page, 
   for (const show of ['versions', 'balances', 'stores']) {
     await page.locator(`[data-choice="${show}"]`).click();
     expect(await wide(), show).toBe(0);
-    if (browserName !== 'chromium') continue;
     await page.evaluate(AXE);
     const { violations } = await page.evaluate(
       (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
