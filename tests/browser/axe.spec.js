@@ -198,7 +198,6 @@ async function complaints(page, rules) {
   );
 }
 
-
 for (const [state, come] of sampleOf(Object.entries(STATES), 3)) {
   test(`axe finds nothing ${state}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'light' });

@@ -52,7 +52,9 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testMatch: Object.values(IN_FIREFOX).flatMap((names) => names.map((name) => `${name}.spec.js`)),
+      testMatch: Object.values(IN_FIREFOX).flatMap((names) =>
+        names.map((name) => `${name}.spec.js`),
+      ),
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',

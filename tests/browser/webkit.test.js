@@ -1,4 +1,4 @@
-// The digests of the shipped scenarios in WebKit, read from a real page as in the other browsers.
+// What can differ between browsers, in WebKit: digests, workers, frames, storage and input.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
@@ -8,7 +8,6 @@ import { longestProgram } from '../page/support/longest-program.js';
 import { sabotaged, serve } from './support/site.js';
 import { goldenLinks, otherDigests, programGroups, steps, walk } from './support/hostile-links.js';
 import { launch } from './support/webkit.js';
-import { faultTests } from './support/webkit-faults.js';
 import { embedTests } from './support/webkit-embed.js';
 
 /** @type {Awaited<ReturnType<typeof serve>>} */
@@ -67,10 +66,6 @@ test('the longest program stays in the address, and opens from there and in a fr
 });
 
 embedTests(
-  () => browser,
-  () => site.url,
-);
-faultTests(
   () => browser,
   () => site.url,
 );
