@@ -12,10 +12,15 @@ pub(crate) fn lint(tally: &mut Tally) {
 
 /// Checks the format and the lints of Rust.
 pub(crate) fn of_rust(tally: &mut Tally) {
+    let clippy = |which: &[&str]| {
+        shell::run(&[&["cargo", "clippy", "--quiet"], which, &["--", "-D", "warnings"]].concat())
+    };
     tally.check("rustfmt", || shell::run(&["cargo", "fmt", "--all", "--check"]));
-    let all = ["--workspace", "--all-targets", "--all-features"];
-    let clippy = [&["cargo", "clippy", "--quiet"], &all[..], &["--", "-D", "warnings"]].concat();
-    tally.check("clippy", || shell::run(&clippy));
+    tally
+        .check("clippy", || clippy(&["--workspace", "--exclude", "bivouac-wasm", "--all-targets"]));
+    tally.check("clippy for wasm", || {
+        clippy(&["--package", "bivouac-wasm", "--all-features", "--target", setup::TARGET])
+    });
 }
 
 /// Checks the format and the lints of JavaScript, CSS and Python.
