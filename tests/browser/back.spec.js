@@ -26,7 +26,7 @@ const says = (page, pair) => expect.poll(() => page.url()).toMatch(new RegExp(`[
 /** @param {Page} page */
 const heading = (page) => page.locator('.crumb-title');
 
-test('Back and Forward go through the scenarios that were opened', async ({ page }) => {
+test('Back and Forward go through the scenarios that were opened @firefox', async ({ page }) => {
   await open(page, SEVEN);
   await openFromGallery(page, 'four-one');
   await says(page, 'n=4');

@@ -6,7 +6,9 @@ import { expect, test } from './support/test.js';
 import { goldenLinks, otherDigests, programGroups, walk } from './support/hostile-links.js';
 
 // Seed rows 25, 64.
-test('every shipped scenario and program has the same digest as natively', async ({ page }) => {
+test('every shipped scenario and program has the same digest as natively @firefox', async ({
+  page,
+}) => {
   const links = goldenLinks();
   test.setTimeout(180_000 + 500 * links.length);
   await page.goto('./#v=1&alg=om&n=4');
@@ -14,7 +16,9 @@ test('every shipped scenario and program has the same digest as natively', async
   expect(await page.evaluate(walk, links)).toEqual([]);
 });
 
-test('programs have the same digests as natively in random scenarios', async ({ page }) => {
+test('programs have the same digests as natively in random scenarios @firefox', async ({
+  page,
+}) => {
   test.slow();
   await page.goto('./hosts/empty.html');
   for (const runs of programGroups()) expect(await page.evaluate(otherDigests, runs)).toEqual([]);

@@ -53,6 +53,8 @@ async function expectAll(page) {
   await hasRun(page);
   await openDraft(page, 'Mine');
   await expectProgram(page, PROGRAM);
+  // A link to the address that the page still has would do nothing.
+  await expect(page).not.toHaveURL(/lesson=/);
   await follow(page, 'lesson=own-rule.2');
   await expect(lineField(page)).toHaveValue(LINE);
 }
@@ -109,7 +111,10 @@ test('a deleted draft can be brought back', async ({ page }) => {
   await expect(titles(page)).toHaveText(['Mine']);
 });
 
-test('two tabs that change one program each keep their text', async ({ page, context }) => {
+test('two tabs that change one program each keep their text @firefox', async ({
+  page,
+  context,
+}) => {
   await page.goto(`./?view=editor#${RUN}`);
   await typeProgram(page, PROGRAM);
   const second = await context.newPage();
@@ -126,7 +131,10 @@ test('two tabs that change one program each keep their text', async ({ page, con
   await expect(titles(second)).toHaveText(['First', 'Second']);
 });
 
-test('without storage the page offers a file, which opens again', async ({ page, context }) => {
+test('without storage the page offers a file, which opens again @firefox', async ({
+  page,
+  context,
+}) => {
   await watchSaves(page);
   await page.addInitScript(() =>
     Object.defineProperty(window, 'localStorage', {

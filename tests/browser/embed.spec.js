@@ -49,7 +49,7 @@ const PLACES = {
 };
 
 for (const [place, open] of Object.entries(PLACES)) {
-  test(`${place}, embed.html plays a run and checks a program`, async ({ page }) => {
+  test(`${place}, embed.html plays a run and checks a program @firefox`, async ({ page }) => {
     const wrong = troubles(page);
     /** @type {string[]} */
     const requests = [];
@@ -74,7 +74,7 @@ for (const [place, open] of Object.entries(PLACES)) {
   });
 }
 
-test('a srcdoc shows the run that the name of its frame asks for', async ({ page }) => {
+test('a srcdoc shows the run that the name of its frame asks for @firefox', async ({ page }) => {
   const wrong = troubles(page);
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
@@ -82,7 +82,7 @@ test('a srcdoc shows the run that the name of its frame asks for', async ({ page
   expect(wrong).toEqual([]);
 });
 
-test('in a sandbox, Enter submits a form, and the page adds nothing to the history', async ({
+test('in a sandbox, Enter submits a form, and the page adds nothing to the history @firefox', async ({
   page,
 }) => {
   const frame = await host(page, sandbox('embed.html#lesson=own-rule.2'));
@@ -158,7 +158,7 @@ test('with few controls the page fits its frame, and says what it cannot show', 
   await expect(page.locator('.notice')).toContainText('theme cannot be “red”');
 });
 
-test('on slides, a run plays while it is shown, and Page Down leads through a lesson', async ({
+test('on slides, a run plays while it is shown, and Page Down leads through a lesson @firefox', async ({
   page,
 }) => {
   const wrong = troubles(page);
@@ -222,8 +222,11 @@ test('a frame far down a page plays only while it is seen', async ({ page }) => 
   await expect(play).toHaveAttribute('aria-label', 'Play');
 });
 
-for (const target of ['index.html', 'embed.html']) {
-  test(`the policy stops six attacks on ${target}, and nothing else`, async ({ page }) => {
+for (const [target, tag] of [
+  ['index.html', ''],
+  ['embed.html', ' @firefox'],
+]) {
+  test(`the policy stops six attacks on ${target}, and nothing else${tag}`, async ({ page }) => {
     await page.addInitScript(WATCH);
     await page.goto(`./${target}#${FOUR}`);
     await expect(shown(page)).toBeVisible();

@@ -40,7 +40,7 @@ const sizeOf = (page, bytes, type) =>
 
 test.beforeEach(({ page }) => watchSaves(page));
 
-test('the picture and the events can be saved and read again', async ({ page }) => {
+test('the picture and the events can be saved and read again @firefox', async ({ page }) => {
   const { buffer, report } = run(GENERALS);
   await open(page, GENERALS);
   await page.locator('[data-action=export]').click();

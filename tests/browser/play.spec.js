@@ -25,7 +25,9 @@ const playhead = async (page) =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
 // Seed rows 20, 39.
-test('nine generals play, pause, step back, and end in the known counts', async ({ page }) => {
+test('nine generals play, pause, step back, and end in the known counts @firefox', async ({
+  page,
+}) => {
   const button = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true });
   await open(page);
   await page.keyboard.press('Home');

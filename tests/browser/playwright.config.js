@@ -11,20 +11,13 @@ const chromiumFlags = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // Else the headless shell crashes when WebAssembly reads outside its memory.
+  '--js-flags=--wasm-enforce-bounds-checks',
 ];
 
 // A reader's Firefox does not let a page that was opened as a file load its neighbours, so the
 // tests must not either.
 const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
-
-/** Chromium runs all specs. Firefox runs those about things in which browsers differ. */
-const IN_FIREFOX = {
-  digests: ['digest'],
-  workers: ['recovery'],
-  frames: ['embed'],
-  storage: ['back', 'drafts', 'export'],
-  input: ['play', 'typing'],
-};
 
 export default defineConfig({
   testDir: '.',
@@ -52,9 +45,8 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testMatch: Object.values(IN_FIREFOX).flatMap((names) =>
-        names.map((name) => `${name}.spec.js`),
-      ),
+      // These can differ between browsers: digests, workers, frames, storage and input.
+      grep: /@firefox/,
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',

@@ -29,7 +29,7 @@ async function runsSoundly(page) {
 }
 
 for (const way of ['panic', 'overflow', 'memory']) {
-  test(`after a run that ends in ${way} the scenario is kept and the next run works`, async ({
+  test(`after a run that ends in ${way} the scenario is kept and the next run works @firefox`, async ({
     page,
   }) => {
     await page.goto(`${site.url}#${failing(way)}`);
@@ -43,7 +43,9 @@ for (const way of ['panic', 'overflow', 'memory']) {
   });
 }
 
-test('a run that never ends is noticed after 5 s, waited for, and stopped', async ({ page }) => {
+test('a run that never ends is noticed after 5 s, waited for, and stopped @firefox', async ({
+  page,
+}) => {
   await page.goto(`${site.url}#${failing('spin')}`);
   const notice = page.locator('.notice[data-code="QUIET"]');
   await expect(notice).toBeVisible();

@@ -9,7 +9,7 @@ import { openView } from './support/panel.js';
 
 const KEY_MS = 150;
 const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random';
-const TITLE = 'What 25 nodes hear while some of them go offline at times';
+const TITLE = 'What 25 nodes hear';
 
 /** Opens a run and all its settings. @param {Page} page
  * @param {string} text @param {number} [lateMs] */
@@ -46,7 +46,7 @@ test('no letter of a typed title is lost, and no digit of a number', async ({ pa
   await expect(page.locator('#field-title')).toHaveValue(TITLE);
 });
 
-test('an erased number stays erased until another is typed', async ({ page }) => {
+test('an erased number stays erased until another is typed @firefox', async ({ page }) => {
   await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');
   await retype(page, 'seed', '42');
   await runs(page, 'seed=42');

@@ -5,9 +5,9 @@ use bivouac::check::{Case, CheckReport, Checker, Shrinker};
 use bivouac::scenario::{Allowed, escape};
 use bivouac::trace::Record;
 use bivouac::{PropertyKind, Run, Violation};
+use rayon::prelude::*;
 use serde_json::Value;
-use std::sync::Mutex;
-use std::{fs, thread};
+use std::fs;
 
 use crate::support::command::{call, reports};
 use crate::support::long;
@@ -69,19 +69,11 @@ fn violated(text: &str, runs: u32) -> String {
 fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Vec<T> {
     let programs = corpus(prefix);
     let seeds = 1..=long::cases(3);
-    let jobs = Mutex::new(seeds.flat_map(|seed| programs.iter().map(move |it| (seed, it))));
-    let work = || {
-        let jobs = std::iter::from_fn(|| jobs.lock().unwrap().next());
-        let run = |(seed, (path, program)): (u32, &(String, String))| {
-            test(&format!("{path}, seed {seed}"), &format!("{}&seed={seed}", text_of(program)))
-        };
-        jobs.map(run).collect::<Vec<_>>()
+    let jobs: Vec<_> = seeds.flat_map(|seed| programs.iter().map(move |it| (seed, it))).collect();
+    let run = |(seed, (path, program)): (u32, &(String, String))| {
+        test(&format!("{path}, seed {seed}"), &format!("{}&seed={seed}", text_of(program)))
     };
-    thread::scope(|scope| {
-        let cores = thread::available_parallelism().unwrap().get();
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
-    })
+    jobs.into_par_iter().map(run).collect()
 }
 
 fn is_long() -> bool {

@@ -1,14 +1,15 @@
-//! A scenario that is written and read again is the same scenario. This is checked on 100,000
-//! random texts of all algorithms, half of them with a typing error.
+//! A scenario that is written and read again is the same scenario. A long test checks this on
+//! 100,000 random texts of all algorithms, half of them with a typing error.
 
 use bivouac::scenario::checksum;
 use bivouac::{Notice, Scenario, Source};
 use std::collections::BTreeMap;
 
+use crate::support::long;
 use crate::support::scenarios::Pick;
 use crate::support::texts::{random_text, with_typing_error};
 
-const TEXTS: u64 = 100_000;
+const TEXTS: u32 = 100_000;
 
 /// All values of a scenario, but not which of them were written in its text.
 fn meaning(scenario: &Scenario) -> String {
@@ -41,7 +42,8 @@ fn survives_writing(text: &str) -> bool {
 #[test]
 fn a_written_scenario_is_read_as_the_same() {
     let mut valid: BTreeMap<String, u64> = BTreeMap::new();
-    for seed in 0..TEXTS / 2 {
+    let texts = u64::from(long::cases(TEXTS));
+    for seed in 0..texts / 2 {
         let mut pick = Pick::new(seed);
         let text = random_text(&mut pick);
         if survives_writing(&text) {
@@ -52,5 +54,5 @@ fn a_written_scenario_is_read_as_the_same() {
     }
     // Texts with errors alone would say little about the texts that people write.
     assert_eq!(valid.len(), 8, "{valid:?}");
-    assert!(valid.values().all(|&count| count > 100), "{valid:?}");
+    assert!(valid.values().all(|&count| count > texts / 1000), "{valid:?}");
 }

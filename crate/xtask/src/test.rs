@@ -67,7 +67,10 @@ fn native(tally: &mut Tally, long: bool) {
 fn under_node(long: bool) -> Result<Counts> {
     let files = shell::scripts("tests/page", ".test.js")?;
     let mut command = shell::command(&["node"]);
-    tally::printed(node(all_cases(&mut command, long)).args(files), tally::node)
+    // By itself, Node leaves one core unused.
+    let cores = std::thread::available_parallelism()?;
+    node(all_cases(&mut command, long)).arg(format!("--test-concurrency={cores}"));
+    tally::printed(command.args(files), tally::node)
 }
 
 /// Sets the variable that makes long tests run all their cases instead of a sample.

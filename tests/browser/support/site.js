@@ -35,6 +35,17 @@ export const built = (path) => resolve(root, '..', process.env.CARGO_TARGET_DIR 
 /** A core that fails when a scenario asks for it, as `cargo xtask test` builds it. */
 export const sabotaged = () => readFileSync(built('sabotage/bivouac_wasm_bg.wasm'));
 
+/** Vite would compress the core again for each page that a test opens. @type {Plugin} */
+const uncompressed = {
+  name: 'bivouac-uncompressed',
+  configurePreviewServer({ middlewares }) {
+    middlewares.use((request, _, next) => {
+      delete request.headers['accept-encoding'];
+      next();
+    });
+  },
+};
+
 /** Answers every request for the core with another one.
  * @param {Buffer} core @returns {Plugin} */
 const exchange = (core) => ({
@@ -57,7 +68,7 @@ export async function serve({ port = 0, core, folder = '../dist', plugins = [] }
     configFile: false,
     root,
     base: BASE,
-    plugins: [...plugins, hosts(), ...(core ? [exchange(core)] : [])],
+    plugins: [uncompressed, ...plugins, hosts(), ...(core ? [exchange(core)] : [])],
     logLevel: 'warn',
     build: { outDir: folder },
     preview: { host: '127.0.0.1', port, strictPort: port !== 0 },
