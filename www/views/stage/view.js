@@ -136,8 +136,9 @@ function listBox(store, targetAt) {
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
+  const hasCards = capabilities?.editable && !capabilities.commander;
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
-    ?data-tall=${capabilities?.editable || capabilities?.payments || algorithm === 'neighbours'}
+    ?data-tall=${hasCards || capabilities?.payments || algorithm === 'neighbours'}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
