@@ -26,17 +26,15 @@ pub(crate) fn everything(tally: &mut Tally, long: bool) {
             tally.check("the site builds", || build::site(profile, None).map(drop));
             tally.check("a core that fails on purpose builds", bindings::sabotaged);
             style::of_scripts(tally);
+            tally.count("tests in WebKit", || webkit(long));
         },
     );
     tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
     tally.parallel(
         |tally| tally.count("tests under Node", || under_node(long)),
-        |tally| {
-            tally.count("tests in WebKit", || webkit(long));
-            match python::missing() {
-                None => tally.count("the Python package", package::sources),
-                Some(reason) => tally.skip("tests in Python", &reason),
-            }
+        |tally| match python::missing() {
+            None => tally.count("the Python package", package::sources),
+            Some(reason) => tally.skip("tests in Python", &reason),
         },
     );
     tally.count("tests in Chromium and Firefox", || playwright(long));
