@@ -10,7 +10,7 @@ use serde::Serialize;
 pub enum Band {
     /// Every message can be drawn.
     Draw,
-    /// It runs at once; its messages are drawn as dots or ribbons.
+    /// It runs at once; its messages are drawn as dots, or only counted.
     Run,
     /// It runs, but a person is asked first.
     Ask,
