@@ -36,18 +36,16 @@ fn protocol(folder: &Path) -> String {
     let defaults: BTreeMap<String, String> =
         serde_json::from_value(json("algorithm.json")["defaults"].take())
             .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));
-    let timeout = defaults.get("timeout").and_then(|ticks| ticks.parse::<u64>().ok());
-    let timeout = timeout.map_or("None".into(), |ticks| format!("Some({ticks})"));
     let defaults = Vec::from_iter(defaults);
     let text = read("program.py").replace("\r\n", "\n");
     let votes = if json("algorithm.json")["after_gossip"] == true {
-        format!("Some(&Votes::Library {{ text: {text:?}, timeout: {timeout} }})")
+        format!("Some(&Votes::Library({text:?}))")
     } else {
         "None".into()
     };
     let like = if json("algorithm.json")["generals"] == true { "OF_GENERALS" } else { "ALGORITHM" };
     format!(
-        "InPython {{ algorithm: &Algorithm {{ name: {name:?}, ..{like} }}, \
-         title: Some({title:?}), defaults: &{defaults:?}, text: {text:?}, votes: {votes} }}"
+        "InPython {{ algorithm: &Algorithm {{ name: {name:?}, title: Some({title:?}), ..{like} }}, \
+         defaults: &{defaults:?}, text: {text:?}, votes: {votes} }}"
     )
 }

@@ -41,7 +41,7 @@ class Check(unittest.TestCase):
         scenario = bivouac.program(text)
         found = bivouac.check(scenario, problem="consensus")
         self.assertEqual((found.violation.property, found.report["model"]["n"]), ("validity", 3))
-        self.assertEqual(found.counterexample.violation, found.violation)
+        self.assertEqual(found.counterexample.violations, [found.violation])
         self.assertEqual(bivouac.run(found).scenario, found.scenario)
         self.assertRegex(repr(found), "^Violated: validity")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
@@ -150,13 +150,14 @@ class ThePackage(unittest.TestCase):
         types = ["int64", "int64", "int64", "category", "uint64", "bool", "category"]
         self.assertEqual(list(map(str, runs.dtypes))[:7], types)
         self.assertEqual(runs.seed.tolist()[0], 16885718550908929278)  # As in docs/sweeps.md.
-        self.assertEqual(list(runs.agreement.cat.categories), ["held", "violated", "undecided"])
+        verdicts = ["held", "violated", "vacuous", "open"]
+        self.assertEqual(list(runs.agreement.cat.categories), verdicts)
         for column in (runs.agreement, runs.messages):
             self.assertEqual(column.isna().tolist(), [False, False, True, True])
 
     def test_a_run_has_its_verdict_and_its_trace(self):
         run = bivouac.run("v=1&alg=om&n=4&t=1")
-        self.assertEqual(run.verdict, bivouac.Verdict("held", "held", "reached"))
+        self.assertEqual(run.verdict, dict(agreement="held", validity="held", termination="held"))
         self.assertEqual(((run.trace.kind == "send").sum(), run.messages), (9, 9))
         self.assertRegex(repr(run), r"^Run\(scenario='v=1&.*, rounds=2, messages=9\)$")
 
@@ -209,13 +210,22 @@ class ThePackage(unittest.TestCase):
                 self.assertEqual(run.scenario, f"v=1&{text}")
                 ElementTree.fromstring(outputs_of(run)[0]["image/svg+xml"])
 
-    def test_a_program_that_fails_has_no_verdict(self):
+    def test_a_program_that_fails_raises_an_error(self):
         scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", n=1)
-        with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
+        with self.assertRaisesRegex(bivouac.BivouacError, "At 0 ms.* node 0.*line 4") as raised:
             bivouac.run(scenario)
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
-        with self.assertWarnsRegex(UserWarning, "failed in 5 of 5 runs"):
+        with self.assertWarnsRegex(UserWarning, "5 of 5 runs had an error"):
             self.assertEqual(bivouac.sweep(scenario, seeds=5).error.sum(), 5)
+
+    def test_a_property_in_python_has_a_verdict_and_a_column(self):
+        text = "def start(me): me.x = 0\ndef invariant_x(nodes): return nodes[0].x == 1"
+        scenario = bivouac.program(text, n=1, problem="custom")
+        self.assertEqual(bivouac.run(scenario).verdict, {"invariant_x": "violated"})
+        column = bivouac.sweep(scenario, seeds=2).invariant_x
+        self.assertEqual((list(column), len(column.cat.categories)), (["violated"] * 2, 4))
+        with self.assertRaisesRegex(bivouac.ProgramError, "property “x” has an error.*line 2"):
+            bivouac.run(bivouac.program(text.replace("[0]", "[1]"), n=1))
 
     def test_each_value_that_varies_is_one_cell(self):
         for values, cells in [

@@ -60,7 +60,7 @@ test('a violated property shows the nodes, and a new program leaves the assignme
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText("def start(me): me.role, me.term = 'king', me.id");
   await button.click();
-  await cases.first().getByText('Violated: fields_are_valid.').click();
+  await cases.first().getByText('Violated: fields are valid.').click();
   await expect(cases.first()).toContainText("Node 2 then has role='king', term=2.");
   await page.locator('#tab-diagram').click();
   await expect(page.locator('.panel-spacetime')).toBeVisible();

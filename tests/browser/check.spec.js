@@ -26,7 +26,13 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
 
   const steps = page.getByRole('list', { name: 'Counterexample' }).getByRole('button');
   await page.locator('[data-action=open-counterexample]').click();
-  await expect(page.locator('[data-violation=agreement]')).toContainText('decided differently');
+  await expect(page.locator('[data-violation=agreement]')).toContainText(
+    /has decided .*, and node/,
+  );
+  await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
+    'data-verdict',
+    'violated',
+  );
   await expect(steps.last()).toHaveAttribute('aria-current', 'step');
   for (const step of await steps.all()) {
     await step.press('Enter');
@@ -103,4 +109,22 @@ test('Check goes on to try every run of a program, and that can be stopped', asy
   await button.click();
   await expect(status).toContainText('The exhaustive search was stopped.');
   await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
+});
+
+test('an error in a property is marked only in the text that has it', async ({ page }) => {
+  const program = "def start(me):\n    me.decide('a')\n";
+  const property = 'def invariant_odd(nodes):\n    return 1 // 0\n';
+  const error = page.locator('[data-property-error=invariant_odd]');
+  /** @param {Record<string, string>} texts */
+  async function open(texts) {
+    await page.goto('about:blank');
+    await page.goto(`./?view=editor#${scenarioWith({ alg: 'program', n: 2, ...texts })}`);
+    await expect(error).toContainText('the property “odd” has an error');
+    await expect(page.locator('.program-error')).toHaveCount(0);
+  }
+  await open({ py: program + property });
+  await expect(page.locator('.line-fault')).toContainText('1 // 0');
+  await open({ py: program, properties: property });
+  await expect(error).toContainText('Properties, line 2');
+  await expect(page.locator('.line-fault')).toHaveCount(0);
 });

@@ -46,14 +46,14 @@ test('a second traitor breaks agreement, and undo and redo work', async ({ page 
   await expect.poll(() => address(page)).toContain('bad=0.6');
   await expect(act(page, 'turn')).toContainText('loyal');
   await page.keyboard.press('End');
-  await expect(verdict).toContainText('no loyal commander');
+  await expect(verdict).toContainText('Validity: vacuous');
   await page.keyboard.press('Control+z');
   await expect.poll(() => address(page)).not.toContain('bad=0.6');
-  await expect(verdict).not.toContainText('no loyal commander');
+  await expect(verdict).not.toContainText('Validity: vacuous');
   await page.keyboard.press('Control+Shift+z');
-  await expect(verdict).toContainText('no loyal commander');
+  await expect(verdict).toContainText('Validity: vacuous');
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect(verdict).not.toContainText('no loyal commander');
+  await expect(verdict).not.toContainText('Validity: vacuous');
 });
 
 test('a general that becomes a traitor lies from then on, and the playhead stays', async ({

@@ -31,9 +31,9 @@ test('verdicts and sentences still change after the browser has translated them'
   await open(page, './#v=1&alg=om&n=7&t=2&rule=flat');
   await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
-  await expect(page.locator('#narration')).toContainText('decide to retreat');
+  await expect(page.locator('#narration')).toContainText('decides to retreat');
   await expect(page.locator('#narration')).not.toContainText('[');
-  await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity broken');
+  await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity: violated');
 });
 
 for (const [name, address] of [

@@ -135,7 +135,7 @@ test('gallery and settings offer the library, and an edit makes a program your o
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-alg').selectOption({ label: 'Two-phase commit' });
   await expect(page).toHaveURL(/#v=1&alg=two-phase-commit&n=5&t=2&pick=random$/);
-  await expect(page.locator('#field-promise')).toHaveValue('commit');
+  await expect(page.locator('#field-problem')).toHaveValue('commit');
 });
 
 test('the library opens a program with settings that break it', async ({ page }) => {
@@ -145,7 +145,7 @@ test('the library opens a program with settings that break it', async ({ page })
   await page.locator('[data-digest]').first().waitFor();
   await page.locator('[data-action=run-program]').focus();
   await page.keyboard.press('End');
-  await expect(page.locator('[data-verdict-name=agreement]')).toContainText('Agreement broken');
+  await expect(page.locator('[data-verdict-name=agreement]')).toContainText('Agreement: violated');
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {

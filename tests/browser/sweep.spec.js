@@ -14,7 +14,9 @@ test('the notebook’s cases have the printed results and open as runs', async (
   await page.locator('[data-action=run-sweep]').click();
   const row = (/** @type {string} */ name) => page.locator(`[data-case="${name}"]`);
   await expect(row('9,3')).toContainText('463 / 1,617');
-  await expect(row('9,3')).toContainText('Retreat');
+  // All agree on retreat, against the order.
+  await expect(row('9,3').locator('[data-label=Agreement]')).toHaveText(/^100\s%$/);
+  await expect(row('9,3').locator('[data-label=Validity]')).toHaveText(/^0\s%$/);
   await expect(row('4,2')).toContainText('5 / 10');
   await expect(row('3,5')).toContainText('not possible');
   await row('9,3').getByRole('button').click();

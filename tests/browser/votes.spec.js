@@ -50,8 +50,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect.poll(() => playhead(page)).toBe(ticks);
   await expect.poll(() => charted(page)).toEqual(counts(ticks));
-  expect(report.verdict).not.toBeNull();
-  for (const [name, verdict] of Object.entries({ ...report.verdict })) {
+  for (const [name, verdict] of Object.entries(report.verdict)) {
     await expect(page.locator(`[data-verdict-name=${name}]`)).toHaveAttribute(
       'data-verdict',
       verdict,

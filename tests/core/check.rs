@@ -4,7 +4,7 @@
 use bivouac::check::{Case, CheckReport, Checker, Shrinker};
 use bivouac::scenario::{Allowed, escape};
 use bivouac::trace::Record;
-use bivouac::{PropertyKind, Run, Violation};
+use bivouac::{Run, Violation};
 use rayon::prelude::*;
 use serde_json::Value;
 use std::fs;
@@ -33,7 +33,8 @@ fn with_model(model: &str, program: &str) -> String {
 
 /// What a case violates when it is read from its text, without the checker's short cuts.
 fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
-    Run::of(checker.scenario(case).unwrap(), Record::Rows).unwrap().finish().report().violation
+    let run = Run::of(checker.scenario(case).unwrap(), Record::Rows).unwrap().finish();
+    run.judgement().failure().cloned()
 }
 
 /// Checks a text, and that its counterexample is legal, replays and needs each entry.
@@ -54,15 +55,15 @@ fn check(text: &str, runs: u32) -> CheckReport {
     let report = checker
         .report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(case))
         .unwrap();
-    let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().report();
-    assert!(report.violation == of_link.violation && report.property == Some(found.property));
+    let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
+    assert_eq!(report.violation.as_ref(), of_link.failure());
+    assert_eq!(report.property.as_deref(), Some(&*found.property));
     report
 }
 
 /// The name of the violated property, or nothing.
 fn violated(text: &str, runs: u32) -> String {
-    let name = |it: Violation| it.name.unwrap_or(format!("{:?}", it.property));
-    check(text, runs).violation.map(name).unwrap_or_default()
+    check(text, runs).property.unwrap_or_default()
 }
 
 /// Checks each program with a prefix on all cores, in a long test with three seeds.
@@ -91,11 +92,7 @@ fn wrong_programs_are_found() {
         // A program that only blocks takes all runs. What the first ones find, more find, too.
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
         let report = check(text, if blocks { 2_000 } else { 50_000 });
-        assert_eq!(
-            report.property.map(|it| it == PropertyKind::Termination),
-            Some(blocks),
-            "{name}"
-        );
+        assert_eq!(report.violation.as_ref().map(Violation::is_liveness), Some(blocks), "{name}");
         println!("{name}: {} runs, {} faults", report.runs, report.faults.len());
         Some(report.faults.len())
     });
@@ -136,11 +133,11 @@ fn every_random_run_is_legal_and_follows_from_its_text() {
 
 #[test]
 fn built_in_algorithms_fail_where_their_papers_say() {
-    assert_eq!(violated("alg=om&n=3&f=1", 300), "Validity");
+    assert_eq!(violated("alg=om&n=3&f=1", 300), "validity");
     assert_eq!(violated("alg=om&n=4&f=1", 300), "");
     assert_eq!(violated("alg=neighbours&n=6&topo=ring&tie=own", 100), "convergence");
     assert_eq!(violated("alg=benor&mode=a&n=3&f=1", 300), "");
-    assert_eq!(violated("alg=benor&mode=a&n=3&f=1&t=2", 300), "Termination");
+    assert_eq!(violated("alg=benor&mode=a&n=3&f=1&t=2", 300), "termination");
     assert_eq!(violated("alg=lottery&n=4&topo=complete&f=1&confirm=2", 500), "finality");
 }
 
@@ -149,20 +146,28 @@ fn each_property_is_judged() {
     let flood = "def start(me): me.all = []; me.broadcast(me.input)\n\
                  def receive(me, m): me.all.append(m.value)\n";
     let rows = [
-        ("problem=agreement", "def end_round(me, r): me.decide(me.values[r % 2])", "Integrity"),
-        ("problem=agreement", "def end_round(me, r): me.decide('A')", "Validity"),
-        ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "Error"),
+        ("problem=agreement", "def end_round(me, r): me.decide(me.values[r % 2])", "error"),
+        ("problem=agreement", "def end_round(me, r): me.decide('A')", "validity"),
+        ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "error"),
         (
             "problem=agreement",
             "def end_round(me, r): me.log, me.committed = [0] * (2 - r), 1; me.decide('a')",
-            "LogAgreement",
+            "log_agreement",
         ),
-        ("problem=log", "", "Termination"),
+        ("problem=log", "", "termination"),
         ("problem=election t=0", "def end_round(me, r): me.decide(max(me.all))", ""),
-        ("problem=election t=0", "def end_round(me, r): me.decide(min(me.all))", "Validity"),
-        ("problem=custom", "def invariant_few(nodes): return len(nodes[0].all) != 2", "few"),
-        ("problem=custom", "def invariant_never(nodes): assert not nodes", "never"),
-        ("problem=custom", "def eventually_all(nodes): return len(nodes[0].all) == 3", "all"),
+        ("problem=election t=0", "def end_round(me, r): me.decide(min(me.all))", "validity"),
+        (
+            "problem=custom",
+            "def invariant_few(nodes): return len(nodes[0].all) != 2",
+            "invariant_few",
+        ),
+        ("problem=custom", "def invariant_never(nodes): assert not nodes", "invariant_never"),
+        (
+            "problem=custom",
+            "def eventually_all(nodes): return len(nodes[0].all) == 3",
+            "eventually_all",
+        ),
         ("problem=custom t=0", "def eventually_all(nodes): return len(nodes[0].all) == 3", ""),
         (
             "problem=custom",
@@ -186,7 +191,7 @@ fn a_violated_property_lists_the_fields_that_it_reads() {
             .unwrap()
             .finish()
             .report();
-        let states = report.violation.expect("a violation").states.into_iter();
+        let states = report.violations[0].states.clone().into_iter();
         states.map(|it| format!("{}: {}", it.node, it.fields.join(" "))).collect::<Vec<_>>()
     };
     let small = "def invariant_small(nodes): return all(it.twice < it.n for it in nodes)";
@@ -206,9 +211,9 @@ fn a_log_must_commit_what_the_client_requests() {
     let model = "n=3 f=1 faults=crash timing=async problem=log";
     let trusting = |program: &str| violated(&(with_model(model, program) + "&trusted=0"), 100);
     assert_eq!(trusting(leader), "");
-    assert_eq!(violated(&with_model(model, leader), 100), "Termination");
-    assert_eq!(trusting(&leader.replace("me.id == 0", "True")), "LogAgreement");
-    assert_eq!(trusting(&leader.replace("(1, command)", "(1, 'mine')")), "Validity");
+    assert_eq!(violated(&with_model(model, leader), 100), "termination");
+    assert_eq!(trusting(&leader.replace("me.id == 0", "True")), "log_agreement");
+    assert_eq!(trusting(&leader.replace("(1, command)", "(1, 'mine')")), "validity");
 }
 
 /// It never compares two commands: it waits for those that it expects, and sorts them.
@@ -219,7 +224,7 @@ fn a_log_that_is_known_beforehand_does_not_pass() {
         def receive(me, m):\n me.seen.add(m.command)\n \
         while me.committed < 3 and me.log[me.committed] in me.seen: me.committed += 1";
     let model = "n=3 f=0 faults=crash timing=sync problem=log";
-    assert_eq!(violated(&with_model(model, program), 100), "Termination");
+    assert_eq!(violated(&with_model(model, program), 100), "termination");
 }
 
 /// Unanimous inputs come first. With a Byzantine node, only those of the honest ones count.
@@ -227,12 +232,12 @@ fn a_log_that_is_known_beforehand_does_not_pass() {
 fn a_constant_decision_is_found_among_25_nodes() {
     let model = "n=25 f=5 faults=byzantine timing=sync problem=consensus";
     let report = check(&with_model(model, "def start(me): me.decide('a')"), 100);
-    assert_eq!((report.property, report.runs), (Some(PropertyKind::Validity), 2));
+    assert_eq!((report.property.as_deref(), report.runs), (Some("validity"), 2));
     let unless_all = "def start(me): me.b = set(); me.broadcast(me.input)\n\
         def receive(me, m):\n if m.value == 'b': me.b.add(m.sender)\n\
         def end_round(me, r):\n if r == 1: me.decide('b' if len(me.b) == me.n else 'a')";
     let property = check(&with_model(model, unless_all), 200).property;
-    assert!(matches!(property, Some(PropertyKind::Validity | PropertyKind::Agreement)));
+    assert!(matches!(property.as_deref(), Some("validity" | "agreement")));
 }
 
 #[test]
@@ -298,7 +303,7 @@ fn a_run_waits_for_the_longest_timer() {
     let model = format!("{CRASH} problem=agreement");
     let changes =
         "def start(me): me.decide('a'); me.wake_in(5000)\ndef wake(me, name): me.decide('b')";
-    assert_eq!(violated(&with_model(&model, changes), 10), "Integrity");
+    assert_eq!(violated(&with_model(&model, changes), 10), "error");
     // The long timer is set only if node 1 has crashed.
     let slow = "def start(me):\n me.heard = False; me.wake_in(20, 0)\n if me.id == 1: me.broadcast()\n\
         def receive(me, m): me.heard = True; me.decide('a')\n\
@@ -309,7 +314,7 @@ fn a_run_waits_for_the_longest_timer() {
 #[test]
 fn a_run_that_uses_up_its_budget_is_reported() {
     let text = with_model(&format!("{CRASH} problem=custom"), "def start(me):\n while True: pass");
-    assert_eq!(violated(&text, 10), "Error");
+    assert_eq!(violated(&text, 10), "error");
 }
 
 #[test]
@@ -320,7 +325,7 @@ fn a_time_out_of_many_short_timers_is_outwaited() {
         def wake(me, name):\n me.ticks += 1\n \
         me.wake_in(40) if me.ticks < 125 else me.decide(min(me.all))";
     let model = "n=3 f=0 faults=crash timing=async problem=consensus";
-    assert_eq!(violated(&with_model(model, program), 1_000), "Agreement");
+    assert_eq!(violated(&with_model(model, program), 1_000), "agreement");
 }
 
 #[test]
@@ -334,7 +339,7 @@ fn the_message_of_an_honest_node_cannot_be_forged() {
         );
         let model = "n=3&bad=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
         let run = Run::begin(&format!("{}&{model}&do={}", text_of(program), escape(&fault)));
-        run.unwrap().finish().report().violation.is_some()
+        run.unwrap().finish().report().fault().is_some()
     };
     assert_eq!([arrives(0, 'a'), arrives(0, 'b'), arrives(2, 'b')], [true, false, true]);
 }
@@ -345,6 +350,9 @@ fn what_the_model_forbids_is_refused() {
     assert_eq!(allowed("alg=program&n=3"), Allowed::Model);
     assert_eq!(allowed(&with_model(CRASH, "")), Allowed::Model);
     assert_eq!(allowed("alg=om&n=4&timing=async"), Allowed::Synchronous);
+    let asks = "def start(me): me.silent(1)";
+    let model = "n=3 faults=crash timing=async problem=custom";
+    assert_eq!(allowed(&with_model(model, asks)), Allowed::Synchronous);
     assert_eq!(allowed("alg=om&n=4&loss_pm=5"), Allowed::Unchosen);
     for (file, setting, reason) in [
         ("right-king", "timing=async", "end_round"),
@@ -371,7 +379,7 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
     assert!(lines[0]["result"] == "not_found" && lines[0]["runs"] == 500);
     assert!(lines[1]["file"] == files[1] && lines[1]["property"] == "agreement");
     let replay = reports(&[lines[1]["scenario"].as_str().unwrap().into()]).remove(0);
-    assert_eq!(replay["violation"], lines[1]["violation"]);
+    assert_eq!(replay["violations"][0], lines[1]["violation"]);
     assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
 }
 
@@ -383,7 +391,7 @@ fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
         let finding = checker.search(0..12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
         let case = checker.case(finding.run).0;
         let property = checker.violation(&case).map(|it| it.property);
-        assert!(matches!(property, Some(PropertyKind::Agreement | PropertyKind::Validity)), "{t}");
+        assert!(matches!(property.as_deref(), Some("agreement" | "validity")), "{t}");
         assert!(case.byzantine.len() <= t);
     }
 }
@@ -420,7 +428,7 @@ def receive(me, m):
     let model =
         |faults| format!("n=4 f=1 trusted=0 faults={faults} timing=async problem=agreement");
     assert_eq!(violated(&with_model(&model("crash"), program), 200), "");
-    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "Agreement");
+    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "agreement");
 }
 
 /// No honest node sends these messages, so a liar must change a field to get them.
@@ -448,7 +456,7 @@ def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
         assert_eq!(violated(&with_model(&model("crash"), &program), 20), "", "{message}");
         assert_eq!(
             violated(&with_model(&model("byzantine"), &program), 500),
-            "not_fooled",
+            "invariant_not_fooled",
             "{message}"
         );
     }

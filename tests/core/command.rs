@@ -3,6 +3,7 @@
 use bivouac::{Notice, Scenario, Source, preview, scenario::checksum};
 
 use crate::support::command::{call, call_with, error_of, reports};
+use crate::support::program::scenario;
 
 fn refused(text: &str, code: i32) -> String {
     let answer = call(&["run", text], "");
@@ -73,14 +74,55 @@ fn rounds_are_only_printed_for_algorithms_that_have_them() {
 fn a_table_for_people_has_only_the_columns_of_its_algorithm() {
     for (words, heading) in [
         ("om", "general role heard attack heard retreat decides"),
-        ("raft", "node decides"),
+        ("raft", "node last state"),
         ("majority t=1", "node role heard decides"),
-        ("gossip topo=complete", "payment honest nodes by version agreement"),
+        ("gossip topo=complete", "payment honest nodes by version verdicts"),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
         let line = out.lines().nth(2).expect(&out).split_whitespace();
         assert_eq!(line.collect::<Vec<_>>().join(" "), heading, "{out}");
         assert!(!out.contains('\u{1b}'), "only a terminal gets colours: {out}");
+    }
+}
+
+/// The first leader adds an entry without a command, and then that of the request.
+#[test]
+fn a_run_of_raft_shows_roles_terms_logs_and_its_own_invariants() {
+    let out = call(&["run", "raft", "n=1", "do=900000-request-0('x')"], "").out;
+    let state = "role='leader', term=1, voted_for=0, log=[(1, None), (1, 'x')], committed=2,";
+    assert!(out.contains(state) && out.contains("invariant_election_safety held"), "{out}");
+    assert!(out.contains("\nlog_agreement held, ") && !out.contains("decides"), "{out}");
+}
+
+/// The client asks the crashed server, too. That is no mistake of the user.
+#[test]
+fn the_requests_of_the_client_are_not_shown_as_the_schedule() {
+    let run = call(&["run", "raft", "requests=on", "do=1-crash-2.900-request-0('w')"], "");
+    assert_eq!((run.out.lines().filter(|it| it.contains(" ms  ")).count(), &*run.err), (2, ""));
+}
+
+#[test]
+fn committed_entries_that_differ_are_a_violation_with_its_sentence() {
+    let program = "def start(me): me.log, me.committed, me.role = [me.id], 1, {True: {'\\x1b'}}";
+    let out = call(&["run", &scenario(program, "n=2&problem=log")], "").out;
+    for part in [
+        "role={True: {'\u{fffd}'}}, log=[1], committed=1\n",
+        "\nlog_agreement violated, ",
+        "\nViolated: log agreement. At 0 ms, node 1 commits 1 at the index where node 0 ",
+    ] {
+        assert!(out.contains(part), "{part}: {out}");
+    }
+    assert!(!out.contains("agreement held"), "{out}");
+}
+
+#[test]
+fn a_violation_of_liveness_says_by_when() {
+    for (words, said) in [
+        ("benor n=4 inputs=a.a.b.b rounds=1", "Not within 1 round. The run uses chance, so that"),
+        ("neighbours n=2 topo=ring inputs=a.b update=sync", "The values repeat every 2 rounds."),
+    ] {
+        let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
+        assert!(out.contains(said), "{out}");
     }
 }
 
@@ -347,6 +389,7 @@ fn a_report_has_what_its_readers_rely_on() {
         "rounds",
         "ticks",
         "verdict",
+        "violations",
         "decisions",
         "nodes",
         "measures",
@@ -358,7 +401,7 @@ fn a_report_has_what_its_readers_rely_on() {
         assert!(report.get(key).is_some(), "{key} is missing in {report}");
     }
     assert_eq!(report["verdict"]["agreement"], "held");
-    assert_eq!(report["verdict"]["termination"], "reached");
+    assert_eq!(report["verdict"]["termination"], "held");
     assert_eq!(report["digest"].as_str().map(str::len), Some(16));
 }
 

@@ -2,9 +2,8 @@
 //! This test compares them natively, in debug and release builds. The tests of the page compare
 //! them under Node and in three browsers. `BLESS=1 cargo test` writes the file again.
 
-use bivouac::properties::{Agreement, Validity};
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario, Source, preview};
+use bivouac::{Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
@@ -68,16 +67,13 @@ fn scenarios_of_the_gallery_end_as_their_cards_say() {
         let (_, text) = gallery().into_iter().find(|(other, _)| other == name).expect("a card");
         Run::begin(&text).expect("a run").finish().report().generals.expect("generals")
     };
-    let (held, violated) = (Agreement::Held, Agreement::Violated);
+    let (held, violated) = (Verdict::Held, Verdict::Violated);
     assert_eq!(said("three-m").recursive.agreement, violated);
     assert_eq!(said("three-m-plus-one").recursive.agreement, held);
-    assert_eq!(said("three-one").recursive.validity, Validity::Violated);
-    assert_eq!(said("four-one").recursive.validity, Validity::Held);
+    assert_eq!(said("three-one").recursive.validity, Verdict::Violated);
+    assert_eq!(said("four-one").recursive.validity, Verdict::Held);
     let seven = said("seven-two");
-    assert_eq!(
-        (seven.flat.validity, seven.recursive.validity),
-        (Validity::Violated, Validity::Held)
-    );
+    assert_eq!((seven.flat.validity, seven.recursive.validity), (Verdict::Violated, Verdict::Held));
     let split = said("split-commander");
     assert_eq!((split.flat.agreement, split.recursive.agreement), (violated, held));
 }

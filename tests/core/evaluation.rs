@@ -6,6 +6,7 @@
 
 use bivouac::protocols::om::evaluation::{Evaluator, decisions, evaluate};
 use bivouac::protocols::om::{self, OmConfig};
+use bivouac::sweep::RunResult;
 use bivouac::{Report, Run, Scenario, Value};
 
 use crate::support::scenarios::{Pick, random_scenario, random_script};
@@ -79,6 +80,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         assert_eq!(named(&scenario, evaluation.by(rule)), decisions, "{text}");
         let sent = (evaluation.sent, evaluation.rounds);
         assert_eq!(sent, (u64::from(run.messages.sent), run.rounds), "{text}");
+        assert_eq!(RunResult::of(scenario.clone()), RunResult::by_engine(scenario), "{text}");
         for (heard, node) in evaluation.heard.iter().zip(&run.nodes) {
             let reports = [u64::from(node.heard["r"]), u64::from(node.heard["a"])];
             assert_eq!(*heard, reports, "general {} of {text}", node.id);

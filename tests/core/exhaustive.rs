@@ -3,10 +3,10 @@
 
 mod models;
 
+use bivouac::Run;
 use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
-use bivouac::{PropertyKind, Run};
 use std::fs;
 
 use crate::support::command;
@@ -39,7 +39,8 @@ fn search_with(program: &str, settings: &str, options: Options) -> CheckReport {
     let checker = Checker::new(&text_of(program, settings)).unwrap();
     let report = Exhaustive::new(&checker, options).conclude(0).unwrap();
     if let Some(scenario) = &report.scenario {
-        assert_eq!(Run::begin(scenario).unwrap().finish().report().violation, report.violation);
+        let judgement = Run::begin(scenario).unwrap().finish().judgement();
+        assert_eq!(judgement.failure(), report.violation.as_ref());
     }
     report
 }
@@ -53,13 +54,13 @@ fn search(program: &str, settings: &str) -> CheckReport {
 fn holds(program: &str, settings: &str) -> bool {
     let report = search(program, settings);
     assert_eq!(report.result, CheckResult::Holds, "{report:?}");
-    report.exhaustive.unwrap().properties.contains(&PropertyKind::Termination)
+    report.exhaustive.unwrap().properties.iter().any(|it| it == "termination")
 }
 
 #[track_caller]
-fn violated(program: &str, settings: &str) -> PropertyKind {
+fn violated(program: &str, settings: &str) -> String {
     let report = search(program, settings);
-    report.property.unwrap_or_else(|| panic!("{report:?}"))
+    report.property.clone().unwrap_or_else(|| panic!("{report:?}"))
 }
 
 fn reason(program: &str, settings: &str) -> Option<Reason> {
@@ -70,13 +71,13 @@ fn reason(program: &str, settings: &str) -> Option<Reason> {
 fn floodset_needs_one_round_more_than_there_are_crashes() {
     assert!(holds(&library("floodset"), "n=4 f=2"));
     let hasty = changed(&library("floodset"), "round <= me.f", "round < me.f");
-    assert_eq!(violated(&hasty, "n=4 f=2"), PropertyKind::Agreement);
+    assert_eq!(violated(&hasty, "n=4 f=2"), "agreement");
 }
 
 #[test]
 fn phase_king_needs_more_than_four_nodes_for_each_fault() {
     assert!(holds(&library("phase-king"), if is_long() { "n=5" } else { "n=5 trusted=1.2.3.4" }));
-    assert_ne!(violated(&library("phase-king"), "n=4"), PropertyKind::Error);
+    assert_ne!(violated(&library("phase-king"), "n=4"), "error");
 }
 
 #[test]
@@ -85,7 +86,7 @@ fn eig_needs_more_than_three_nodes_for_each_fault() {
         &library("eig"),
         if is_long() { "n=4" } else { "n=4 inputs=a.a.a.b trusted=0.1.2" }
     ));
-    assert_ne!(violated(&library("eig"), "n=3"), PropertyKind::Error);
+    assert_ne!(violated(&library("eig"), "n=3"), "error");
 }
 
 #[test]
@@ -94,12 +95,12 @@ fn brachas_broadcast_needs_its_amplification() {
         (library("reliable-broadcast"), if is_long() { "" } else { "trusted=1.2.3" });
     assert!(holds(&bracha, settings));
     let mutant = changed(&bracha, " or len(me.readies[value]) > me.f", "");
-    assert_eq!(violated(&mutant, settings), PropertyKind::Termination);
+    assert_eq!(violated(&mutant, settings), "termination");
 }
 
 #[test]
 fn two_phase_commit_blocks_but_is_safe() {
-    assert_eq!(violated(&library("two-phase-commit"), ""), PropertyKind::Termination);
+    assert_eq!(violated(&library("two-phase-commit"), ""), "termination");
     assert!(holds(&library("two-phase-commit"), "trusted=0"));
     assert!(!holds(&library("two-phase-commit"), "channels=lossy"));
 }
@@ -109,10 +110,10 @@ fn paxos_is_safe_with_three_ballots_and_its_mutants_are_not() {
     let settings = if is_long() { "" } else { "inputs=a.b.b" };
     assert!(!holds(PAXOS, settings));
     let forgetful = changed(PAXOS, "'accept' and ballot >= me.promised", "'accept'");
-    assert_eq!(violated(&forgetful, settings), PropertyKind::Agreement);
+    assert_eq!(violated(&forgetful, settings), "agreement");
     // It takes any accepted value in place of the latest, which shows only in the third ballot.
     let careless = changed(PAXOS, "promise: promise[0])", "promise: promise[0] > 0)");
-    assert_eq!(violated(&careless, settings), PropertyKind::Agreement);
+    assert_eq!(violated(&careless, settings), "agreement");
     let bounded = search_with(&careless, settings, Options { timers: 0, ..Options::DEFAULT });
     assert_eq!((bounded.result, bounded.exhaustive.unwrap().timers), (CheckResult::Holds, Some(0)));
 }
@@ -123,9 +124,10 @@ fn rafts_election_is_safe_with_three_terms_and_its_mutants_are_not() {
     let report = search_with(ELECTION, "", Options { timers: 12, ..Options::DEFAULT });
     assert_eq!(report.result, CheckResult::Holds);
     let covered = report.exhaustive.unwrap();
-    assert_eq!((covered.timers, covered.own_properties), (None, vec!["election_safety".into()]));
+    assert_eq!(covered.timers, None);
+    assert_eq!(covered.properties, ["invariant_election_safety", "error"]);
     for old in [" and message.term == me.term:", " and me.voted_for in (None, message.sender):"] {
-        assert_eq!(violated(&changed(ELECTION, old, ":"), ""), PropertyKind::Invariant);
+        assert_eq!(violated(&changed(ELECTION, old, ":"), ""), "invariant_election_safety");
     }
 }
 
@@ -136,9 +138,9 @@ fn one_round_of_votes_tolerates_no_fault() {
         def end_round(me, round):\n if round == 1: me.decide(max(me.values, key=me.seen.count))";
     let model = "n=4 timing=sync problem=consensus";
     assert!(holds(majority, &format!("{model} f=0 faults=crash")));
-    assert_eq!(violated(majority, &format!("{model} f=1 faults=crash")), PropertyKind::Agreement);
+    assert_eq!(violated(majority, &format!("{model} f=1 faults=crash")), "agreement");
     // The list grows with each lie, so the search falls back to few of them.
-    assert_ne!(violated(majority, &format!("{model} f=1 faults=byzantine")), PropertyKind::Error);
+    assert_ne!(violated(majority, &format!("{model} f=1 faults=byzantine")), "error");
 }
 
 /// Node 0 gets one message from each other node, and then runs `end`. Only the second order fails.
@@ -169,7 +171,7 @@ fn states_stay_apart_if_the_program_can_tell_them_apart() {
                 def end_round(me, round):\n if me.id == 0 and round == 1: {end}"
             );
             let model = "n=3 f=0 faults=crash timing=sync problem=custom rounds=1";
-            assert_eq!(violated(&program, model), PropertyKind::Error, "{program}");
+            assert_eq!(violated(&program, model), "error", "{program}");
         }
     }
 }
@@ -182,26 +184,19 @@ fn what_the_engine_keeps_for_a_program_is_seen() {
     for test in
         ["message.phase == 1", "'2' not in str(message)", "me.toss() == 'a' or me.toss() == 'a'"]
     {
-        assert_eq!(
-            violated(&format!("{twice} assert {test}"), model),
-            PropertyKind::Error,
-            "{test}"
-        );
+        assert_eq!(violated(&format!("{twice} assert {test}"), model), "error", "{test}");
     }
     let silent =
         "def start(me):\n me.broadcast('a')\ndef end_round(me, round):\n assert not me.silent(1)";
     assert!(!holds(silent, model));
-    assert_eq!(violated(silent, &model.replace("f=0", "f=1")), PropertyKind::Error);
+    assert_eq!(violated(silent, &model.replace("f=0", "f=1")), "error");
     let trusting = "def start(me):\n me.broadcast('a')\n\
         def receive(me, message):\n assert message.round == 1";
     let lies = "n=2 f=1 faults=byzantine timing=async problem=custom";
-    assert_eq!(violated(trusting, lies), PropertyKind::Error);
+    assert_eq!(violated(trusting, lies), "error");
     // A run goes on for two rounds after termination.
     let late = "def end_round(me, round):\n me.decide(me.values[round == 3])";
-    assert_eq!(
-        violated(late, "n=2 f=0 faults=crash timing=sync problem=agreement"),
-        PropertyKind::Integrity
-    );
+    assert_eq!(violated(late, "n=2 f=0 faults=crash timing=sync problem=agreement"), "error");
 }
 
 #[test]
@@ -210,14 +205,14 @@ fn invariants_see_each_handler_and_each_crash() {
     let brief = "def start(me):\n me.x = 0\n if me.id: me.send(0, 'a')\n\
         def receive(me, message):\n me.x = message.sender\n if me.x: me.send(0, 'a')\n\
         def invariant_x(nodes):\n return nodes[0].x == 0";
-    assert_eq!(violated(brief, &format!("{model} f=0 timing=async")), PropertyKind::Invariant);
+    assert_eq!(violated(brief, &format!("{model} f=0 timing=async")), "invariant_x");
     let rounds = "def start(me):\n me.x = 0\n me.broadcast('a')\n\
         def end_round(me, round):\n me.x = round\n\
         def invariant_x(nodes):\n return abs(nodes[0].x - nodes[-1].x) <= LIMIT\nLIMIT = ";
     let sync = |f| format!("{model} f={f} timing=sync rounds=3");
-    assert_eq!(violated(&format!("{rounds}0"), &sync(0)), PropertyKind::Invariant);
+    assert_eq!(violated(&format!("{rounds}0"), &sync(0)), "invariant_x");
     assert!(!holds(&format!("{rounds}1"), &sync(0)));
-    assert_eq!(violated(&format!("{rounds}1"), &sync(1)), PropertyKind::Invariant);
+    assert_eq!(violated(&format!("{rounds}1"), &sync(1)), "invariant_x");
 }
 
 #[test]
@@ -228,11 +223,13 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
         ("getattr(me, 'n' + 'ow')", "getattr"),
         ("me.x = str(me)", "str(me)"),
         ("me.x = random.random()", "random"),
-        ("me.log, me.committed = ['x'], 1", "me.committed"),
     ] {
         let program = format!("import random\ndef start(me):\n {line}");
         assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
     }
+    let commits = "def start(me): me.log, me.committed = ['x'], 1";
+    let of_logs = reason(commits, &model.replace("custom", "consensus"));
+    assert_eq!(of_logs, Some(Reason::Uses { name: "me.committed" }));
     assert_eq!(reason(&library("paxos"), ""), Some(Reason::Uses { name: "faults=restart" }));
     assert_eq!(reason(&library("dolev-strong"), ""), Some(Reason::Uses { name: "signatures=on" }));
     assert_eq!(reason(PAXOS, "timing=sync"), Some(Reason::SyncTimers));
@@ -268,7 +265,7 @@ fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<
     let covered = report.exhaustive?;
     if report.result == CheckResult::Holds && covered.timers.is_none() && covered.rounds.is_none() {
         let found = checker.search(0..if is_long() { 2_000 } else { 200 });
-        let is_judged = covered.properties.contains(&PropertyKind::Termination);
+        let is_judged = covered.properties.iter().any(|it| it == "termination");
         assert!(found.is_none_or(|it| it.is_liveness && !is_judged), "{settings}\n{program}");
     }
     Some(report.result)
@@ -385,7 +382,7 @@ fn each_reduction_saves_states_and_changes_no_result() {
     );
     let states = reductions().map(|options| {
         let hasty = changed(&floodset, "round <= me.f", "round < me.f");
-        assert_eq!(search_with(&hasty, "n=3 f=1", options).property, Some(PropertyKind::Agreement));
+        assert_eq!(search_with(&hasty, "n=3 f=1", options).property.unwrap(), "agreement");
         let report = search_with(&forgetful, "n=3 f=1", options);
         assert_eq!(report.result, CheckResult::Holds);
         report.exhaustive.unwrap().progress.states

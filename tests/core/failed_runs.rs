@@ -1,11 +1,11 @@
-//! A run whose program fails has no verdict. The programs here fail after all nodes have decided
-//! the same value, so that the run would look like a success.
+//! An error leaves all verdicts open, except for what was violated before it. Most programs here
+//! fail after all nodes have decided the same value, so that the run would look like a success.
 
 use bivouac::questions::answer;
 use bivouac::scenario::escape;
 use serde_json::Value;
 
-use crate::support::command::{call, reports};
+use crate::support::command::{Answer, call, reports};
 
 const ALWAYS: &str = "def start(me):\n    print(1)\n    me.decide('a')\n    1//0\n";
 const DECIDES: &str = "def start(me):\n    me.decide(me.input)\n";
@@ -24,18 +24,19 @@ fn sometimes() -> String {
 fn the_command_prints_the_output_and_then_the_error() {
     let run = call(&["run", &alone(ALWAYS)], "");
     assert_eq!(run.code, 1);
-    assert_eq!(run.out.lines().skip(1).collect::<Vec<_>>(), ["node 0, 0 ms: 1"]);
-    assert!(run.err.contains("node 0, tick 0: ") && run.err.contains("line 4"), "{}", run.err);
+    let verdicts = "agreement open, validity open, termination open";
+    assert_eq!(run.out.lines().collect::<Vec<_>>()[1..4], ["node 0, 0 ms: 1", "", verdicts]);
+    assert!(run.err.contains("fails in node 0") && run.err.contains("line 4"), "{}", run.err);
     assert_eq!(call(&["run", &alone(ALWAYS), "--format=csv"], "").code, 1);
 }
 
 #[test]
-fn no_part_of_a_report_has_a_verdict() {
+fn no_part_of_a_report_says_that_a_property_held() {
     for settings in ["alg=program&n=1", "alg=gossip&n=7&produce_count=1&then=program"] {
         let report = reports(&[format!("{settings}&py={}", escape(ALWAYS))]).remove(0);
         assert!(report["output"]["fault"].is_object(), "{report}");
         let text = report.to_string();
-        assert!(!text.contains("agreement") && !text.contains("settled"), "{text}");
+        assert!(!text.contains("\"held\"") && !text.contains("settled"), "{text}");
     }
 }
 
@@ -50,14 +51,15 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     let mut seeds = Vec::new();
     for (row, report) in rows.iter().zip(reports(&texts)) {
         let fails = report["decisions"][0] == "b";
-        assert!(row["error"] == fails && row["agreement"].is_null() == fails, "{row}");
+        assert!(row["error"] == fails && row["messages"].is_null() == fails, "{row}");
+        assert_eq!(row["agreement"], if fails { "open" } else { "held" }, "{row}");
         seeds.extend(fails.then(|| row["seed"].to_string()));
     }
     let (errors, others) = (seeds.len(), 100 - seeds.len());
-    let cells = sweep(&["--measures=agreed"]);
-    assert!(cells.out.starts_with("runs,refused,errors,agreed,agreed_of,"));
-    assert!(cells.out.contains(&format!("\n100,0,{errors},{others},{others},")), "{}", cells.out);
-    let said = format!("in {errors} of 100 runs; first: seed={}, node 0, tick 0: ", seeds[0]);
+    let cells = sweep(&["--measures=agreement_held"]);
+    assert!(cells.out.starts_with("runs,refused,errors,agreement_held,agreement_held_of,"));
+    assert!(cells.out.contains(&format!("\n100,0,{errors},{others},100,")), "{}", cells.out);
+    let said = format!("{errors} of 100 runs had an error; first: seed={}. At 0 ms", seeds[0]);
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));
@@ -84,4 +86,33 @@ fn no_goal_of_a_lesson_is_reached_and_the_failed_run_is_shown() {
         assert_ne!(found.answer, "yes", "{goal}");
         assert_eq!(call(&["run", &found.scenario.expect(goal)], "").code, 1, "{goal}");
     }
+}
+
+#[test]
+fn a_violation_before_an_error_is_still_counted_and_answered() {
+    let text = alone(
+        "def start(me): me.wake_in(1, 'x')
+def wake(me, name): 1//0
+def invariant_never(nodes): return False",
+    );
+    let ask = |question| answer(question, &text).expect(question).answer;
+    assert_eq!(["invariant_never", "agreement", "rounds"].map(ask), ["violated", "error", "error"]);
+    assert!(answer("invariant_nevr", &text).is_err());
+    let cells = call(&["sweep", &text, "--seeds=3", "--measures=invariant_never_violated"], "");
+    assert!(cells.out.contains("\n3,0,3,3,3,"), "{}", cells.out);
+}
+
+#[test]
+fn an_error_in_a_property_names_its_line_and_is_no_error_of_the_program() {
+    let text =
+        alone(&format!("{DECIDES}def invariant_second_node(nodes):\n    return nodes[1].id\n"));
+    for words in [&["run", &text][..], &["sweep", &text], &["check", &(text.clone() + MODEL)]] {
+        let Answer { code, out, err } = call(words, "");
+        let said = out + &err;
+        assert!(code == 1 && !said.contains("program fails"), "{said}");
+        assert!(said.contains("“second node” has an error") && said.contains("line 4"), "{said}");
+    }
+    let verdicts = "agreement held, validity held, termination held, invariant_second_node open";
+    assert!(call(&["run", &text], "").out.contains(verdicts));
+    assert_eq!(answer("invariant_second_node", &text).expect("a question").answer, "error");
 }

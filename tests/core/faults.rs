@@ -1,10 +1,9 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
-use bivouac::properties::{Agreement, Validity};
 use bivouac::scenario::{Allowed, ParamType};
 use bivouac::trace::{EVENT_NAMES, Missed, OUTCOME_NAMES, Record, Rows, Trace};
-use bivouac::{Report, Run, Scenario, Source, preview};
+use bivouac::{Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
 use crate::support::scenarios::Pick;
@@ -368,8 +367,8 @@ fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
     let base = program("def start(me):\n me.broadcast('a')\n me.decide('b' if me.now else 'a')");
     let report = report(&format!("{base}&do=crash-1-2-1.900000-restart-1"));
     assert_eq!(
-        (report.decisions[1].as_deref(), report.verdict.unwrap().agreement),
-        (Some("b"), Agreement::Violated)
+        (report.decisions[1].as_deref(), report.verdict["agreement"]),
+        (Some("b"), Verdict::Violated)
     );
 }
 
@@ -460,7 +459,7 @@ fn a_changed_message_does_not_make_its_sender_a_traitor() {
 #[test]
 fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let plain = finish(FOUR).report();
-    assert_eq!(plain.generals.expect("generals").recursive.validity, Validity::Held);
+    assert_eq!(plain.generals.expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&do={list}&adv=flip"));
         assert!(!report.nodes[1].loyal);
@@ -498,7 +497,7 @@ fn nothing_arrives_over_a_link_that_is_cut() {
 #[test]
 fn the_others_still_agree_after_a_lieutenant_crashes() {
     let report = report(&format!("{FOUR}&do=6-crash-3"));
-    assert_eq!(report.verdict.unwrap().agreement, Agreement::Held);
+    assert_eq!(report.verdict["agreement"], Verdict::Held);
     assert_eq!(report.decisions[3], None);
 }
 
@@ -585,12 +584,12 @@ fn sweeps_consider_interventions() {
     let swept = call(&["sweep", text, "--seeds", "6", "--format", "json"], "");
     assert_eq!(swept.code, 0, "{}", swept.err);
     let wrong = (1..=6).filter(|seed| {
-        report(&format!("{text}&seed={seed}")).verdict.unwrap().validity == Validity::Violated
+        report(&format!("{text}&seed={seed}")).verdict["validity"] == Verdict::Violated
     });
     let rows: serde_json::Value = serde_json::from_str(swept.out.lines().last().unwrap()).unwrap();
     let cell = &rows[0];
     assert_eq!(cell["measures"]["missed_interventions"]["n"], 6, "{cell}");
-    assert_eq!(cell["verdicts"]["invalid"]["count"], wrong.count(), "{cell}");
+    assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
     let forecast = |text| preview(text, Source::File).valid.expect("a scenario").forecast;
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());
 }

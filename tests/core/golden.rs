@@ -176,9 +176,12 @@ fn runs_equal_those_of_the_reference() {
         assert_eq!(list(&report["flat"]["decisions"]), &values("flat_decisions"), "{text}");
         assert_eq!(report["messages"]["sent"], case["messages"], "{text}");
         let judged = [("recursive", "ic1", "ic2"), ("flat", "flat_ic1", "flat_ic2")];
+        // The reference calls a condition true if there is no loyal lieutenant. Here it is vacuous.
+        let has_loyal = list(&report["nodes"])[1..].iter().any(|node| node["loyal"] == true);
+        let expected = |key: &str| if has_loyal { verdict(&case[key]) } else { "vacuous" };
         for (rule, agreement, validity) in judged {
-            assert_eq!(report[rule]["agreement"], verdict(&case[agreement]), "{text} {rule}");
-            assert_eq!(report[rule]["validity"], verdict(&case[validity]), "{text} {rule}");
+            assert_eq!(report[rule]["agreement"], expected(agreement), "{text} {rule}");
+            assert_eq!(report[rule]["validity"], expected(validity), "{text} {rule}");
         }
         for (node, counts) in list(&report["nodes"]).iter().zip(list(&case["flat_counts"])) {
             assert_eq!(node["heard"]["a"], counts[0], "{text}");

@@ -84,7 +84,13 @@ fn only_the_solution_gets_full_marks(name: &str) {
     let scenarios = failed.iter().map(|case| case["scenario"].as_str().expect("a counterexample"));
     for (report, case) in reports(&scenarios.map(Into::into).collect::<Vec<_>>()).iter().zip(failed)
     {
-        assert_eq!(report["violation"]["property"], case["property"], "{case}");
+        match case["property"].as_str().expect("a name") {
+            "error" => assert!(report["output"]["fault"].is_object(), "{case}"),
+            name if case["result"] == "property_error" => {
+                assert_eq!(report["property_error"]["property"], name, "{case}");
+            }
+            name => assert_eq!(report["verdict"][name], "violated", "{case}"),
+        }
     }
     // The solution takes most of the time.
     let first = usize::from(programs.len() < 100);
@@ -118,15 +124,15 @@ fn typical_mistakes_fail_the_case_that_is_about_them() {
             "me.voted_for = me.disk =",
             "me.voted_for =",
             "4",
-            "terms_never_decrease",
+            "terms never decrease",
         ),
-        ("raft-election", "> me.n // 2", ">= me.n // 2", "1", "leader_has_a_majority"),
+        ("raft-election", "> me.n // 2", ">= me.n // 2", "1", "leader has a majority"),
         (
             "raft-election",
             "== 'election':",
             "== 'election' and me.leader is None:",
             "2",
-            "all_follow",
+            "all follow",
         ),
     ];
     let folder = Folder::new("mistakes");
@@ -164,7 +170,51 @@ def invariant_small(nodes):
     for part in ["Violated: small.", "1 is too large", "Node 1 then has x=1."] {
         assert!(large.contains(part), "{part}: {out}");
     }
-    assert!(unset.contains("Violated: absence of errors."), "{out}");
+    assert!(unset.contains("The property “small” has an error."), "{out}");
+}
+
+/// An assignment with these properties, from its line 7 on.
+fn with_properties(properties: &str) -> String {
+    format!("{HEAD}properties = '''\n{properties}'''\n{}", CASE.replace("consensus", "custom"))
+}
+
+#[test]
+fn a_property_that_would_not_be_judged_is_a_mistake_in_the_assignment() {
+    const FALSE: &str = "def invariant_x(nodes):\n    return False\n";
+    for (properties, line) in [
+        (FALSE.replace("invariant", "invarient"), 7),
+        (format!("{FALSE}{}", FALSE.replace("False", "True")), 9),
+        (format!("{FALSE}x = 1 // 0\n"), 9),
+    ] {
+        let answer = grade_by("unjudged", &with_properties(&properties), &["pass"], "table");
+        assert_eq!((answer.code, &*answer.out), (2, ""), "{properties}");
+        assert!(answer.err.contains(&format!("a.toml:{line}: ")), "{properties}{}", answer.err);
+    }
+}
+
+/// The second submission lacks the variable that the property reads.
+#[test]
+fn an_error_in_a_property_earns_no_points_and_the_lecturer_is_told() {
+    let programs = ["def start(me): me.x = 1", "pass", "def start(me): me.x = 2"];
+    let marks = |result: &str| {
+        let source = with_properties(&format!("def invariant_x(nodes):\n    return {result}\n"));
+        let Answer { code, out, err } = grade_by("erring", &source, &programs, "table");
+        assert!(code == 1 && out.contains("Properties, line 2"), "{out}");
+        assert!(err.contains("1.py, case 1: ") && err.contains("lecturer should look"), "{err}");
+        let rows = out.lines().skip_while(|line| !line.starts_with("file")).skip(1);
+        rows.map(|row| row.split_whitespace().skip(1).collect::<Vec<_>>().join(" "))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(marks("nodes[0].x == 1"), ["ok 3/3", "ERROR 0/3", "FAIL 0/3"]);
+    assert_eq!(marks("False, 'why'"), ["ERROR 0/3"; 3]);
+}
+
+#[test]
+fn a_property_also_gets_a_node_that_crashes_at_the_start() {
+    let source = with_properties("def invariant_x(nodes):\n    return nodes[2].id == 2\n");
+    let source = source.replace("runs = 20", "runs = 300");
+    let graded = lines(&grade_by("crashed", &source, &["def start(me): me.broadcast(1)"], "json"));
+    assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
 }
 
 #[test]
@@ -175,7 +225,7 @@ fn a_leader_also_crashes_when_all_nodes_are_quiet() {
     );
     let folder = Folder::new("quiet");
     let answer = grade("raft-election", &write(&folder, &[quiet]), &["--case=2"]);
-    assert!(answer.out.contains("Violated: all_follow_a_live_leader"), "{}", answer.out);
+    assert!(answer.out.contains("Violated: all follow a live leader"), "{}", answer.out);
 }
 
 #[test]
@@ -220,7 +270,7 @@ def start(me):
     let programs = [submission, &submission.replace("decide('b')", "decide('a')")];
     let graded = lines(&grade_by("plain", &source, &programs, "json"));
     assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
-    assert_eq!(cases(&graded[1])[0]["property"], "invariant");
+    assert_eq!(cases(&graded[1])[0]["property"], "invariant_plain");
 }
 
 #[test]
@@ -298,7 +348,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
         ("f=1", "f=1 bad=0", "9: bad: “0” is not allowed"),
         ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is unknown"),
-        ("runs = 20", "properties = 'def invariants(n): pass'", "4: properties: “invariants”"),
+        ("runs = 20", "properties = 'def invariants(n): pass'", "4: Properties, line 1"),
         (
             "[[case]]",
             "properties = 'x = 1'\n[[case]]\nproperties = '''\nx\n)'''",

@@ -1,6 +1,6 @@
 //! Links that people have shared must always open with the same run. Each line of
-//! tests/data/golden/links.tsv has a link, its canonical text, its digest and whether there was
-//! agreement. This test checks them natively, and the tests of the page in WebAssembly. Existing
+//! tests/data/golden/links.tsv has a link, its canonical text, its digest and its verdicts as
+//! JSON. This test checks them natively, and the tests of the page in WebAssembly. Existing
 //! lines never change. `LINKS=FILE cargo test --test core links::every` appends the new links of a
 //! file with one link in each line.
 
@@ -13,7 +13,7 @@ use std::fs::{self, OpenOptions};
 use std::io::Write;
 use std::path::PathBuf;
 
-/// Stands for the digest and the verdict of a run that is refused for its cost.
+/// Stands for the digest and the verdicts of a run that is refused for its cost.
 const REFUSED: &str = "-";
 
 fn path() -> PathBuf {
@@ -40,8 +40,7 @@ fn line(link: &str) -> String {
     let (digest, verdict) = match Run::of(scenario, Record::Everything) {
         Ok(run) => {
             let report = run.finish().report();
-            let verdict = serde_json::to_value(report.verdict.unwrap().agreement).expect("a word");
-            (report.digest, verdict.as_str().expect("a word").to_owned())
+            (report.digest, serde_json::to_string(&report.verdict).expect("plain data"))
         }
         Err(error) if error.code == "E_COST" => (REFUSED.into(), REFUSED.into()),
         Err(error) => panic!("{link}: {error:?}"),
@@ -90,8 +89,8 @@ fn the_table_has_every_algorithm_and_every_verdict() {
         let count = lines.iter().filter(|line| line.contains(&key)).count();
         assert!(count >= 5, "{algorithm}: {count}");
     }
-    for verdict in ["held", "violated", "undecided", REFUSED] {
-        assert!(lines.iter().any(|line| line.ends_with(&format!("\t{verdict}"))), "{verdict}");
+    for verdict in ["\"held\"", "\"violated\"", "\"vacuous\"", "\t-\t-"] {
+        assert!(lines.iter().any(|line| line.contains(verdict)), "{verdict}");
     }
 }
 

@@ -183,7 +183,7 @@ fn peers_recover_from_a_partition() {
     assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");
     assert!(short["measures"]["height"].as_u64() > Some(50), "{short}");
     let long = cell(&format!("{base}&part_to=6000000"), 40);
-    assert_eq!(long["verdicts"]["agreed"]["count"], 40, "{long}");
+    assert_eq!(long["verdicts"]["same_chain_held"]["count"], 40, "{long}");
     // A block that breaks the rule never joins a chain. It is not flooded for ever, either.
     let broken = "v=1&alg=lottery&n=8&t=2&adv=two_blocks&gossip=flood&until=40000000&blocks=20";
     let broken = cell(broken, 5);
@@ -196,6 +196,6 @@ fn a_version_of_the_rules_changes_no_run() {
                 &part=5.6.7.8&part_from=1100000&part_to=3100000&blocks=50";
     for report in command::reports(&["", "e=1&", "e=3&"].map(|rules| format!("{rules}{text}"))) {
         assert_eq!(report["messages"]["sent"], 3_568, "{text}");
-        assert_eq!(report["verdict"]["agreement"], "held", "{text}");
+        assert_eq!(report["verdict"]["same_chain"], "held", "{text}");
     }
 }

@@ -133,15 +133,15 @@ fn contested(then: &str) -> String {
 #[test]
 fn the_algorithm_after_gossip_chooses_one_version_in_every_run() {
     let runs = long::cases(200);
-    for then in [
-        "then=majority&t=5",
-        "then=benor&t=4&then_adv=equivocate",
-        "then=lottery",
-        "then=lottery&t=5&then_adv=withhold",
+    for (then, held) in [
+        ("then=majority&t=5", "agreement_held"),
+        ("then=benor&t=4&then_adv=equivocate", "agreement_held"),
+        ("then=lottery", "same_chain_held"),
+        ("then=lottery&t=5&then_adv=withhold", "same_chain_held"),
     ] {
         let row = cell(&contested(then), runs);
-        assert_eq!(count(&row, "agreed"), u64::from(runs), "{}", contested(then));
-        assert_eq!(count(&row, "disagreed"), 0, "{}", contested(then));
+        assert_eq!(count(&row, held), u64::from(runs), "{}", contested(then));
+        assert_eq!(measure(&row, "settled"), measure(&row, "decided_about"), "{}", contested(then));
         assert!(mean(&measure(&row, "contested")) > 4.0, "almost every payment has two versions");
     }
 }
@@ -153,7 +153,11 @@ fn generals_agree_on_one_payment_in_every_run() {
     let runs = long::cases(200);
     let row = cell(&scenario, runs);
     let all = u64::from(runs);
-    assert_eq!((count(&row, "agreed"), count(&row, "valid")), (all, all), "{scenario}");
+    assert_eq!(
+        (count(&row, "agreement_held"), count(&row, "validity_held")),
+        (all, all),
+        "{scenario}"
+    );
     let messages = measure(&row, "then_messages");
     assert_eq!(messages.keys().max(), Some(&14_400), "25 commanders, 24 + 24 x 23 messages each");
 }
@@ -163,7 +167,7 @@ fn generals_agree_on_one_payment_in_every_run() {
 #[test]
 fn neighbours_mostly_agree_without_faults_and_the_interval_is_wilsons() {
     let row = cell(&contested("then=neighbours&t=0").replace("count=5", "count=1"), 200);
-    let agreed = &row["verdicts"]["agreed"];
+    let agreed = &row["verdicts"]["termination_held"];
     let of = |key: &str| agreed[key].as_f64().expect("a share");
     assert!(of("low") < of("share") && of("share") < of("high"), "{agreed}");
     assert!(of("high") > 0.96 && of("share") > 0.93, "{agreed}");
@@ -289,7 +293,7 @@ fn uniform_gossip_takes_as_many_rounds_as_in_theory() {
              &hello=off&topo=complete&until=16000000"
         );
         let row = cell(&scenario, 200);
-        assert_eq!(row["verdicts"]["terminated"]["count"], 200, "{scenario}: {row}");
+        assert_eq!(row["verdicts"]["delivery_held"]["count"], 200, "{scenario}: {row}");
         assert!(row["measures"]["last_heard"]["mean"].as_f64() > Some(500_000.0), "{row}");
         row["rounds"].clone()
     };

@@ -121,8 +121,8 @@ def start(me):
 
 #[test]
 fn a_single_raft_server_is_a_majority() {
-    let text = scenario(&read("www/programs/raft/program.py"), "n=1&inputs=b");
-    assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
+    let report = Run::begin("alg=raft&n=1&requests=on").expect("valid").finish().report();
+    assert_eq!(report.verdict["termination"], bivouac::Verdict::Held);
 }
 
 /// The election is wrong on purpose: a vote does not reset the timer, and an entry is decided when

@@ -1,9 +1,8 @@
 //! The values of programs and of their messages. Expected texts are those of Python.
 
 use bivouac::check::{Checker, complete};
-use bivouac::properties::{Agreement, Validity};
 use bivouac::scenario::escape;
-use bivouac::{Report, Run, Scenario};
+use bivouac::{Report, Run, Scenario, Verdict};
 
 use crate::support::program::scenario;
 
@@ -61,36 +60,35 @@ fn wrong_inputs_and_lies_are_refused() {
 #[test]
 fn equal_values_agree_and_keep_their_types_in_messages() {
     let agreement =
-        |list: &str| report(&format!("me.decide({list}[me.id])"), "n=2").verdict.unwrap().agreement;
-    assert_eq!(agreement("[(1, -0.0), (True, 0)]"), Agreement::Held);
-    assert_eq!(agreement("[1, '1']"), Agreement::Violated);
+        |list: &str| report(&format!("me.decide({list}[me.id])"), "n=2").verdict["agreement"];
+    assert_eq!(agreement("[(1, -0.0), (True, 0)]"), Verdict::Held);
+    assert_eq!(agreement("[1, '1']"), Verdict::Violated);
     assert_eq!(
         agreement("[{1: [2], 3: {.5, 4}}, {3: frozenset([4, .5]), 1: [2.0]}]"),
-        Agreement::Held
+        Verdict::Held
     );
-    assert_eq!(agreement("[[1], (1,)]"), Agreement::Violated);
-    assert_eq!(agreement("[None, None]"), Agreement::Held);
-    assert_eq!(agreement("[None, 'a']"), Agreement::Violated);
-    assert_eq!(agreement("[2**53 + 1, float(2**53)]"), Agreement::Violated);
+    assert_eq!(agreement("[[1], (1,)]"), Verdict::Violated);
+    assert_eq!(agreement("[None, None]"), Verdict::Held);
+    assert_eq!(agreement("[None, 'a']"), Verdict::Violated);
+    assert_eq!(agreement("[2**53 + 1, float(2**53)]"), Verdict::Violated);
     let sent = report("for one in (1, 1.0, True): me.send(0, one)", "n=2&jitter_pm=0");
     assert_eq!(printed(sent), ["1", "1.0", "True"]);
 }
 
 #[test]
-fn among_letters_another_decision_is_invalid_unless_any_is_allowed() {
+fn among_letters_another_decision_is_invalid_where_any_value_is_valid() {
     for value in ["'A'", "1", "'c'"] {
         let program = format!("def start(me): me.decide({value})");
-        let mistaken = run(&scenario(&program, "n=2&inputs=a.b"));
-        assert_eq!(mistaken.report().verdict.unwrap().validity, Validity::Violated);
-        let last = mistaken.verdicts().into_iter().rfind(|event| event.property == "validity");
-        assert!(!last.unwrap().nodes.is_empty());
-        let meant = run(&scenario(&program, "n=2&inputs=a.a&promise=any"));
-        assert_eq!(meant.report().verdict.unwrap().validity, Validity::Vacuous);
+        let mistaken = run(&scenario(&program, "n=2&inputs=a.b&problem=agreement"));
+        assert_eq!(mistaken.report().verdict["validity"], Verdict::Violated);
+        assert!(!mistaken.report().violations[0].nodes.is_empty());
+        let meant = run(&scenario(&program, "n=2&inputs=a.a&problem=custom"));
+        assert_eq!(meant.report().verdict.get("validity"), None);
     }
-    let validity = |line| report(line, "n=2&inputs=7.7").verdict.unwrap().validity;
-    assert_eq!(validity("me.decide(7.0)"), Validity::Held);
-    assert_eq!(validity("import enum; me.decide(enum.IntEnum('N', {'A': 7}).A)"), Validity::Held);
-    assert_eq!(validity("me.decide(8)"), Validity::Violated);
+    let validity = |line| report(line, "n=2&inputs=7.7").verdict["validity"];
+    assert_eq!(validity("me.decide(7.0)"), Verdict::Held);
+    assert_eq!(validity("import enum; me.decide(enum.IntEnum('N', {'A': 7}).A)"), Verdict::Held);
+    assert_eq!(validity("me.decide(8)"), Verdict::Violated);
 }
 
 #[test]
@@ -239,7 +237,7 @@ fn a_ring_elects_the_greatest_number() {
 
 #[test]
 fn algorithms_of_the_library_settle_a_double_spend() {
-    for name in ["raft", "floodset", "phase-king"] {
+    for name in ["floodset", "phase-king"] {
         let text = format!("alg=gossip&n=7&t=1&produce_count=3&then_adv=silent&then={name}");
         let report = run(&text).report();
         assert_eq!(report.fault(), None, "{name}");

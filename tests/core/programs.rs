@@ -1,8 +1,8 @@
 //! Programs that readers write, and those of the library. Each program of the library keeps its
 //! guarantees within its bound, and breaks them beyond it.
 
-use bivouac::properties::{Agreement, Termination, Validity};
-use bivouac::{Report, Run, Scenario, Source, describe, preview};
+use bivouac::protocols::program::last_call;
+use bivouac::{Report, Run, Scenario, Source, Verdict, describe, preview};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -86,8 +86,8 @@ fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
             assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
         }
     }
-    let edited = Scenario::parse("alg=two-phase-commit&n=3&adv=random&py=pass").unwrap();
-    assert_eq!(edited.text(), "v=1&alg=program&n=3&promise=commit&py=pass");
+    let edited = Scenario::parse("alg=raft&n=3&adv=random&py=pass").unwrap();
+    assert_eq!(edited.text(), "v=1&alg=program&n=3&timeout=4000000&requests=off&end=quiet&py=pass");
 }
 
 #[test]
@@ -99,23 +99,13 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         for seed in 1..=long::cases(2_000) {
             let settings = with_faults(holds, seed);
             let Report { verdict, output, .. } = report(&settings);
-            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
-            let fault = output.and_then(|output| output.fault);
-            let kept = fault.is_none()
-                && verdict.agreement == Agreement::Held
-                && verdict.validity != Validity::Violated
-                && verdict.termination == Termination::Reached;
-            assert!(kept, "{settings}: {verdict:?} {fault:?}");
+            let mut all = verdict.0.iter().map(|(_, verdict)| verdict);
+            let kept = all.all(|it| matches!(it, Verdict::Held | Verdict::Vacuous));
+            assert!(kept, "{settings}: {verdict:?} {output:?}");
         }
         let broken = entry["violates"].as_str().expect("the property that fails");
-        let verdict = report(fails).verdict.unwrap();
-        let as_named = match broken {
-            "agreement" => verdict.agreement == Agreement::Violated,
-            "validity" => verdict.validity == Validity::Violated,
-            "termination" => verdict.termination == Termination::Capped,
-            _ => panic!("{name}: {broken} is not agreement, validity or termination"),
-        };
-        assert!(as_named, "{name} keeps its {broken}: {verdict:?} {fails}");
+        let verdict = report(fails).verdict;
+        assert_eq!(verdict[broken], Verdict::Violated, "{name}: {broken} in {fails}");
     }
 }
 
@@ -130,11 +120,11 @@ fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
             let lie = |to, says| format!("1-1-{traitor}-{to}-{}", ["a", "b", "x"][says]);
             let lies = [lie(others[0], table % 3), lie(others[1], table / 3)].join(".");
             let settings = format!(
-                "n=3&bad={traitor}&inputs={input}.a.b&promise=sender&adv=scripted&say={lies}"
+                "n=3&bad={traitor}&inputs={input}.a.b&problem=broadcast&adv=scripted&say={lies}"
             );
-            let verdict = report(&scenario(&program, &settings)).verdict.unwrap();
-            assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
-            assert_ne!(verdict.validity, Validity::Violated, "{settings}");
+            let verdict = report(&scenario(&program, &settings)).verdict;
+            assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
+            assert_ne!(verdict["validity"], Verdict::Violated, "{settings}");
         }
     }
 }
@@ -232,15 +222,15 @@ def wake(me, name):
     let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
     assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
     assert!(texts.contains(&"tick 15.0 3"), "{texts:?}");
-    assert_eq!(report.verdict.unwrap().termination, Termination::Reached);
+    assert_eq!(report.verdict["termination"], Verdict::Held);
 }
 
 #[test]
 fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
     let run = Run::begin("v=1&alg=program&n=4&inputs=a.a.b.b").expect("the first program").finish();
-    let call = run.program_call(0, Some(2)).expect("a call");
+    let call = last_call(run.scenario(), 0, Some(2)).expect("a call");
     assert_eq!((call.node, call.t), (2, 0));
-    let end = run.program_call(u64::MAX, Some(2)).expect("a call");
+    let end = last_call(run.scenario(), u64::MAX, Some(2)).expect("a call");
     let value = |name: &str| {
         let variable = end.variables.iter().find(|variable| variable.name == name);
         variable.map(|variable| &*variable.value)
@@ -251,11 +241,11 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 }
 
 /// Ongaro and Ousterhout: a leader commits nothing without most of the servers, and these elect
-/// another one. Here the first leader keeps one follower, and has another value than all others.
+/// another one. Here the first leader keeps one follower.
 #[test]
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
     for seed in 1..=long::cases(100) {
-        let text = format!("alg=raft&n=5&inputs=a.a.a.a.a&seed={seed}");
+        let text = format!("alg=raft&n=5&seed={seed}");
         let run = Run::begin(&text).expect("a scenario").finish();
         // The partition begins when the leader sends its first entry.
         let (messages, fields) = (run.trace().messages(), run.report().output.unwrap().fields);
@@ -264,12 +254,12 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
         let (leader, follower) = (messages.from[first], messages.to[first]);
         let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
         let cuts = format!("{}-partition-{leader}-{follower}", messages.queued.at(first));
-        let inputs = [0, 1, 2, 3, 4].map(|id| if id == leader { "b" } else { "a" }).join(".");
-        let settings = format!("alg=raft&n=5&inputs={inputs}&seed={seed}&do={cuts}");
-        let decisions = report(&settings).decisions;
+        let settings = format!("{text}&do={cuts}");
+        let parted = Scenario::parse(&settings).expect("a scenario");
         for id in 0..5 {
-            let wanted = most.contains(&id).then_some("a");
-            assert_eq!(decisions[id as usize].as_deref(), wanted, "node {id} in {settings}");
+            let variables = last_call(&parted, u64::MAX, Some(id)).expect("a call").variables;
+            let committed = variables.iter().find(|it| it.name == "committed").expect("a log");
+            assert_eq!(committed.value != "0", most.contains(&id), "node {id} in {settings}");
         }
     }
 }
@@ -283,13 +273,12 @@ fn in_paxos_the_scenario_chooses_who_proposes_what() {
     assert_eq!(chosen("1-request-1('x').30000-request-3('y')"), vec![Some("'x'".into()); 5]);
 }
 
-/// The timers of Raft never stop, also after gossip.
+/// The timers of Raft never stop. A mere limit of time leaves termination open.
 #[test]
-fn raft_without_a_majority_ends_at_its_time_limit() {
-    for text in ["alg=raft&n=5&t=3&adv=silent", "alg=gossip&n=5&t=3&then=raft&then_adv=silent"] {
-        let report = report(text);
-        assert_eq!(report.fault(), None, "{text}");
-        assert_eq!(report.verdict.unwrap().termination, Termination::Capped, "{text}");
+fn raft_without_a_majority_ends_at_its_time_limit_or_at_its_deadline() {
+    for (more, termination) in [("", Verdict::Open), ("&deadline=4s", Verdict::Violated)] {
+        let report = report(&format!("alg=raft&n=5&t=3&adv=silent&requests=on{more}"));
+        assert_eq!((report.fault(), report.verdict["termination"]), (None, termination), "{more}");
     }
 }
 
@@ -328,9 +317,8 @@ fn pbft_replaces_a_faulty_primary() {
             let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate");
             let settings = with_faults(&settings, seed);
             let Report { verdict, output, .. } = report(&settings);
-            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
             assert_eq!(output.expect("a program").fault, None, "{settings}");
-            assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
+            assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
         }
     }
 }
@@ -347,7 +335,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let failures = |file: &str| {
         let program = read(file);
         let text = |seed| after_gossip(&program, &format!("then_adv=equivocate&seed={seed}"));
-        let fails = |seed: &u32| report(&text(*seed)).verdict.unwrap().agreement != Agreement::Held;
+        let fails = |seed: &u32| report(&text(*seed)).verdict["agreement"] != Verdict::Held;
         (0..100).filter(fails).collect::<Vec<_>>()
     };
     assert_eq!(failures("www/programs/phase-king/program.py"), [0_u32; 0]);
@@ -363,8 +351,8 @@ fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
     assert_eq!((instances.len(), printed.len()), (2, 14));
     let held = instances[1].inputs[6].expect("a version");
     assert_eq!(printed[13].text, format!("{} {held} 2 0.0", instances[1].id));
-    assert_eq!(run.program_call(2_999_999, None), None);
-    assert!(run.program_call(3_000_000, Some(3)).expect("a call").lines.contains(&2));
+    assert_eq!(last_call(run.scenario(), 2_999_999, None), None);
+    assert!(last_call(run.scenario(), 3_000_000, Some(3)).expect("a call").lines.contains(&2));
 
     let wrong = report(&after_gossip("def start(me):\n    me.decide(7)\n", "seed=1"));
     assert_eq!(wrong.output.and_then(|output| output.fault).map(|it| it.t), Some(3_000_000));
@@ -376,7 +364,7 @@ fn an_observer_ends_a_run_whose_peers_hold_one_value() {
     let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
     assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
     let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
-    assert_eq!(cut_short.verdict.unwrap().termination, Termination::Capped);
+    assert_eq!(cut_short.verdict["termination"], Verdict::Violated);
 }
 
 #[test]
@@ -391,7 +379,7 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
     for (settings, key) in [
         ("alg=gossip&then=majority&py=pass", "py"),
         ("alg=program&messengers=own", "messengers"),
-        ("alg=program&promise=order&end=agreed", "end"),
+        ("alg=program&problem=generals&end=agreed", "end"),
     ] {
         assert_eq!(preview(&format!("v=1&n=4&{settings}"), Source::Link).errors[0].key, key);
     }

@@ -4,9 +4,8 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::properties::{Agreement, Validity};
 use bivouac::trace::Record;
-use bivouac::{Answer, Generals, Report, Run, Scenario, Source, preview};
+use bivouac::{Answer, Generals, Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::scenarios::{self, Pick, exhaustive_tables, random_scenario, random_script};
 
@@ -23,7 +22,7 @@ fn generals(text: &str) -> Generals {
 }
 
 fn breaks(answer: &Answer) -> bool {
-    answer.agreement == Agreement::Violated || answer.validity == Validity::Violated
+    answer.agreement == Verdict::Violated || answer.validity == Verdict::Violated
 }
 
 /// Other messengers, delays and jitter change only when messages arrive, not what generals hear and
@@ -57,8 +56,10 @@ fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
         let bad = pick.ids(n, m);
         let text = random_script(&mut pick, n, m, &bad);
         let answer = generals(&text).recursive;
-        assert_eq!(answer.agreement, Agreement::Held, "{text}");
-        assert_ne!(answer.validity, Validity::Violated, "{text}");
+        // A commander alone has no lieutenants who could agree.
+        let agreement = if n == 1 { Verdict::Vacuous } else { Verdict::Held };
+        assert_eq!(answer.agreement, agreement, "{text}");
+        assert_ne!(answer.validity, Verdict::Violated, "{text}");
     }
 }
 
@@ -93,7 +94,7 @@ fn the_notebooks_tie_rule_lets_a_commander_split_five_generals_in_six_tables() {
         let lies: Vec<String> = (1..5).map(|to| format!("0-{to}-{}", says(to))).collect();
         let say = lies.join(".");
         let text = format!("alg=om&n=5&m=1&bad=0&adv=scripted&tie=first&say={say}");
-        generals(&text).flat.agreement == Agreement::Violated
+        generals(&text).flat.agreement == Verdict::Violated
     };
     assert_eq!((0..16).filter(|&bits| split(bits)).count(), 6);
 }
@@ -107,8 +108,8 @@ fn random_lies_break_half_the_runs_at_six_generals_and_none_at_seven() {
             generals(&format!("alg=om&n={n}&m=2&t=2&adv=random&seed={seed}")).recursive
         });
         reports.fold((0, 0), |(one, two), answer| {
-            let agreement = u32::from(answer.agreement == Agreement::Violated);
-            (one + agreement, two + u32::from(answer.validity == Validity::Violated))
+            let agreement = u32::from(answer.agreement == Verdict::Violated);
+            (one + agreement, two + u32::from(answer.validity == Verdict::Violated))
         })
     };
     let (agreement, validity) = count(6);
@@ -151,7 +152,7 @@ fn the_flat_count_needs_far_more_loyal_generals_than_oral_messages() {
         let obeys = |n: u32| {
             let text = format!("alg=om&n={n}&t={m}&m={m}");
             let valid = preview(&text, Source::File).valid.expect("a valid text");
-            valid.forecast.expect("a closed form").flat.validity == Validity::Held
+            valid.forecast.expect("a closed form").flat.validity == Verdict::Held
         };
         assert_eq!((3 * m + 1..100).find(|&n| obeys(n)), Some(smallest), "m = {m}");
     }
@@ -260,7 +261,7 @@ fn two_peers_that_swap_values_repeat_with_period_two() {
     let report = report(text);
     let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
     assert_eq!(measures, [2, 0]);
-    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided);
+    assert_eq!(report.verdict["convergence"], Verdict::Violated);
 }
 
 /// Without its trace, a run has the same digest and the same report.
@@ -281,17 +282,17 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
     }
 }
 
-/// A vote ends undecided when it has sent as many messages as a trace can hold. Its report does not
-/// claim that it repeats or that it had all its rounds.
+/// Convergence stays open if a vote ends because it has sent as many messages as a trace can hold.
+/// Its report does not claim that it repeats or that it had all its rounds.
 #[test]
-fn a_vote_out_of_messages_ends_undecided() {
+fn a_vote_out_of_messages_leaves_convergence_open() {
     let text = "alg=neighbours&n=5000&topo=ring&update=sync&tie=random&rounds=1000";
     let scenario = Scenario::parse(text).expect("a valid text");
     let mut run = Run::of(scenario, Record::Sums).expect("a run");
     while !run.advance(u32::MAX).done {}
     let report = run.report();
     assert_eq!((report.messages.sent, report.rounds), (1_000_000, 100), "{text}");
-    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided, "{text}");
+    assert_eq!(report.verdict["convergence"], Verdict::Open, "{text}");
     assert!(!report.measures.contains_key("stuck_period"), "{text}");
 }
 

@@ -84,7 +84,7 @@ fn generals(seed: u32, with_silence: bool) -> (String, String) {
         format!("n={n}&bad={bad}&adv=scripted&messengers={messengers}&delay={delay}&jitter_pm=0");
     let inputs = vec![["a", "b"][order]; n].join(".");
     (
-        format!("{both}&promise=order&inputs={inputs}&say={}", lies.join(".")),
+        format!("{both}&problem=generals&inputs={inputs}&say={}", lies.join(".")),
         format!("v=1&alg=om&m=1&order={}&{both}&say={}", ["r", "a"][order], reports.join(".")),
     )
 }
@@ -97,28 +97,41 @@ fn om_1_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     check_digests("oral-messages", &digests.collect::<Vec<_>>());
 }
 
-/// A built-in general records that it misses a message, and a program does not. And a program is
-/// not told about later rounds once all loyal nodes have decided, so a traitor may never decide.
-/// All other events are the same, and so is the verdict.
+/// To notice silence a program needs `end_round`, and then its messages wait for their round. A
+/// built-in general passes an order on at once. So the times differ, but the loyal generals decide
+/// the same, and the verdicts are the same.
 #[test]
 fn om_1_as_a_program_treats_silence_as_the_built_in_algorithm_does() {
-    let program = program("oral-messages");
+    let program = "\
+def start(me):
+    me.heard = dict.fromkeys(me.neighbours, 'a')
+    if me.id == 0:
+        tell(me, me.input)
+def tell(me, order):
+    for other in me.neighbours:
+        if other != 0:
+            me.send(other, order)
+def receive(me, message):
+    me.heard[message.sender] = message.value
+def end_round(me, round):
+    votes = list(me.heard.values())
+    if me.id != 0 and round == 1:
+        tell(me, me.heard[0])
+    if me.id != 0 and round == 2:
+        me.decide('b' if 2 * votes.count('b') > len(votes) else 'a')
+";
     let outcome = |text: &str| {
         let run = run(text);
         let rows = run.trace().rows();
-        let kept = (0..rows.kind.len()).filter(|&at| rows.kind[at] != EventKind::SILENCE.0);
-        let kept = kept.filter(|&at| {
-            rows.kind[at] != EventKind::DECIDE.0 || run.scenario().is_honest(rows.node[at])
+        let decided = (0..rows.kind.len()).filter(|&at| {
+            rows.kind[at] == EventKind::DECIDE.0 && run.scenario().is_honest(rows.node[at])
         });
-        let event = |at: usize| {
-            let (node, peer) = (rows.node[at], rows.peer[at]);
-            (rows.time.at(at), rows.kind[at], node, peer, rows.value[at], rows.round[at])
-        };
-        (kept.map(event).collect::<Vec<_>>(), run.report().verdict)
+        let decisions: BTreeSet<_> = decided.map(|at| (rows.node[at], rows.value[at])).collect();
+        (decisions, run.report().verdict)
     };
     for seed in 0..long::cases(1_000) {
         let (own, built_in) = generals(seed, true);
-        assert_eq!(outcome(&scenario(&program, &own)), outcome(&built_in), "{built_in}");
+        assert_eq!(outcome(&scenario(program, &own)), outcome(&built_in), "{built_in}");
     }
 }
 

@@ -63,7 +63,10 @@ fn a_list_of_cases_is_swept_like_a_grid() {
     let rows: serde_json::Value = serde_json::from_str(&answer.out).expect("a table");
     for (row, n, attack, retreat) in [(&rows[0], "9", 463, 1_617), (&rows[1], "4", 5, 10)] {
         assert_eq!(row["cell"]["n"], n);
-        assert_eq!(row["verdicts"]["plan_retreat"]["count"], 3, "{row}");
+        // The order is to attack, and all loyal lieutenants retreat.
+        for share in ["agreement_held", "validity_violated"] {
+            assert_eq!(row["verdicts"][share]["count"], 3, "{row}");
+        }
         assert_eq!(row["measures"]["heard_attack"]["p50"], attack, "{row}");
         assert_eq!(row["measures"]["heard_retreat"]["p50"], retreat, "{row}");
     }
@@ -103,11 +106,9 @@ fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
     let rows = swept(&["--each", "run"]);
     let rows = rows.lines().map(|line| serde_json::from_str(line).expect("a row"));
     let rows: Vec<serde_json::Value> = rows.collect();
-    for (verdict, column, word) in
-        [("agreed", "agreement", "held"), ("capped", "termination", "capped")]
-    {
-        let first = rows.iter().find(|row| row[column] == word).map(|row| row["seed"].to_string());
-        assert_eq!(outcome["seeds"][verdict].as_str().map(str::to_owned), first, "{verdict}");
+    for word in ["held", "violated"] {
+        let first = rows.iter().find(|row| row["convergence"] == word).expect(word);
+        assert_eq!(outcome["seeds"][format!("convergence_{word}")], first["seed"].to_string());
     }
 }
 
@@ -116,10 +117,11 @@ fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
 #[test]
 fn a_share_counts_only_the_runs_to_which_the_rule_applies() {
     let sweep = ["sweep", "v=1&alg=benor&n=6&adv=split", "--vary", "t=0..1", "--seeds", "200"];
-    let measures = ["--format", "csv", "--measures", "valid"];
+    let measures = ["--format", "csv", "--measures", "validity_held"];
     let out = call(&[&sweep[..], &measures].concat(), "").out;
     let lines: Vec<&str> = out.lines().collect();
-    assert_eq!(lines[0], "t,runs,refused,errors,valid,valid_of,valid_share,valid_low,valid_high");
+    let head = "t,runs,refused,errors,X,X_of,X_share,X_low,X_high";
+    assert_eq!(lines[0], head.replace('X', "validity_held"));
     assert!(lines[1].starts_with("0,200,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
     let never = ["sweep", "v=1&alg=benor&n=4&inputs=a.a.b.b", "--seeds", "5"];
     let out = call(&[&never[..], &measures].concat(), "").out;
@@ -136,24 +138,29 @@ fn the_table_for_the_terminal_shows_the_chosen_measures() {
     assert_eq!(
         lines[..2],
         [
-            "t  runs  agreed                valid                      rounds   messages",
-            "0  200   █████ 100 % (98–100)  █████ 100 % (44–100) of 3  1.5 (3)  149 (240)",
+            "t  runs  agreement_held        validity_held              termination_held      \
+             rounds   messages",
+            "0  200   █████ 100 % (98–100)  █████ 100 % (44–100) of 3  █████ 100 % (98–100)  \
+             1.5 (3)  149 (240)",
         ]
     );
     assert!(table(&["--measures", "tosses"]).out.starts_with("t  runs  tosses\n0  200   2.9 (12)"));
-    let unknown = table(&["--measures", "beauty"]);
-    assert_eq!(unknown.code, 2);
-    assert!(unknown.err.contains("bivouac describe"), "{}", unknown.err);
+    for name in ["beauty", "agreed", "convergence_held", "validity_vacuous"] {
+        let unknown = table(&["--measures", name]);
+        assert_eq!((unknown.code, unknown.out.as_str()), (2, ""));
+        let said = [name, "bivouac describe", "termination_open"];
+        assert!(said.iter().all(|part| unknown.err.contains(part)), "{}", unknown.err);
+    }
     let runs = table(&["--each", "run"]);
     assert_eq!((runs.code, runs.out.as_str()), (2, ""));
 }
 
 #[test]
-fn the_table_for_the_terminal_tells_runs_without_an_end_from_disagreement() {
+fn the_table_for_the_terminal_tells_runs_without_an_end_from_violations() {
     let sweep = ["sweep", "paxos", "n=3", "loss=100%", "--seeds", "2", "--format", "table"];
     let out = call(&sweep, "").out;
     let head: Vec<&str> = out.lines().next().unwrap().split_whitespace().collect();
-    assert_eq!(head[..3], ["runs", "agreed", "undecided"], "{out}");
+    assert!(head.contains(&"termination_held") && head.contains(&"termination_open"), "{out}");
 }
 
 /// `script` runs a command in a terminal of its own.
@@ -162,20 +169,23 @@ fn the_table_for_the_terminal_tells_runs_without_an_end_from_disagreement() {
 fn a_terminal_gets_the_table_for_the_terminal() {
     let sweep = "sweep 'v=1&alg=benor&n=6&adv=split' --vary t=0..1 --seeds 200";
     let sweep = format!("{} {sweep}", env!("CARGO_BIN_EXE_bivouac"));
-    for (no_color, heading) in [("1", "t  runs  agreed  "), ("", "\u{1b}[1magreed\u{1b}[0m  ")] {
+    for (no_color, heading) in
+        [("1", "t  runs  agreement_held  "), ("", "\u{1b}[1magreement_held\u{1b}[0m  ")]
+    {
         let mut script = std::process::Command::new("script");
         script
             .args(["-qec", &sweep, "/dev/null"])
             .envs([("TERM", "xterm"), ("NO_COLOR", no_color)]);
         let out = String::from_utf8(script.output().expect("script is there").stdout).unwrap();
-        assert!(out.contains(heading) && !out.contains("agreed,"), "{out}");
+        assert!(out.contains(heading) && !out.contains("agreement_held,"), "{out}");
     }
 }
 
 /// 4,993 of 5,000 are 99.86 %.
 #[test]
 fn rounding_never_makes_all_or_none() {
-    let sweep = ["sweep", "alg=om&n=2&loss_pm=1", "--seeds=5000", "--measures=valid,invalid"];
+    let measures = "--measures=validity_held,validity_violated";
+    let sweep = ["sweep", "alg=om&n=2&loss_pm=1", "--seeds=5000", measures];
     assert!(call(&sweep, "").out.contains(",4993,5000,"));
     let table = call(&[&sweep[..], &["--format=table"]].concat(), "").out;
     assert!(table.contains("████░ 99.9 % (99.7–99.9)  █░░░░ 0.1 % (0.1–0.3)"), "{table}");

@@ -1,7 +1,7 @@
 //! The table with one row for each run. Each row can be replayed, and the rows of a cell add up to
 //! its row in the table of cells.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -40,12 +40,11 @@ fn every_row_equals_the_report_of_its_scenario_and_seed() {
         for (row, report) in rows.iter().zip(reports(&texts)) {
             let said = format!("{row}\n{report}");
             assert_eq!(row["refused"], false, "{said}");
-            for verdict in ["agreement", "validity", "termination"] {
-                assert_eq!(row[verdict], report["verdict"][verdict], "{said}");
+            for (name, verdict) in report["verdict"].as_object().expect("verdicts") {
+                assert_eq!(&row[name], verdict, "{name} of {said}");
             }
             assert_eq!(row["messages"], report["messages"]["sent"], "{said}");
             assert_eq!(row["rounds"], report["rounds"], "{said}");
-            assert_eq!(row.get("plan"), report.get("plan"), "{said}");
             for (name, value) in report["measures"].as_object().expect("measures") {
                 assert_eq!(row[name].as_f64(), value.as_f64(), "{name} of {said}");
             }
@@ -62,17 +61,14 @@ fn the_rows_of_a_cell_add_up_to_its_row() {
     assert_eq!(rows.len(), 600);
     for (number, cell) in cells.iter().enumerate() {
         let of_cell = || rows.iter().filter(|row| row["cell"] == number);
-        for (verdict, column, word) in [
-            ("agreed", "agreement", "held"),
-            ("disagreed", "agreement", "violated"),
-            ("invalid", "validity", "violated"),
-            ("flat_valid", "flat_validity", "held"),
-            ("recursive_disagreed", "recursive_agreement", "violated"),
-            ("plan_retreat", "plan", "r"),
-        ] {
-            let count = of_cell().filter(|row| row[column] == word).count();
-            let expected = cell["verdicts"][verdict]["count"].as_u64().unwrap_or(0);
-            assert_eq!(count as u64, expected, "{verdict} of {cell}");
+        for property in ["agreement", "validity", "termination"] {
+            let count = |word: &str| of_cell().filter(|row| row[property] == word).count();
+            for word in ["held", "violated", "open"] {
+                let share = &cell["verdicts"][format!("{property}_{word}")];
+                let expected = json!([count(word), 150 - count("vacuous")]);
+                let is_right = json!([share["count"], share["of"]]) == expected;
+                assert!(is_right || (share.is_null() && count(word) == 0), "{property}: {cell}");
+            }
         }
         let mut heard = BTreeMap::new();
         for row in of_cell() {
@@ -94,6 +90,21 @@ fn the_shards_in_their_order_are_the_table_of_runs() {
             (1..=shards).map(|it| with(&format!("--shard={it}/{shards}"))).collect();
         assert_eq!(joined.lines().count(), 900 + usize::from(format == "csv"));
         assert!(joined == with("--each=run"), "{shards} shards as {format}");
+    }
+}
+
+/// Each shard has one of the two cells, and the cells have different properties.
+#[test]
+fn all_shards_have_a_column_for_each_property_of_any_cell() {
+    let (scenario, grid) = ("v=1&alg=om&n=4", ["--vary=alg=om.majority", "--seeds=1"]);
+    let head = sweep(scenario, &grid).out;
+    assert!(head.contains(",refused,agreement,validity,termination,convergence,rounds,"), "{head}");
+    for (shard, own, other) in [
+        ("--shard=1/2", "termination", "convergence"),
+        ("--shard=2/2", "convergence", "termination"),
+    ] {
+        let row = rows(scenario, &[&grid[..], &[shard]].concat()).remove(0);
+        assert_eq!((&row[own], row.get(other)), (&json!("held"), Some(&Value::Null)), "{row}");
     }
 }
 
@@ -147,10 +158,12 @@ fn tables_have_the_columns_that_describe_names() {
         for (each, known) in [("run", &run), ("cell", &cell)] {
             let answer = call(&["sweep", &scenario, "--seeds", "1", "--each", each], "");
             let head = answer.out.lines().next().expect("a head").to_owned();
-            // Of each kind of verdict about generals, `describe` names only one.
-            let like =
-                |name: &str| ["flat_", "recursive_", "plan_"].iter().any(|of| name.starts_with(of));
-            let unknown = head.split(',').find(|name| !known.contains(*name) && !like(name));
+            let properties = bivouac::Scenario::parse(&scenario).expect("valid").properties();
+            let is_known = |name: &str| {
+                let mut general = properties.iter().map(|it| name.replace(&*it.name, "PROPERTY"));
+                known.contains(name) || general.any(|name| known.contains(&name))
+            };
+            let unknown = head.split(',').find(|name| !is_known(name));
             assert_eq!(unknown, None, "{scenario}, {each}");
         }
     }

@@ -1,8 +1,9 @@
 //! Verdicts and rounds along a run. Small runs are worked out by hand. In many others, the verdicts
-//! from the rows must end as those of the report, which reads the state of the nodes.
+//! must follow from the decisions in the report, which reads the state of the nodes.
 
-use bivouac::trace::{EventKind, Status};
-use bivouac::{Run, ledger};
+use bivouac::Verdict::{self, Held, Open, Vacuous, Violated};
+use bivouac::trace::{EventKind, Record};
+use bivouac::{Run, RunEnd, Scenario, ViolationReason, ledger};
 use serde_json::json;
 use std::fmt::Write;
 
@@ -20,10 +21,12 @@ fn program(source: &str, settings: &str) -> Run {
 }
 
 /// The changes of a property of the whole run.
-fn changes(run: &Run, property: &str) -> Vec<(u64, Status, Vec<u32>)> {
-    let events = run.verdicts().into_iter();
+fn changes(run: &Run, property: &str) -> Vec<(u64, Verdict, Vec<u32>)> {
+    let events = run.judgement().events.into_iter();
     let events = events.filter(|event| event.property == property && event.subject.is_none());
-    events.map(|event| (event.t, event.status, event.nodes)).collect()
+    events
+        .map(|it| (it.t, it.verdict, it.violation.map(|it| it.nodes).unwrap_or_default()))
+        .collect()
 }
 
 /// The tick, node and value of each row of a kind.
@@ -43,26 +46,26 @@ def wake(me, name):
 #[test]
 fn a_failure_has_its_moment_and_the_nodes_that_show_it() {
     let run = program(IN_TURN, "n=5&inputs=a.a.a.a.a");
-    assert_eq!(changes(&run, "agreement"), [(3000, Status::Violated, vec![0, 2])]);
-    assert_eq!(changes(&run, "validity"), [(3000, Status::Violated, vec![2])]);
-    assert_eq!(changes(&run, "termination"), [(4000, Status::Capped, vec![4])]);
+    assert_eq!(changes(&run, "agreement"), [(3000, Violated, vec![0, 2])]);
+    assert_eq!(changes(&run, "validity"), [(3000, Violated, vec![2])]);
+    assert_eq!(changes(&run, "termination"), [(4000, Violated, vec![4])]);
 }
 
 #[test]
 fn the_decision_of_a_byzantine_node_does_not_count() {
     let run = program(IN_TURN, "n=4&bad=2&adv=flip&inputs=a.a.b.a");
-    assert_eq!(changes(&run, "agreement"), [(4000, Status::Held, vec![])]);
-    assert_eq!(changes(&run, "validity"), [(4000, Status::Held, vec![])]);
+    assert_eq!(changes(&run, "agreement"), [(4000, Held, vec![])]);
+    assert_eq!(changes(&run, "validity"), [(4000, Held, vec![])]);
 }
 
 #[test]
 fn a_crashed_node_has_to_decide_only_if_it_restarts() {
     let crashed = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2");
-    assert_eq!(changes(&crashed, "termination"), [(4000, Status::Reached, vec![])]);
-    assert_eq!(changes(&crashed, "agreement"), [(4000, Status::Held, vec![])]);
+    assert_eq!(changes(&crashed, "termination"), [(4000, Held, vec![])]);
+    assert_eq!(changes(&crashed, "agreement"), [(4000, Held, vec![])]);
     let restarted = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2.6000-restart-2");
-    assert_eq!(changes(&restarted, "termination"), [(9000, Status::Reached, vec![])]);
-    assert_eq!(changes(&restarted, "agreement"), [(9000, Status::Violated, vec![0, 2])]);
+    assert_eq!(changes(&restarted, "termination"), [(9000, Held, vec![])]);
+    assert_eq!(changes(&restarted, "agreement"), [(9000, Violated, vec![0, 2])]);
 }
 
 /// Node 2 has b, tells the others, and crashes. Its input is as valid as theirs.
@@ -77,36 +80,102 @@ def receive(me, message):
 }
 
 #[test]
-fn a_failed_program_has_no_verdicts() {
-    assert_eq!(program(&IN_TURN.replace("aaba", "aab"), "n=4").verdicts(), []);
+fn an_error_leaves_open_all_that_was_not_violated_before() {
+    let verdict = |letters: &str| {
+        json!(program(&IN_TURN.replace("aaba", letters), "n=4&inputs=a.a.b.b").report().verdict)
+    };
+    assert_eq!(
+        verdict("aaa"),
+        json!({ "agreement": "open", "validity": "open", "termination": "open" })
+    );
+    assert_eq!(verdict("aab")["agreement"], "violated");
+}
+
+/// Node 2 turns Byzantine before or after it decides.
+#[test]
+fn a_node_counts_until_it_turns() {
+    let verdict = |run: Run| run.report().verdict["agreement"];
+    assert_eq!(verdict(program(IN_TURN, "n=4&do=2500-turn-2")), Held);
+    assert_eq!(verdict(program(IN_TURN, "n=4&do=3500-turn-2")), Violated);
+    let split = "alg=om&n=3&m=0&bad=0&adv=split&jitter_pm=0";
+    assert_eq!(verdict(finish(&format!("{split}&do=1-turn-2"))), Held);
+    assert_eq!(verdict(finish(&format!("{split}&do=900000-turn-2"))), Violated);
 }
 
 #[test]
-fn gossip_fails_to_converge_when_a_second_version_is_stored() {
+fn nothing_is_demanded_without_a_loyal_lieutenant() {
+    let verdict = finish("alg=om&n=3&t=2").report().verdict;
+    assert!(verdict.0.iter().all(|(_, verdict)| *verdict == Vacuous), "{verdict:?}");
+}
+
+#[test]
+fn what_must_happen_eventually_says_by_when() {
+    let end = |run: Run| run.report().violations[0].end;
+    let swapping = "alg=neighbours&n=2&topo=ring&inputs=a.b&update=sync";
+    assert_eq!(end(finish(swapping)), Some(RunEnd::Cycle { period: 2 }));
+    let tossing = finish("alg=benor&n=4&f=0&inputs=a.a.b.b&rounds=1");
+    assert_eq!(end(tossing), Some(RunEnd::Rounds { rounds: 1, chance: true }));
+    assert_eq!(
+        end(program(IN_TURN, "n=5&inputs=a.a.a.a.a&problem=agreement&bad=2")),
+        Some(RunEnd::Rest)
+    );
+    let waits = "def start(me): me.wake_in(1)\ndef wake(me, name): me.wake_in(1)";
+    assert_eq!(end(program(waits, "n=1&deadline=9ms")), Some(RunEnd::Deadline { chance: false }));
+    for limit in ["", "&timeout=9ms", "&timeout=9ms&deadline=10ms"] {
+        let verdict = program(waits, &format!("n=1{limit}")).report().verdict;
+        assert_eq!(verdict["termination"], Open, "{limit}");
+    }
+}
+
+#[test]
+fn gossip_fails_to_converge_at_its_end() {
     let run = finish("alg=gossip&n=9&produce_count=1");
-    let mut stores = rows(&run, ledger::STORE).into_iter().filter(|row| row.1 < 9);
-    let first = stores.next().expect("a peer gets the payment");
-    let (t, node, _) = stores.find(|row| row.2 != first.2).expect("it has two versions");
-    let found = changes(&run, "convergence");
-    let made = ledger::items(run.trace())[0].tick;
-    let expected = [(0, Status::Vacuous), (made, Status::Undecided), (t, Status::Violated)];
-    assert_eq!(found.iter().map(|it| (it.0, it.1)).collect::<Vec<_>>(), expected);
-    assert!(found[2].2.contains(&node));
+    let stores: Vec<_> = rows(&run, ledger::STORE).into_iter().filter(|row| row.1 < 9).collect();
+    let version = |node: u32| stores.iter().find(|row| row.1 == node).expect("it has one").2;
+    let [(t, Violated, nodes)] = &changes(&run, "convergence")[..] else { panic!("one change") };
+    assert!(*t == run.trace().ticks() && version(nodes[0]) != version(nodes[1]));
+    assert_eq!(changes(&run, "delivery"), [(stores[8].0, Held, vec![])]);
+}
+
+/// The merchant's own count of lost payments is the second method.
+#[test]
+fn a_merchant_who_is_cheated_shows_a_double_spend() {
+    let mut seen = Vec::new();
+    for seed in 0..40 {
+        let report = finish(&format!(
+            "alg=lottery&n=2&bad=1&power=6.4&adv=private&ship=1&client=plain&topo=complete\
+             &produce_count=1&blocks=30&seed={seed}"
+        ))
+        .report();
+        let is_cheated = report.violations.iter().any(|it| it.reason == ViolationReason::Merchant);
+        assert_eq!(is_cheated, report.measures["shipped_lost"] > 0, "seed {seed}");
+        seen.push(is_cheated);
+    }
+    assert!(seen.contains(&true) && seen.contains(&false));
 }
 
 #[test]
-fn a_reversed_payment_violates_finality_for_good() {
+fn a_partition_that_does_not_heal_leaves_two_chains() {
+    let same_chain = |faults: &str| {
+        let text = format!("alg=lottery&n=4&clients=0&topo=complete&confirm=3&blocks=20{faults}");
+        finish(&text).report().verdict["same_chain"]
+    };
+    assert_eq!([same_chain(""), same_chain("&do=0-partition-0-1")], [Held, Violated]);
+}
+
+#[test]
+fn a_replaced_block_that_was_confirmed_violates_finality_for_good() {
     let run = finish(
         "alg=lottery&n=6&mine_mean=100000&confirm=1&produce_count=4&blocks=40\
          &part=0.1.2&part_from=500000&part_to=3000000&topo=complete&gossip=flood&seed=5",
     );
-    let (t, node, _) = rows(&run, ledger::REVERSE)[0];
-    let expected = [(0, Status::Held, vec![]), (t, Status::Violated, vec![node])];
+    let (t, node, _) = rows(&run, ledger::REORGANISE)[0];
+    let expected = [(0, Held, vec![]), (t, Violated, vec![node])];
     assert_eq!(changes(&run, "finality"), expected);
 }
 
 #[test]
-fn the_last_verdicts_are_those_of_the_report() {
+fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
     let votes = ["majority", "neighbours", "om", "benor", "lottery"].map(|then| {
         format!("alg=gossip&n=5&t=1&adv=tamper&produce_count=2&until=2000000&then={then}")
     });
@@ -135,12 +204,30 @@ fn the_last_verdicts_are_those_of_the_report() {
             ];
             let text = format!("{settings}&seed={seed}{}", faults[seed % faults.len()]);
             let run = finish(&text);
-            let reported = json!(run.report().verdict);
-            for property in ["agreement", "validity", "termination"] {
+            let (scenario, report) = (Scenario::parse(&text).unwrap(), run.report());
+            let listed = scenario.properties().into_iter().map(|it| it.name);
+            assert!(listed.eq(report.verdict.0.iter().map(|it| it.0.clone())), "{text}");
+            let sums = Run::of(scenario, Record::SumsOnly).unwrap().finish();
+            let of_run =
+                |run: &Run| run.judgement().events.into_iter().filter(|it| it.subject.is_none());
+            assert!(of_run(&sums).eq(of_run(&run)), "{text}");
+            for (property, verdict) in &report.verdict.0 {
                 let found = changes(&run, property);
-                let last = found.last().map_or(Status::Undecided, |last| last.1);
-                assert_eq!(json!(last), reported[property], "{text}");
+                assert_eq!(found.last().map_or(Open, |last| last.1), *verdict, "{text}");
                 assert!(found.windows(2).all(|two| two[0].0 < two[1].0 && two[0].1 != two[1].1));
+            }
+            if !text.contains("then=") && report.verdict.get("termination").is_some() {
+                let loyal = report
+                    .nodes
+                    .iter()
+                    .filter(|it| it.loyal)
+                    .skip_while(|it| it.id == 0 && report.generals.is_some());
+                let all_decided = loyal.clone().all(|it| it.decision.is_some());
+                assert_eq!(
+                    all_decided,
+                    matches!(report.verdict["termination"], Held | Vacuous),
+                    "{text}"
+                );
             }
         }
     }
@@ -148,7 +235,7 @@ fn the_last_verdicts_are_those_of_the_report() {
 
 #[test]
 fn a_round_ends_when_end_round_is_called() {
-    // Node 1 only answers, so its first message of a round comes long after the round began.
+    // Node 1 only answers, and its answers leave when the round ends.
     let source = "def start(me):
     end_round(me, 0)
 def receive(me, message):
@@ -160,7 +247,7 @@ def end_round(me, number):
     elif me.id == 0:
         me.send(1, 'a')";
     let run = program(source, "n=2&delay=1000&jitter_pm=0");
-    assert_eq!(run.rounds().iter().map(|span| span.to).collect::<Vec<_>>(), [2000, 4000, 6000]);
+    assert_eq!(run.rounds().iter().map(|span| span.to).collect::<Vec<_>>(), [1000, 2000, 3000]);
 }
 
 #[test]

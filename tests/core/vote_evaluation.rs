@@ -105,7 +105,7 @@ fn a_network_without_a_trace_equals_a_run_with_one() {
         let fast = RunResult::of(parse(&text)).expect("a small run");
         let whole = bivouac::Run::begin(&text).expect("a small run").finish().report();
         assert_eq!(
-            (fast.verdict.ok(), fast.rounds, fast.sent, fast.measures),
+            (fast.verdict, fast.rounds, fast.sent, fast.measures),
             (whole.verdict, whole.rounds, whole.messages.sent.into(), whole.measures),
             "{text}"
         );

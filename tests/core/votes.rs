@@ -59,11 +59,11 @@ fn majority_among_neighbours_converges_as_the_notebooks_cell_does() {
         assert!(apart < 4.0, "{scenario}: means {} and {}", mean(&ours), mean(&theirs));
         assert!(same_distribution(&ours, &theirs), "{scenario}: {ours:?}\n{theirs:?}");
         let share = |key: &str| measured[key].as_u64().expect("a count");
-        let converged = (count(&row, "terminated"), 2_000);
+        let converged = (count(&row, "convergence_held"), 2_000);
         assert!(shares_apart(converged, (share("converged"), share("runs"))) < 4.0, "{scenario}");
         let plurality = measured["agreed_is_honest_plurality"].as_f64().expect("a share");
         let plurality = (plurality * share("converged") as f64).round() as u64;
-        let valid = (count(&row, "valid"), count(&row, "terminated"));
+        let valid = (count(&row, "validity_held"), count(&row, "convergence_held"));
         assert!(shares_apart(valid, (plurality, share("converged"))) < 4.0, "{scenario} {valid:?}");
     }
 }
@@ -86,7 +86,7 @@ fn without_faults_a_vote_that_does_not_converge_repeats_with_period_one_or_two()
     for (update, periods) in [("in_place", [1].as_slice()), ("sync", &[1, 2])] {
         let row = cell(&format!("{EXERCISE}&t=0&values=4&update={update}"), "1000");
         let stuck = histogram(&row["measures"]["stuck_period"]["histogram"]);
-        assert_eq!(stuck.values().sum::<u64>(), count(&row, "capped"), "{update}");
+        assert_eq!(stuck.values().sum::<u64>(), count(&row, "convergence_violated"), "{update}");
         assert!(stuck.keys().all(|period| periods.contains(&(*period as u8))), "{stuck:?}");
     }
 }
@@ -95,8 +95,12 @@ fn without_faults_a_vote_that_does_not_converge_repeats_with_period_one_or_two()
 /// Seed row 56.
 #[test]
 fn a_local_stop_ends_every_run_and_is_sometimes_wrong() {
-    let row = cell(&format!("{EXERCISE}&t=5&values=4&stop=local&stable=2"), "500");
-    assert_eq!(count(&row, "terminated"), 500);
+    let scenario = format!("{EXERCISE}&t=5&values=4&stop=local&stable=2");
+    let runs =
+        command::call(&["sweep", &scenario, "--seeds=500", "--each=run", "--format=json"], "");
+    let rounds = |line| serde_json::from_str::<Value>(line).expect("a row")["rounds"].as_u64();
+    assert_eq!(runs.out.lines().filter_map(rounds).filter(|&rounds| rounds < 300).count(), 500);
+    let row = cell(&scenario, "500");
     let wrong = histogram(&row["measures"]["wrong_stops"]["histogram"]);
     assert!(wrong.keys().any(|&stops| stops > 0), "{wrong:?}");
     let patient = cell(&format!("{EXERCISE}&t=5&values=4&stop=local&stable=8"), "500");
@@ -137,7 +141,7 @@ fn shifted(sample: &Histogram) -> Histogram {
 #[test]
 fn two_thirds_are_reached_in_half_of_the_runs() {
     let row = cell(&format!("{ASSEMBLY}&values=2&adv=equivocate&rule=two_thirds"), "1000");
-    assert!(shares_apart((count(&row, "terminated"), 1_000), (986, 2_000)) < 4.0, "{row}");
+    assert!(shares_apart((count(&row, "convergence_held"), 1_000), (986, 2_000)) < 4.0, "{row}");
 }
 
 /// Seed rows 57, 59, 60.
@@ -145,7 +149,7 @@ fn two_thirds_are_reached_in_half_of_the_runs() {
 fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
     let scenario = "v=1&alg=benor&n=25&t=4&pick=random&mode=seed&adv=cell&miss=4&rounds=2000";
     let row = cell(scenario, "600");
-    assert_eq!((count(&row, "agreed"), count(&row, "terminated")), (600, 600));
+    assert_eq!((count(&row, "agreement_held"), count(&row, "termination_held")), (600, 600));
     let ours = rounds(&row);
     // The mean of 2,000 measured runs is 18.53. Their variance is assumed to be that of ours.
     let error = 1.0 / errors_apart(&ours, &shifted(&ours)) / (2.0_f64 / 600.0).sqrt();
@@ -169,7 +173,7 @@ fn peers_that_start_with_the_same_value_decide_in_round_one() {
     for keys in ["mode=b&adv=equivocate", "mode=a&adv=crash&f=2"] {
         let start = if keys.contains("mode=a") { "share_pm=1000.0" } else { starts };
         let row = cell(&format!("v=1&alg=benor&n=11&t=1&{keys}&{start}"), "300");
-        assert_eq!(count(&row, "valid"), 300, "{keys}");
+        assert_eq!(count(&row, "validity_held"), 300, "{keys}");
         assert_eq!(rounds(&row).keys().copied().collect::<Vec<_>>(), [1], "{keys}");
     }
 }
@@ -185,9 +189,9 @@ fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
         let scenario = format!("v=1&alg=benor&{size}&pick=random&jitter_pm=900");
         let seeds = long::cases(seeds).to_string();
         for row in sweep(&[&scenario, "--vary", STRATEGIES, "--seeds", &seeds]) {
-            let broken = count(&row, "disagreed") + count(&row, "invalid");
+            let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
             assert_eq!(broken, 0, "{scenario} {}", row["cell"]);
-            assert_eq!(count(&row, "terminated"), row["runs"], "{scenario} {}", row["cell"]);
+            assert_eq!(count(&row, "termination_held"), row["runs"], "{scenario} {}", row["cell"]);
         }
     }
 }
@@ -198,9 +202,9 @@ fn ben_or_a_tolerates_crashes_of_almost_half() {
         let scenario = format!("v=1&alg=benor&mode=a&{size}&pick=random&jitter_pm=900");
         let seeds = long::cases(4_000).to_string();
         for row in sweep(&[&scenario, "--vary", "adv=crash.silent.honest", "--seeds", &seeds]) {
-            let broken = count(&row, "disagreed") + count(&row, "invalid");
+            let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
             assert_eq!(broken, 0, "{scenario} {}", row["cell"]);
-            assert_eq!(count(&row, "terminated"), row["runs"], "{scenario} {}", row["cell"]);
+            assert_eq!(count(&row, "termination_held"), row["runs"], "{scenario} {}", row["cell"]);
         }
     }
 }
@@ -209,5 +213,5 @@ fn ben_or_a_tolerates_crashes_of_almost_half() {
 #[test]
 fn ben_or_b_disagrees_with_five_peers_and_a_traitor_who_splits_them() {
     let row = cell("v=1&alg=benor&n=5&t=1&adv=split&jitter_pm=900&rounds=100", "500");
-    assert!(count(&row, "disagreed") > 100, "{row}");
+    assert!(count(&row, "agreement_violated") > 100, "{row}");
 }

@@ -114,7 +114,7 @@ test('a question may have a list before its choices', () => {
 
 // Questions on properties. The answers follow from the few lines of each program.
 
-const MODEL = 'v=1&alg=program&n=3&faults=crash&timing=sync&problem=agreement';
+const MODEL = 'v=1&alg=program&n=3&problem=agreement';
 const DECIDES = "def start(me):\n    me.count = 1\n    me.decide('a')\n";
 const WAITS = 'def start(me):\n    me.count = 1\n';
 
@@ -131,15 +131,15 @@ def eventually_large(nodes):
   });
 
 test('a question can be about each property of a program', () => {
-  const names = ['invariant_small', 'eventually_large', 'termination', 'integrity'];
+  const names = ['invariant_small', 'eventually_large', 'termination'];
   const answers = (/** @type {string} */ text) => names.map((it) => ask(it, text).answer).join(' ');
-  assert.equal(answers(programWith(DECIDES, 1, 1)), 'held held held held');
-  assert.equal(answers(programWith(DECIDES, 0, 1)), 'violated undecided undecided undecided');
-  assert.equal(answers(programWith(DECIDES, 1, 2)), 'held violated held held');
-  assert.equal(answers(programWith(WAITS, 1, 1)), 'held undecided violated held');
+  assert.equal(answers(programWith(DECIDES, 1, 1)), 'held held held');
+  assert.equal(answers(programWith(DECIDES, 0, 1)), 'violated held held');
+  assert.equal(answers(programWith(DECIDES, 1, 2)), 'held violated held');
+  assert.equal(answers(programWith(WAITS, 1, 1)), 'held held violated');
   const changes = programWith(`${DECIDES}    me.decide('b')\n`, 1, 1);
-  assert.equal(answers(changes), 'undecided undecided undecided violated');
-  assert.equal(answers(programWith(`${DECIDES}    1 // 0\n`, 1, 1)), 'error error error error');
+  assert.equal(answers(changes), 'error error error');
+  assert.equal(answers(programWith(`${DECIDES}    1 // 0\n`, 1, 1)), 'error error error');
   const many = 'percent of 5 runs where invariant_small=violated';
   assert.equal(ask(many, programWith(DECIDES, 0, 1)).answer, '100');
   assert.equal(ask('eventually_large is held', programWith(DECIDES, 1, 2)).answer, 'no');
@@ -160,7 +160,7 @@ test('a question can be about the properties of a built-in algorithm', () => {
   assert.equal(ask('delivery', 'v=1&alg=gossip&n=5&topo=complete').answer, 'held');
 });
 
-test('an unknown property lists those of the run, and one of a program needs a model', () => {
+test('an unknown property lists those of the run', () => {
   /** @param {string} name @param {string} text @param {RegExp} expected */
   const refuses = (name, text, expected) =>
     assert.throws(
@@ -173,5 +173,5 @@ test('an unknown property lists those of the run, and one of a program needs a m
     /“invariant_big”.*Allowed: .*invariant_small/,
   );
   refuses('finality', 'v=1&alg=om&n=4', /“finality”.*Allowed: .*termination/);
-  refuses('invariant_election_safety', 'v=1&alg=raft&n=3', /only together with faults=/);
+  assert.equal(ask('invariant_election_safety', 'v=1&alg=raft&n=3').answer, 'held');
 });

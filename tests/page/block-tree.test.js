@@ -7,11 +7,10 @@ import { minersOf } from '../../www/trace/miners.js';
 import { placeTree } from '../../www/views/stage/blocks/layout.js';
 import { columnsOf } from '../../www/views/stage/blocks/tree.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
-import { verdicts } from '../../www/views/verdicts.js';
+import { badges } from '../../www/views/verdicts.js';
 import { gallery } from './support/gallery.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt, storeAt } from './support/store.js';
-import { markupOf } from './support/template.js';
+import { load, narrationAt } from './support/store.js';
 
 const ALL = 'v=1&alg=lottery&topo=complete&gossip=flood&mine_mean=1000000&until=1000000000';
 const SELFISH = `${ALL}&n=3&bad=2&adv=selfish&follow_pm=500&clients=0&blocks=40&power=35.35.30`;
@@ -138,22 +137,22 @@ test('a private chain is secret until it reverses the payment, which stays in th
 });
 
 test('a verdict says whether the merchant is paid, also for a payment without an amount', () => {
-  /** @param {string} text @param {number} share */
-  const status = (text, share) => {
-    const store = storeAt(text, share);
-    const markup = markupOf(verdicts(store.state(), store.run()));
-    return /data-verdict-name="?merchant"? data-verdict="?(\w+)/.exec(markup)?.[1];
-  };
-  assert.equal(status(DOUBLE_SPEND, 0), 'undecided');
-  assert.equal(status(DOUBLE_SPEND, 1), 'violated');
-  assert.equal(status(`${PRIVATE}&power=50.49.1`, 1), 'held');
-  assert.equal(status(`${PRIVATE}&power=15.15.70`, 1), 'violated');
+  /** @param {string} text @param {number} tick */
+  const badge = (text, tick) =>
+    badges(load(text), tick).find(({ name }) => name === 'no_double_spend');
+  assert.equal(badge(DOUBLE_SPEND, 0)?.verdict, 'held');
+  assert.match(
+    badge(DOUBLE_SPEND, Infinity)?.help ?? '',
+    /The merchant has shipped the goods, but/,
+  );
+  assert.equal(badge(`${PRIVATE}&power=50.49.1`, Infinity)?.verdict, 'held');
+  assert.equal(badge(`${PRIVATE}&power=15.15.70`, Infinity)?.verdict, 'violated');
 });
 
-test('a payment that is reversed at several nodes counts once', () => {
+test('the end names all violated properties, and gives the first reason', () => {
   const run = load(`${PRIVATE}&power=15.15.70&confirm=1`);
   const { sentence } = narrationAt(run, run.trace.header.ticks);
-  assert.match(sentence, / 1 final payment was reversed\..*loses the goods/);
+  assert.match(sentence, /^Violated: finality, no double spend\. Node \d has replaced a confirmed/);
 });
 
 test('after gossip the tree is shown when the nodes begin to mine', () => {

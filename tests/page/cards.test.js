@@ -12,13 +12,11 @@ import { placeActions } from '../../www/views/stage/actions.js';
 import { cardOf, contentOf, entryText } from '../../www/views/stage/cards/content.js';
 import { layOut } from '../../www/views/stage/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
-import { fateOf, logHistory } from '../../www/views/stage/cards/logs.js';
+import { committedBy, fateOf } from '../../www/views/stage/cards/logs.js';
 import { quorumsOf } from '../../www/views/stage/cards/quorums.js';
 import { unplacedIn } from '../../www/views/stage/remarks.js';
 import { tallyText } from '../../www/views/stage/cards/tallies.js';
-import { verdicts } from '../../www/views/verdicts.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
-import { markupOf } from './support/template.js';
+import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
@@ -303,11 +301,10 @@ test('the command of an isolated leader is open until it is replaced', () => {
   const fates = (/** @type {number} */ t) => ['x', 'y', 'z'].map((one) => fateOf(run, t, one));
   assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
   assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
-  const { conflict, twoLeaders, commits } = logHistory(run);
-  assert.deepEqual([conflict, twoLeaders, commits.length], [Infinity, Infinity, 4]);
+  assert.equal(committedBy(run, Infinity), 4);
 });
 
-test('the verdicts on a log notice a second leader, and a different committed entry', () => {
+test('the badge of a log notices a different committed entry', () => {
   const run = program(`
 def start(me):
     me.role, me.term, me.log, me.committed = 'follower', 1, [(1, me.id)], 0
@@ -319,15 +316,8 @@ def wake(me, name):
     me.broadcast(None)
 `);
   const shown = (/** @type {number} */ t) =>
-    markupOf(verdicts({ ...INITIAL_STATE, t }, run))
-      .match(/(?<=verdict-item verdict-)\w+/g)
-      ?.join();
-  assert.deepEqual([10_999, 11_000, 109_999, 110_000].map(shown), [
-    'held,held,undecided',
-    'violated,held,undecided',
-    'violated,held,held',
-    'violated,violated,held',
-  ]);
+    badges(run, t).find(({ name }) => name === 'log_agreement')?.verdict;
+  assert.deepEqual([109_999, 110_000].map(shown), ['held', 'violated']);
 });
 
 /** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */

@@ -10,6 +10,7 @@ import {
   sharedBy,
   sweepText,
 } from '../../www/store/commands/sweep.js';
+import { runState } from '../../www/store/map.js';
 import { reduce } from '../../www/store/reducer.js';
 import { sweepView } from '../../www/views/sweep.js';
 import { describe, parse, sample } from './support/core.js';
@@ -66,7 +67,9 @@ test('results are shown only beside the scenario and the behaviour that they are
   const shown = (/** @type {string} */ now, /** @type {string | null} */ adv = null) =>
     viewAfter(PROGRAM, now, adv).includes('data-case');
   assert.ok(shown(PROGRAM) && shown(`${PROGRAM}&seed=9&t=2`.replace('bad=3&', '')));
-  assert.ok(!shown(`${PROGRAM}&promise=sender`) && !shown(PROGRAM.replace('equivocate', 'flip')));
+  assert.ok(
+    !shown(`${PROGRAM}&problem=broadcast`) && !shown(PROGRAM.replace('equivocate', 'flip')),
+  );
   const chosen = storeAt(PROGRAM, 0, { sweep: { ...NO_SWEEP, adv: 'same' } }).state();
   const reopened = reduce(chosen, {
     type: 'parsed',
@@ -82,9 +85,21 @@ test('results name the behaviour, what a percentage is of, and where too few are
   const results = viewAfter(PROGRAM, PROGRAM);
   assert.match(results, /Faulty nodes: tell every node something else\./);
   assert.equal(results.match(/only one is honest/g)?.length, 1);
-  assert.match(results, /data-label=Agreement, but not validity><div>.*? of \d+ runs?</);
+  assert.match(results, /data-label=Validity><div>.*? of \d+ runs?</);
   const listed = 'v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b';
   assert.match(viewAfter(listed, listed), /Faulty nodes: tell all the same random value\./);
+});
+
+test('the results have a column for each property, and no share where it is vacuous', () => {
+  const columns = (/** @type {string} */ text) =>
+    viewAfter(text, text)
+      .match(/(?<=data-label=)[^>]+/g)
+      ?.slice(1, 3);
+  assert.deepEqual(columns('v=1&alg=majority&n=4'), ['Convergence', 'Validity']);
+  // A commander who is a traitor need not be obeyed.
+  const outcome = sample('v=1&alg=om&n=4&bad=0', 5);
+  assert.equal(runState({ outcome }, 'validity').kind, 'vacuous');
+  assert.equal(runState({ outcome }, 'agreement').share?.share, 1);
 });
 
 test('the list begins with the scenario on the page, and keeps what the reader wrote', () => {

@@ -11,7 +11,8 @@ import { viewsOf } from '../../www/views/index.js';
 import { runCheck } from '../../www/worker/checker.js';
 import { call, memoryBytes, parse } from './support/core.js';
 
-const RUN = 'v=1&alg=program&n=4&bad=0&adv=flip&inputs=a.a.a.a&seed=9&loss_pm=100&promise=any';
+const RUN =
+  'v=1&alg=program&n=4&bad=0&adv=flip&inputs=a.a.a.a&seed=9&loss_pm=100&problem=agreement';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
 
 /** @param {string} name of a wrong program @param {string} scenario the run on the page */
@@ -39,9 +40,9 @@ test('a program can be checked from each algorithm of the library, in its graph'
 
 test('counterexamples of different properties are told in sentences', async () => {
   const expected = {
-    'always-a': /does not allow this decision/,
+    'always-a': /has decided a, but all honest nodes have started with b/,
     'order-in-a-field': /is Byzantine/,
-    'student-endless-retry': /have not terminated/,
+    'student-endless-retry': /have not (decided|committed)/,
     'student-logs-differ': /commits/,
   };
   for (const [name, pattern] of Object.entries(expected)) {

@@ -125,6 +125,18 @@ test('an algorithm of the library keeps its name until an edited program runs', 
   await page.runProgram();
   assert.match(
     page.state().scenario,
-    /^v=1&alg=program&n=5&t=2&adv=crash&timeout=4000000&promise=any&end=quiet&py=def[^&]*$/,
+    /^v=1&alg=program&n=5&t=2&adv=crash&timeout=4000000&requests=off&end=quiet&py=def[^&]*$/,
   );
+});
+
+test('a new problem in the first line replaces that of the run', async () => {
+  const page = await visit(tabWith(createStorage()), `${RUN}&problem=commit`);
+  const problemAfter = async (/** @type {string} */ text) => {
+    page.typeProgram(text);
+    await page.runProgram();
+    return page.state().preview?.valid?.values.problem;
+  };
+  assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${ONE}`), 'broadcast');
+  await page.openRun(`${page.state().scenario}&problem=election`);
+  assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${OTHER}`), 'election');
 });

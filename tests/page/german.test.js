@@ -37,7 +37,7 @@ test('the commander has an article in every case, a general has none', () => {
 test('the signers of a message are named in their order', () => {
   const program = encodeURIComponent(programIn('alg=signed-messages'));
   assert.match(
-    eventsOf(`v=1&alg=program&n=4&t=0&f=1&promise=sender&py=${program}`).join(),
+    eventsOf(`v=1&alg=program&n=4&t=0&f=1&problem=broadcast&py=${program}`).join(),
     /ist signiert von Knoten 0, dann von Knoten 2\./,
   );
 });

@@ -139,6 +139,15 @@ test('core.ftl has a sentence for every code of the core, which uses only its fi
   }
 });
 
+test('core.ftl has a sentence for every reason of a violation, and for every end of a run', () => {
+  const reasons = wordsOf('ViolationReason', 'Violation').map(([word]) => word);
+  assert.deepEqual(suffixesOf('core-violation.'), [...reasons, 'state']);
+  assert.deepEqual(
+    suffixesOf('core-end.'),
+    codesOf('RunEnd').map(([code]) => code),
+  );
+});
+
 test('every error and warning of the core has a sentence', () => {
   const { params, algorithms } = description;
   const each = algorithms.flatMap(({ name }) =>

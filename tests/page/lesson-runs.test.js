@@ -121,14 +121,11 @@ test('the selfish miner loses the tie that the remark speaks of', () => {
   assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
 });
 
-test('the liars withhold the messages that the remarks name', () => {
-  const unheard = [0, 2].map((step) => {
-    const { header, messages } = shownAfter('own-rule', step).trace;
-    const links = Array.from(messages.from, (from, id) => `${from}-${messages.to[id]}`);
-    const heard = links.filter((_, id) => header.outcomes[messages.outcome[id]] === 'delivered');
-    return links.filter((link) => !heard.includes(link));
-  });
-  assert.deepEqual(unheard, [['0-1'], ['0-1', '0-3', '0-6', '4-1']]);
+test('the liars withhold and change the messages that the remarks name', () => {
+  const [one, two] = [0, 2].map((step) => shownAfter('own-rule', step).report);
+  assert.equal(paramsOf(one.scenario).do, 'drop-0-1-1');
+  assert.equal(paramsOf(two.scenario).do, 'alter-0-1-1-a.alter-0-2-1-a.alter-6-3-1-a');
+  assert.deepEqual(two.decisions.slice(1, 6), ['b', 'b', 'a', 'b', 'b']);
 });
 
 test('the run without the missing line and the run with it end with different remarks', () => {

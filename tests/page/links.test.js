@@ -42,7 +42,7 @@ for (const [link = '', text = '', digest, verdict] of rows) {
       return;
     }
     const { report } = run(link);
-    assert.deepEqual([report.digest, report.verdict?.agreement], [digest, verdict]);
+    assert.deepEqual([report.digest, JSON.stringify(report.verdict)], [digest, verdict]);
   });
 }
 

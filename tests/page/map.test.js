@@ -108,7 +108,7 @@ test('an error with which a program ends is said, with the settings of its runs'
   assert.deepEqual([faults[0], faults[1]?.allowed.line], [null, 2]);
   assert.match(
     markupOf(programFault({ n: '5', t: '0' }, faults[1])),
-    /With n = 5, t = 0 the program stopped with an error\. .*line 2/i,
+    /With n = 5, t = 0 the program or a property has an error\. .*line 2/i,
   );
 });
 
@@ -146,7 +146,7 @@ test('runs are shares with their interval, means with a run in the middle', () =
   const text = 'v=1&alg=benor&n=6&t=1&adv=split';
   const outcome = sample(text, 50);
   const cell = { outcome };
-  const agreed = runState(cell, 'agreed');
+  const agreed = runState(cell, 'agreement');
   assert.equal(agreed.kind, 'share');
   assert.ok(agreed.share && agreed.share.low <= agreed.share.share);
   const rounds = runState(cell, 'rounds');
@@ -222,7 +222,7 @@ test('the picture of the map has its cells and bound', () => {
 
 test('every state of a cell is a sentence, and every measure has a name', () => {
   const share = { count: 3, all: 7, share: 3 / 7, low: 0.16, high: 0.75 };
-  const plain = { runs: 7, share, mean: 2.5, shows: null, usual: null };
+  const plain = { runs: 7, share, open: 1, mean: 2.5, shows: null, usual: null };
   const kinds = /** @type {const} */ (['pending', 'none', 'vacuous', 'share', 'mean']);
   for (const kind of kinds) {
     const said = cellSentence(
@@ -237,7 +237,7 @@ test('every state of a cell is a sentence, and every measure has a name', () => 
 
 test('a cell never rounds a share to all or a mean to none', () => {
   const share = { count: 4999, all: 5000, share: 0.9998, low: 0.9998, high: 0.9998 };
-  const cell = { ...runState(EMPTY, 'agreed'), share, mean: 0.001 };
+  const cell = { ...runState(EMPTY, 'agreement'), share, mean: 0.001 };
   assert.equal(cellSentence({ ...cell, kind: 'share' }, '').match(/99\.98\s%/g)?.length, 3);
   assert.equal(cellLabel({ ...cell, kind: 'mean' }), '0.001');
 });

@@ -65,21 +65,24 @@ test('each kind of end has its own sentence', () => {
   assert.match(endOf('v=1&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
   assert.match(
     endOf('v=1&alg=om&n=7&bad=0&m=2&adv=split'),
-    /The commander is a traitor\. If every .* they would disagree/,
+    /The commander is faulty\. If every .* they would disagree/,
   );
   const seeds = Array.from(
     { length: 20 },
     (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`,
   );
-  const parted = seeds.find((text) => compute(text).report.verdict?.agreement === 'violated');
-  assert.match(endOf(parted ?? ''), /disagree/);
+  const parted = seeds.find((text) => compute(text).report.verdict.agreement === 'violated');
+  assert.match(endOf(parted ?? ''), /^Violated: [^.]*agreement/);
+  assert.match(
+    endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
+    /General 1 decides to retreat, but General 2 decides to attack\./,
+  );
   assert.match(endOf('v=1&alg=om&n=2&t=2'), /No loyal general/);
 });
 
 test('after a run the page suggests what to try next', () => {
   /** @param {string} text */
-  const next = (text) =>
-    nextStepOf(parse(text).valid, compute(text).report.verdict ?? assert.fail())?.step;
+  const next = (text) => nextStepOf(parse(text).valid, compute(text).report.verdict)?.step;
   assert.equal(next('v=1&alg=om&n=3&t=1'), 'general');
   assert.equal(next('v=1&alg=om&n=4&t=1'), 'traitor');
   assert.equal(next('v=1&alg=om&n=7&t=2&rule=flat'), 'rule');
@@ -116,8 +119,8 @@ test('while the run plays, each sentence stays long enough to be read', () => {
 test('a violation shows from the first wrong decision on', () => {
   const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
   const wrong = run.index.milestones().find(({ kind }) => kind === 'first-wrong-decision');
-  assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').status, 'violated');
-  assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').status, 'violated');
+  assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').verdict, 'violated');
+  assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').verdict, 'violated');
 });
 
 test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {

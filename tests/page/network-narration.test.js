@@ -9,13 +9,12 @@ import { plainText } from '../../www/ui/values.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { countItems, heldAt } from '../../www/trace/network-counts.js';
-import { formatPercent, has } from '../../www/i18n/index.js';
+import { has } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { verdicts } from '../../www/views/verdicts.js';
+import { badges } from '../../www/views/verdicts.js';
 import { describe, parse } from './support/core.js';
 import { narrationAt } from './support/store.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
-import { markupOf } from './support/template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -31,9 +30,9 @@ function small() {
   return { trace, index, report: realIndex(THEN).report };
 }
 
-/** @param {Run} run @param {number} t @returns {string} the row of verdicts */
+/** The verdicts of the badges, by name. @param {Run} run @param {number} t */
 const rowAt = (run, t) =>
-  markupOf(verdicts({ ...INITIAL_STATE, preview: parse(run.trace.header.scenario), t }, run));
+  Object.fromEntries(badges(run, t).map(({ name, verdict }) => [name, verdict]));
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   for (const text of [CRASHES, THEN, LOTTERY]) {
@@ -71,7 +70,7 @@ test('for a followed item the page says who has it, or that it does not exist ye
 test('the sentence about the end has the numbers of the run', () => {
   const crashes = realIndex(CRASHES);
   const { cells, all } = heldAt(crashes, crashes.trace.header.ticks);
-  const unanimous = countItems(crashes, crashes.trace.header.ticks, 'convergence', 'held');
+  const unanimous = countItems(crashes, crashes.trace.header.ticks, 'convergence');
   assert.equal(all, 25 * crashes.net.list.length);
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
@@ -94,13 +93,13 @@ test('the sentence about the end agrees with the table for every way to decide',
   assert.doesNotMatch(endingOf(run), /agree on 0 of 2/);
 });
 
-test('coverage never falls, and a verdict shows it', () => {
+test('coverage never falls, and delivery is violated only at the end', () => {
   const run = realIndex(CRASHES);
-  const shares = [1_500_000, 2_500_000, 5_200_000].map((t) => {
-    const { cells, all } = heldAt(run, t);
-    assert.ok(rowAt(run, t).includes(`Received ${formatPercent(cells / all)}`));
-    return cells;
-  });
+  const shares = [1_500_000, 2_500_000, 5_200_000].map((t) => heldAt(run, t).cells);
+  assert.deepEqual(
+    [2_500_000, Infinity].map((t) => rowAt(run, t).delivery),
+    ['open', 'violated'],
+  );
   assert.deepEqual(
     [...shares].sort((a, b) => a - b),
     shares,
@@ -110,9 +109,10 @@ test('coverage never falls, and a verdict shows it', () => {
 test('in the second phase the verdicts are about the decisions', () => {
   const run = realIndex(THEN);
   const phase = run.index.roundBands()[1].from;
-  assert.doesNotMatch(rowAt(run, phase - 1), /Decided|broken/);
-  assert.match(rowAt(run, phase), /Agreement.*Validity.*Decided 0 of 3/s);
-  assert.match(rowAt(run, run.trace.header.ticks), /Decided 3 of 3/);
+  for (const name of ['agreement', 'validity', 'termination']) {
+    const shown = [phase - 1, phase, run.trace.header.ticks].map((t) => rowAt(run, t)[name]);
+    assert.deepEqual(shown, ['open', 'open', 'held'], name);
+  }
 });
 
 test('events that only long runs have also have sentences', () => {
@@ -167,10 +167,10 @@ test('every type and every outcome of a message has a sentence', () => {
 test('a verdict and the end say if a chain holds both versions of a payment', () => {
   const text = 'v=1&alg=lottery&n=8&clients=1&mine_mean=200000&produce_count=2&until=5000000';
   const [strict, loose] = [text, `${text}&valid=any`].map((one) => realIndex(one));
-  assert.doesNotMatch(rowAt(strict, strict.trace.header.ticks), /double spend/i);
+  assert.equal(rowAt(strict, strict.trace.header.ticks).no_double_spend, 'held');
   assert.doesNotMatch(endingOf(strict), /both versions/);
   const { ticks } = loose.trace.header;
-  assert.match(rowAt(loose, 0), /No double spend/);
-  assert.match(rowAt(loose, ticks), /Double spend/);
-  assert.match(endingOf(loose), /But the chain contains both versions of \d payments?\./);
+  assert.equal(rowAt(loose, 0).no_double_spend, 'held');
+  assert.equal(rowAt(loose, ticks).no_double_spend, 'violated');
+  assert.match(endingOf(loose), /The chain of node \d has both versions of a payment\./);
 });

@@ -165,7 +165,7 @@ for (const then of ['majority', 'om&t=2&then_adv=equivocate']) {
     const shown = (/** @type {number} */ t) =>
       run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { t }), id)));
     const { ticks } = run.trace.header;
-    assert.equal(run.report.verdict?.agreement, 'held');
+    assert.equal(run.report.verdict.agreement, 'held');
     assert.equal(new Set(shown(ticks)).size, 1);
     assert.ok(new Set(shown((run.net.info.phase ?? 0) - 1)).size > 1);
   });

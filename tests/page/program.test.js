@@ -61,12 +61,14 @@ test('a decision that is not valid stands beside what the nodes started with', (
     const run = /** @type {Run} */ (store.run());
     return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
   };
-  for (const text of said('inputs=b.b.b')) assert.match(text, /The honest nodes started with B ×3/);
-  for (const text of said('inputs=b.a.a&promise=sender')) {
-    assert.match(text, /Node 0 started with B/);
+  for (const text of said('inputs=b.b.b'))
+    assert.match(text, /decided A, but all honest nodes have started with B/);
+  for (const text of said('inputs=b.a.a&problem=broadcast')) {
+    assert.match(text, /decided A, but node 0 is correct and has ordered B/);
   }
-  const [all] = said('inputs=a.a.a&promise=commit');
-  assert.match(all, /Here all start with A, so they may decide any value/);
+  for (const text of said('inputs=a.b.a&problem=commit')) {
+    assert.match(text, /decided A, which commits, but node 1 has started with B/);
+  }
 });
 
 test('a function that nobody calls is named, and every one of the library is called', () => {
@@ -98,7 +100,7 @@ test('a commander need not decide, and the others hold no value before they do',
     new URL('../data/program/oral-messages.py', import.meta.url),
     'utf8',
   );
-  const settings = 'n=4&bad=3&promise=order&inputs=b.a.a.a';
+  const settings = 'n=4&bad=3&problem=generals&inputs=b.a.a.a';
   const store = storeAt(`v=1&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
   const run = /** @type {Run} */ (store.run());
   const heldAfter = (/** @type {number} */ round) =>
@@ -112,7 +114,7 @@ test('a commander need not decide, and the others hold no value before they do',
   );
   assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
   assert.ok(log(run).includes('Node 1 decides B in round 2.'));
-  assert.match(plainText(endingOf(run)), /agree on .*B.* Node 0 started with B\./);
+  assert.match(plainText(endingOf(run)), /^All correct nodes agree on B/);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
@@ -131,7 +133,7 @@ test('after gossip, what nodes only hold is no decision, and a step is one event
   const run = /** @type {Run} */ (store.run());
   assert.deepEqual(
     itemResults(run, run.report.ticks).map(({ state }) => state),
-    ['open', 'open'],
+    ['undecided', 'undecided'],
   );
   assert.equal(stepFrom(store, -1), run.index.previousTick(run.report.ticks));
 });

@@ -76,7 +76,7 @@ test('a run ends with its last message, a time-out loses what is still under way
   const early = reportOf('v=1&alg=om&n=7&t=2&timeout=200000');
   assert.ok(early.messages.dropped > 0 && early.messages.delivered > 0);
   assert.equal(early.ticks, 200_000);
-  assert.equal(early.verdict?.termination, 'reached', 'everybody decides on what it has');
+  assert.equal(early.verdict.termination, 'held', 'everybody decides on what it has');
 });
 
 // Seed row 24.
@@ -202,15 +202,18 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
   const ending = (/** @type {string} */ text) => {
     const store = storeAt(text, 1);
     const known = /** @type {Run} */ (store.run());
-    return { ...known.report.verdict, told: plainText(endingOf(known)) };
+    return /** @type {Record<string, string>} */ ({
+      ...known.report.verdict,
+      told: plainText(endingOf(known)),
+    });
   };
   const text = gallery().get('majority-same') ?? '';
   const wrong = ending(text);
-  assert.deepEqual([wrong.agreement, wrong.validity], ['held', 'violated']);
+  assert.deepEqual([wrong.convergence, wrong.validity], ['held', 'violated']);
   const capped = ending(
     'v=1&alg=majority&n=25&t=5&values=2&adv=equivocate&rule=two_thirds' + '&rounds=2&seed=2',
   );
-  assert.equal(capped.agreement, 'undecided');
+  assert.equal(capped.convergence, 'violated');
   const split = ending('v=1&alg=benor&n=5&t=1&adv=split&jitter_pm=900&rounds=100&seed=0');
   assert.equal(split.agreement, 'violated');
   const all = [wrong, capped, split].map(({ told }) => told);

@@ -28,7 +28,11 @@ test('every setting has a name, and every choice too', () => {
   for (const { name: algorithm, capabilities } of describe().algorithms) {
     const { main, rest } = settingsOf(describe(), algorithm);
     for (const { key, kind } of [...main, ...rest]) {
-      const scopes = capabilities.commander ? ['param', 'param-generals'] : ['param'];
+      const scopes = [
+        'param',
+        'check-model',
+        ...(capabilities.commander ? ['param-generals'] : []),
+      ];
       const isNamed = (/** @type {string} */ id) => scopes.some((scope) => has(`${scope}-${id}`));
       assert.ok(isNamed(key), key);
       if (kind.type !== 'choice') continue;
@@ -47,12 +51,10 @@ test('the drawer has a field for everything that a scenario can say, in a group 
   const elsewhere = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
   for (const { name } of description.algorithms) {
     const { main, rest } = settingsOf(description, name);
-    const found = new Set(
-      [...main, ...rest].map(({ key, group }) => {
-        assert.ok(GROUPS.includes(group) && has(`settings-group.${group}`), group);
-        return key;
-      }),
-    );
+    for (const { group } of rest) {
+      assert.ok(GROUPS.includes(group) && has(`settings-group.${group}`), group);
+    }
+    const found = new Set([...main, ...rest].map(({ key }) => key));
     const all = description.params.filter(
       (/** @type {any} */ { algorithms, kind, group }) =>
         // The fault model is for the checker.

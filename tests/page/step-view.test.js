@@ -350,14 +350,14 @@ test('if the receipts stop early, the narration says that both generals retreat'
   const run = load('v=1&alg=two-generals&n=2&rounds=5&do=drop-0-1-2');
   assert.match(
     narrationAt(run, run.trace.header.ticks).sentence,
-    /Both generals decide to retreat/,
+    /^The loyal generals decide to retreat\.$/,
   );
 });
 
 test('the last step of a lesson shows the solved run', () => {
   for (const name of ['count-sources', 'three-m-plus-one', 'crash-or-lie']) {
     const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
-    assert.equal(run.report.verdict?.agreement, 'held', name);
+    assert.equal(run.report.verdict.agreement, 'held', name);
     assert.equal(violationIn(run, Infinity), null, name);
   }
 });

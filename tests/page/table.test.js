@@ -143,8 +143,10 @@ for (const then of METHODS) {
     assert.equal(found.length, items.list.length);
     for (const { payment: about, decisions, verdict } of report.instances ?? []) {
       const one = found.find(({ item }) => item.id === about);
-      assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
-      if (verdict?.agreement !== 'held') continue;
+      const { agreement, termination, confirmation } = verdict;
+      const isAgreed = confirmation === 'held' || (agreement === 'held' && termination === 'held');
+      assert.equal(one?.state === 'agreed', isAgreed);
+      if (!isAgreed) continue;
       decisions.slice(0, 11).forEach((name, node) => {
         const position = /** @type {number} */ (one?.item.position);
         const value = settlement.settled(ticks, node, position)?.value;
@@ -152,7 +154,7 @@ for (const then of METHODS) {
       });
     }
     for (const one of found) {
-      const text = plainText(verdictSentence(one, true));
+      const text = plainText(verdictSentence(one));
       assert.match(text, /^(All|No agreement).*\.$/);
       assert.doesNotMatch(text, /undefined|null|NaN|[{}]/);
     }

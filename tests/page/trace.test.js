@@ -23,7 +23,24 @@ const SMALL = {
     bad: [2],
     ticks: 60,
     rounds: 2,
-    verdicts: [{ t: 60, property: 'validity', subject: null, status: 'violated', nodes: [1] }],
+    verdicts: [
+      {
+        t: 60,
+        property: 'validity',
+        subject: null,
+        verdict: 'violated',
+        violation: {
+          property: 'validity',
+          t: 60,
+          reason: 'not_order',
+          nodes: [1],
+          values: ['r', 'a'],
+          end: null,
+          error: null,
+          states: [],
+        },
+      },
+    ],
   },
   hops: [0, 0, 0, 1, 0, 2],
   messages: [

@@ -3,9 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { suffixesOf } from '../../www/i18n/index.js';
 import { programIn } from '../../www/programs/index.js';
+import { plainText } from '../../www/ui/values.js';
+import { endingOf } from '../../www/views/narration/ending.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { boundText, verdicts } from '../../www/views/verdicts.js';
+import { badges, boundText, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
@@ -18,6 +21,8 @@ function open(text) {
   return {
     ...run,
     markup,
+    end: run.trace.header.ticks,
+    ending: plainText(endingOf(run)),
     moments: [...new Set(run.trace.rows.time)],
     narration: (/** @type {number} */ t) => narrationOf({ ...store.state(), t }, run, null),
     shown: (/** @type {number} */ t) =>
@@ -39,7 +44,8 @@ test('the input of a node that crashes may be decided', () => {
     'v=1&alg=benor&mode=a&n=3&bad=2&f=1&adv=crash&inputs=a.a.b&seed=4',
   );
   assert.equal(report.decisions[0], 'b');
-  for (const t of [77_659, ...moments]) assert.equal(shown(t).validity, 'vacuous', `at ${t}`);
+  for (const t of moments) assert.notEqual(shown(t).validity, 'violated', `at ${t}`);
+  assert.equal(shown(Infinity).validity, 'vacuous');
 });
 
 // Seed row 11.
@@ -51,11 +57,11 @@ test('IC1 and IC2 are shown at each moment as the decisions so far give them', (
     );
     for (const t of moments) {
       const values = [1, 2].flatMap((node) => index.decision(t, node) ?? []);
-      const otherwise = values.length === 2 ? 'held' : 'undecided';
+      const otherwise = values.length === 2 ? 'held' : 'open';
       assert.deepEqual(shown(t), {
         agreement: new Set(values).size > 1 ? 'violated' : otherwise,
         validity: values.some((value) => value !== trace.header.order) ? 'violated' : otherwise,
-        termination: values.length === 2 ? 'reached' : 'undecided',
+        termination: otherwise,
       });
       seen.add(shown(t).agreement);
     }
@@ -73,9 +79,9 @@ test('a program breaks validity at its first wrong decision, and the page names 
   );
   assert.deepEqual(
     [1999, 2000].map((t) => shown(t).validity),
-    ['undecided', 'violated'],
+    ['open', 'violated'],
   );
-  assert.match(markup(2000), /See node 1\./);
+  assert.match(markup(2000), /Node 1 has decided B, but all honest nodes have started with A\./);
 });
 
 test('a program with properties of its own gets their verdict, and none about decisions', () => {
@@ -84,12 +90,108 @@ test('a program with properties of its own gets their verdict, and none about de
       'def start(me):\n    me.count = 0\n    me.wake_in(2)\n' +
         'def wake(me, name):\n    me.count = 1\n    me.broadcast(None)\n' +
         'def invariant_zero(nodes):\n    return nodes[0].count == 0',
-      'n=3&faults=crash&timing=sync&problem=custom',
+      'n=3&problem=custom',
     ),
   );
-  assert.deepEqual([shown(1999), shown(2000)], [{}, { violation: 'violated' }]);
-  assert.match(markup(2000), /Violated: .*zero/);
+  assert.deepEqual(
+    [shown(1999), shown(2000)],
+    [{ invariant_zero: 'held' }, { invariant_zero: 'violated' }],
+  );
+  assert.match(markup(2000), /Zero: violated/);
   assert.doesNotMatch(JSON.stringify([narration(0), narration(2000)]), /agree|decide/);
+});
+
+test('Raft has a badge for each of its invariants, and a new invariant gets one', () => {
+  const source = programIn('alg=raft');
+  const invariants = source.match(/(?<=^def )invariant_\w+/gm) ?? [];
+  assert.equal(invariants.length, 4);
+  const raft = open('v=1&alg=raft&n=3');
+  const names = ['log_agreement', 'validity', ...invariants];
+  assert.deepEqual(Object.keys(raft.shown(0)), names);
+  for (const name of invariants) assert.equal(raft.shown(raft.end)[name], 'held');
+
+  // Every election begins a new term.
+  const added =
+    '\ndef invariant_first_term(nodes):\n    return all(me.term == 0 for me in nodes)\n';
+  const changed = open(program(source + added, 'n=3&requests=off&timeout=1s'));
+  const [first, last] = [0, changed.end].map((t) => badges(changed, t));
+  assert.deepEqual(
+    first.map(({ name }) => name),
+    [...names, 'invariant_first_term'],
+  );
+  assert.deepEqual(
+    [first.at(-1)?.label, last.at(-1)?.label],
+    ['First term', 'First term: violated'],
+  );
+});
+
+test('every definition of a property has its sentence', () => {
+  const problems = suffixesOf('check-model-problem.').map((it) => `alg=program&problem=${it}`);
+  const others = [
+    'om',
+    'benor',
+    'majority&stop=local',
+    'lottery',
+    'gossip',
+    'gossip&then=benor',
+    'raft',
+  ];
+  const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
+    parse(`v=1&${text}&n=4`).valid.properties.map((/** @type {any} */ it) => it.definition),
+  );
+  assert.deepEqual(new Set(definitions), new Set(suffixesOf('property-')));
+});
+
+test('before a run its properties are open', () => {
+  const state = storeAt('v=1&alg=neighbours&n=5').state();
+  assert.deepEqual(markupOf(verdicts(state, null)).match(/(?<=data-verdict(-name)?=)\w+/g), [
+    'convergence',
+    'open',
+    'validity',
+    'open',
+  ]);
+});
+
+test('a node that decides otherwise and crashes violates agreement, in badge and sentence', () => {
+  const { shown, end, ending } = open(
+    program('def start(me):\n    me.decide(me.input)', 'n=3&inputs=a.b.b&end=quiet&do=5-crash-0'),
+  );
+  assert.equal(shown(end).agreement, 'violated');
+  assert.match(ending, /^Violated: agreement\. Node 0 has decided A, and node \d has decided B\.$/);
+});
+
+test('a false invariant is shown beside the properties of consensus', () => {
+  const source =
+    "def start(me):\n    me.decide('a')\ndef invariant_never(nodes):\n    return False";
+  const { shown, end, ending } = open(program(source, 'n=3&inputs=a.a.a&problem=consensus'));
+  assert.deepEqual(shown(end), {
+    agreement: 'held',
+    validity: 'held',
+    termination: 'held',
+    invariant_never: 'violated',
+  });
+  assert.match(ending, /agree on A\. Violated: never\./);
+});
+
+test('the last sentence claims nothing about inputs that differ or are tied', () => {
+  const sent = open(
+    program("def start(me):\n    me.decide('a')", 'n=4&inputs=a.a.a.b&problem=broadcast'),
+  );
+  assert.equal(sent.ending, 'All correct nodes agree on A.');
+  const tied = open('v=1&alg=majority&n=6&t=0&inputs=a.a.a.b.b.b&rule=plurality&tie=lowest');
+  assert.equal(tied.shown(tied.end).validity, 'held');
+  assert.equal(tied.ending, 'All correct nodes agree on A after 1 round.');
+});
+
+test('a mere limit leaves termination open, and a deadline after the last event decides it', () => {
+  const waits = 'def start(me):\n    me.wake_in(500)\ndef wake(me, name):\n    me.wake_in(500)';
+  const [limited, late] = ['timeout=1200ms', 'deadline=1200ms'].map((limit) =>
+    open(program(waits, `n=2&${limit}`)),
+  );
+  assert.equal(limited.shown(limited.end).termination, 'open');
+  assert.match(limited.ending, /^Still open: .*termination\.$/);
+  assert.equal(late.shown(late.end).termination, 'violated');
+  assert.match(late.ending, /^Violated: termination\. .* 0, 1\. The run ends at its deadline/);
 });
 
 test('among generals the heading names the first round that still has a message to come', () => {

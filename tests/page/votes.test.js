@@ -8,6 +8,7 @@ import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
+import { badges } from '../../www/views/verdicts.js';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { layOutVotes, votesAt } from '../../www/views/votes.js';
 import { describe, parse, run as compute } from './support/core.js';
@@ -77,20 +78,20 @@ for (const text of RUNS) {
       assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
     }
     const ending = plainText(endingOf(run.run));
-    const agreed = run.report.verdict?.agreement === 'held';
+    const { convergence, agreement = 'held', termination } = run.report.verdict;
+    const agreed = (convergence ?? termination) === 'held' && agreement === 'held';
     assert.equal(/^All .* agree on/.test(ending), agreed, ending);
-    if (run.report.measures.stuck_period) assert.match(ending, /never agree/);
+    if (run.report.measures.stuck_period)
+      assert.match(ending, /No value changes any more|values repeat every/);
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
   });
 
-  test(`agreement holds only while the honest nodes have one value: ${text}`, () => {
+  test(`convergence holds only while the honest nodes have one value: ${text}`, () => {
     const run = open(text);
     for (const t of moments(run)) {
-      const { status } = run.index.verdict(t, 'agreement');
+      const { verdict } = run.index.verdict(t, 'convergence');
       const values = run.votes.loyal.map((node) => run.votes.held(t, node));
-      if (status === 'held' && run.trace.header.algorithm !== 'benor') {
-        assert.equal(new Set(values).size, 1);
-      }
+      if (verdict === 'held') assert.equal(new Set(values).size, 1);
     }
   });
 }
@@ -169,11 +170,9 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
   );
 });
 
-test('the last sentence follows the defaults of an algorithm of the library', () => {
+test('the badges follow the first line of an algorithm of the library', () => {
   const { buffer, report } = compute('v=1&alg=reliable-broadcast&n=4&inputs=a.b.a.b');
   const trace = decode(buffer);
-  assert.match(
-    plainText(endingOf({ trace, index: indexTrace(trace), report })),
-    /Node 0 started with A\./,
-  );
+  const [, validity] = badges({ trace, index: indexTrace(trace), report }, Infinity);
+  assert.match(validity.help, /^If node 0 is correct, .* Here this is true\.$/);
 });

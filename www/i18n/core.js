@@ -38,10 +38,14 @@ export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 
 const TICKS_PER_MS = 1000;
+/** How many of the nodes that show a violation are listed. */
+const LISTED_MAX = 8;
 
-/** The properties of a program keep the names that it gives them. @param {string} name */
+/** A function in Python is titled by its name. @param {string} name */
 export const titleOfProperty = (name) =>
-  has(`core-property.${name}`) ? t(`core-property.${name}`) : name;
+  has(`core-property.${name}`)
+    ? t(`core-property.${name}`)
+    : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
 /** @param {ModelReport} model @returns {string} the fault model of a check */
 export function modelText(model) {
@@ -69,7 +73,7 @@ export function modelText(model) {
  * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run */
 export function exhaustiveTexts(report) {
   const { reason, sentences, states, node_states } = report;
-  const properties = [...report.properties.map(titleOfProperty), ...report.own_properties];
+  const properties = report.properties.map(titleOfProperty);
   const fields = { ...fieldsOf({ ...report, properties }), states, node_states };
   const texts = [...sentences, 'states'].map((code) => t(`core-exhaustive.${code}`, fields));
   if (reason) texts.unshift(t(`core-unfinished.${reason.code}`, fieldsOf(reason)));
@@ -84,26 +88,20 @@ export const storyText = (step) =>
     late: step.ticks / TICKS_PER_MS,
   });
 
-/** @param {Violation} violation */
-export const propertyName = ({ name, property }) => titleOfProperty(name ?? property);
-
-/** @param {Violation} violation @returns {string} how the property is violated */
-export function violationText({ property, name, t: tick, nodes, entries, fault }) {
-  /** @type {string} */
-  let code = property;
-  if (property === 'termination' && name) code = 'eventually';
-  if (property === 'validity' && entries.length > 0) code = 'unrequested';
-  if (property === 'log_agreement' && entries.length === 1) code = 'removed';
-  return t(`core-violation.${code}`, {
-    ms: tick / TICKS_PER_MS,
-    name: name && titleOfProperty(name),
-    nodes: nodes.join(', '),
-    first: nodes[0],
-    last: nodes.at(-1),
-    earlier: entries[0],
-    entry: entries.at(-1),
-    error: fault ? errorText(fault.error) : '',
+/** @param {Violation} violation @returns {string} how the property is violated, and by when */
+export function violationText({ property, t: tick, reason, nodes, values, end, error }) {
+  const ms = tick / TICKS_PER_MS;
+  const text = t(`core-violation.${reason}`, {
+    ms,
+    name: titleOfProperty(property),
+    nodes: (nodes.length > LISTED_MAX ? [...nodes.slice(0, LISTED_MAX), '…'] : nodes).join(', '),
+    first: nodes[0]?.toString(),
+    last: nodes.at(-1)?.toString(),
+    one: values[0],
+    other: values.at(-1),
+    error: error ? errorText(error) : '',
   }).trimEnd();
+  return end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 }
 
 /** The library shares the help texts and steps of a reader's program. @param {string} algorithm */

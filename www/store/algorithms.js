@@ -74,11 +74,14 @@ export function settingsOf({ algorithms, params }, algorithm, value) {
     needs.every(([key, choices]) => !has(key) || choices.includes(value(key)));
   const single = (/** @type {Param} */ { kind }) =>
     kind.type === 'choice' && kind.values.length < 2;
+  const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
   const shown = own.filter(
     (param) =>
-      param.group !== 'model' && !HIDDEN.includes(param.key) && !single(param) && matters(param),
+      (param.group !== 'model' || first.includes(param.key)) &&
+      !HIDDEN.includes(param.key) &&
+      !single(param) &&
+      matters(param),
   );
-  const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
   const graph = shown.filter(({ needs }) => needs.some(([key]) => key === 'topo'));
   const main = first.flatMap((key) => [
     ...shown.filter((param) => param.key === key),
@@ -113,7 +116,7 @@ function impliedChanges(text, changes) {
 }
 
 /** The core refuses settings that belong to another value of these keys. */
-const EXCLUSIVE = ['then', 'promise'];
+const EXCLUSIVE = ['then', 'problem'];
 
 /**
  * Applies a reader's changes to a scenario, and removes the settings that no longer fit.

@@ -22,7 +22,7 @@ const RUN_KEYS = [
     'seed',
     'share_pm',
     'deadline',
-    'promise',
+    'requests',
     'title',
     'names',
     'at',
@@ -38,21 +38,27 @@ export function baseScenario({ scenario, check: { opened } }) {
   return opened && sameRun(settings(opened.scenario), settings(scenario)) ? opened.base : scenario;
 }
 
+/** @param {string} program @returns {Record<string, string> | null} what its first line states */
+export function firstLineOf(program) {
+  const line = FIRST_LINE.exec(program)?.[1];
+  return line === undefined ? null : paramsOf(line.trim().replace(/\s+/g, '&'));
+}
+
 /** @param {State} state
  * @returns {Record<string, string>} what the first line states, or without one, the scenario */
 function statedModel(state) {
-  const line = programOf(state) ? FIRST_LINE.exec(state.program.text)?.[1] : undefined;
-  if (line !== undefined) return paramsOf(line.trim().replace(/\s+/g, '&'));
+  const stated = programOf(state) && firstLineOf(state.program.text);
+  if (stated) return stated;
   const given = Object.entries(paramsOf(baseScenario(state)));
   return Object.fromEntries(given.filter(([key]) => MODEL_KEYS.includes(key)));
 }
 
 /** @param {State} state @returns {Record<string, string>} the model, with defaults */
 export function modelOf(state) {
-  const { values = {}, default_model: defaults, bad = [] } = state.preview?.valid ?? {};
-  const { n = '', f = '', m = '0', t_max = String(bad.length || f || m) } = values;
+  const { values = {}, bad = [] } = state.preview?.valid ?? {};
+  const { n = '', f = '', m = '0', faults, timing, t_max = String(bad.length || f || m) } = values;
   /** @type {Record<string, string>} */
-  const own = programOf(state) ? { n, f, signatures: 'off' } : { ...defaults, t_max };
+  const own = programOf(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
   return { ...own, channels: 'reliable', ...statedModel(state) };
 }
 

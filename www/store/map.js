@@ -178,7 +178,7 @@ export const seeded = (text, seed) => withParams(text, { seed });
 /**
  * @typedef {object} MapCell what is known of it so far
  * @property {Outcome | null} outcome  what was sampled
- * @property {InputError | null} [fault]  the error with which the reader's program ended
+ * @property {InputError | null} [fault]  the error of the reader's program or of a property
  */
 /** @typedef {{ count: number, all: number, share: number, low: number, high: number }} Sampled */
 /**
@@ -186,6 +186,7 @@ export const seeded = (text, seed) => withParams(text, { seed });
  * @property {'pending' | 'none' | 'vacuous' | 'share' | 'mean' | 'error'} kind
  * @property {number} runs sampled
  * @property {Sampled | null} share of the runs in which it held
+ * @property {number} open in how many runs it stayed open
  * @property {number | null} mean
  * @property {string | null} shows the scenario that a click opens: the worst, if there is one
  * @property {string | null} usual one in which it held
@@ -199,18 +200,11 @@ const PLAIN = {
   kind: 'pending',
   runs: 0,
   share: null,
+  open: 0,
   mean: null,
   shows: null,
   usual: null,
 };
-
-/** The verdicts of a sweep, each with its opposites. @type {Record<string, string[]>} */
-const OPPOSITES = {
-  agreed: ['disagreed', 'undecided'],
-  valid: ['invalid'],
-  terminated: ['capped'],
-};
-export const VERDICTS = Object.keys(OPPOSITES);
 
 /** @param {Outcome} outcome @param {string} name */
 const countOf = ({ verdicts }, name) => verdicts[name]?.count ?? 0;
@@ -230,9 +224,25 @@ function middle({ bins, p50 }) {
   return bins.find(({ from, to }) => p50 !== null && from <= p50 && p50 <= to)?.seed ?? null;
 }
 
+/** @param {Outcome} outcome @param {string} name of a property @returns {CellState} */
+export function propertyState(outcome, name) {
+  const names = ['violated', 'open', 'held'].map((verdict) => `${name}_${verdict}`);
+  const [violated, open, held] = names.map((one) => countOf(outcome, one));
+  const share = sampled(held, violated + open + held);
+  return {
+    ...PLAIN,
+    kind: share ? 'share' : 'vacuous',
+    runs: outcome.runs,
+    share,
+    open,
+    usual: runOf(outcome, [`${name}_held`]),
+    shows: runOf(outcome, names),
+  };
+}
+
 /**
- * The state of a cell whose scenario ran many times: the share of a verdict, or the mean of a
- * measure.
+ * The state of a cell whose scenario ran many times: the share of the runs in which a property held,
+ * or the mean of a measure.
  * @param {MapCell} cell @param {string} show @returns {CellState}
  */
 export function runState({ outcome }, show) {
@@ -247,23 +257,9 @@ export function runState({ outcome }, show) {
       share: sampled(outcome.errors, outcome.runs),
     };
   }
-  const opposites = OPPOSITES[show];
-  if (opposites) {
-    const held = countOf(outcome, show);
-    const all = show === 'valid' ? held + countOf(outcome, opposites[0]) : outcome.runs;
-    const share = sampled(held, all);
-    const usual = runOf(outcome, [show]);
-    return {
-      ...PLAIN,
-      kind: share ? 'share' : 'vacuous',
-      runs: outcome.runs,
-      share,
-      usual,
-      shows: runOf(outcome, opposites) ?? usual,
-    };
-  }
   const bars = outcome.distributions[show];
-  if (bars?.mean == null) return { ...PLAIN, kind: 'vacuous', runs: outcome.runs };
+  if (!bars) return propertyState(outcome, show);
+  if (bars.mean === null) return { ...PLAIN, kind: 'vacuous', runs: outcome.runs };
   const last = bars.bins.at(-1)?.seed ?? null;
   const [most, usual] = [last, middle(bars)].map((seed) =>
     seed === null ? null : seeded(outcome.scenario, seed),

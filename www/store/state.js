@@ -127,7 +127,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   fits the algorithm
  * @property {Plan | null} plan what was drawn
  * @property {MapCell[]} cells row by row @property {number} left cells without a result
- * @property {string | null} show which condition, verdict or measure; null: the usual one
+ * @property {string | null} show which property or measure; null: the usual one
  * @property {string} bars the measure whose histogram is shown
  * @property {number} selectedCell the index of the cell whose details are shown
  * @property {boolean} fullWidth it fills the whole page @property {string} message

@@ -1,10 +1,9 @@
 // Counts in a network at t: how far the items have spread, how many peers have the most common
-// chain, how many items are final, and how many have a certain verdict of the core.
+// chain, and how many items have a certain verdict of the core.
 
 /** @import { Network } from './network.js' */
 /** @import { Run } from './run.js' */
 /** @import { Item } from './items.js' */
-/** @import { Status } from '../pkg/types.js' */
 
 /** @param {Run} run @returns {Network} */
 const netOf = ({ index }) => /** @type {Network} */ (index.network);
@@ -29,10 +28,16 @@ export function heldAt(run, t) {
   return { cells, all: madeBy(run, t).length * loyal.length };
 }
 
-/** How many items have this verdict on a property.
- * @param {Run} run @param {number} t @param {string} property @param {Status} status */
-export const countItems = (run, t, property, status) =>
-  madeBy(run, t).filter(({ id }) => run.index.verdict(t, property, id).status === status).length;
+/** For how many items all these properties hold.
+ * @param {Run} run @param {number} t @param {string[]} properties */
+export const countItems = (run, t, ...properties) =>
+  madeBy(run, t).filter(({ id }) =>
+    properties.every((name) => run.index.verdict(t, name, id).verdict === 'held'),
+  ).length;
+
+/** @param {Run} run @returns {string[]} the properties that hold for an item once it is settled */
+export const settledBy = ({ index }) =>
+  index.chain ? ['confirmation'] : ['agreement', 'termination'];
 
 /**
  * The state of the honest peers' chains.
@@ -51,12 +56,6 @@ export function headsAt(run, t) {
     height: chain.heightOf(best),
   };
 }
-
-/** How many items every honest peer has confirmed. @param {Run} run @param {number} t */
-export const confirmedAt = (run, t) =>
-  madeBy(run, t).filter(({ position }) =>
-    netOf(run).loyal.every((node) => run.index.items?.settled(t, node, position)),
-  ).length;
 
 /** How many nodes are offline. @param {Run} run @param {number} t */
 export const offlineAt = (run, t) =>

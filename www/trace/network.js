@@ -36,8 +36,6 @@ export const MS = 1000;
  * @property {(t: number) => boolean} parted  whether the network is partitioned
  * @property {(t: number, node: number, item: number) => number | null} decided  the version that a
  *   node has decided on or treats as final
- * @property {(t: number) => number} reversals  how many payments were final for a peer, and then
- *   reversed
  * @property {(t: number, item: number) => boolean} unanimous  whether the observer saw that all
  *   agree
  */
@@ -160,11 +158,10 @@ function undeliveredOf({ rows }, kinds) {
  * The version that each node settled on, and the items on which the observer saw that all agree.
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @returns {Pick<Peers, 'decided' | 'unanimous' | 'reversals'>}
+ * @returns {Pick<Peers, 'decided' | 'unanimous'>}
  */
 function decisionsOf({ rows, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
-  const reversals = kinds.rows('reverse');
   const decisions = groupBy(
     kinds.rows('decide', 'confirm', 'reverse'),
     (row) => `${rows.about[row]} ${rows.node[row]}`,
@@ -180,9 +177,5 @@ function decisionsOf({ rows, header }, kinds) {
         : rows.value[found];
     },
     unanimous: (t, item) => upperBoundBy(unanimous.get(item) ?? [], rows.time, t) > 0,
-    reversals: (t) => {
-      const past = reversals.subarray(0, upperBoundBy(reversals, rows.time, t));
-      return new Set(past.map((row) => rows.about[row])).size;
-    },
   };
 }

@@ -27,14 +27,18 @@ import { present } from './decode.js';
  * @property {(t: number) => number | null} previousTick  the last tick before t with a row
  * @property {() => Band[]} roundBands  the rounds, if there are any; the phases of a network
  * @property {() => Milestone[]} milestones  by time
- * @property {(t: number, property: string, subject?: number | null) => Verdict} verdict  the
+ * @property {(t: number, property: string, subject?: number | null) => Judged} verdict  the
  *   subject is the id of a payment; without one, the verdict is about the whole run
  */
-/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'status' | 'nodes'>} Verdict */
+/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} Judged */
 /** @typedef {[Milestone['kind'], number | undefined][]} MilestoneRows */
 
-/** @type {Verdict} */
-const UNDECIDED = { status: 'undecided', nodes: [] };
+/** @type {Judged} */
+const OPEN = { verdict: 'open' };
+
+/** A deadline may come after the last event. The playhead stops at that event.
+ * @param {{ ticks: number }} header @param {{ t: number }} moment @param {number} t */
+export const hasCome = ({ ticks }, moment, t) => Math.min(moment.t, ticks) <= t;
 
 /**
  * @param {Trace} trace
@@ -55,7 +59,8 @@ export function timeline(trace, kinds, lies) {
     roundBands: () => bands,
     milestones: () => milestones,
     verdict: (t, property, subject = null) =>
-      verdicts.get(`${property} ${subject}`)?.findLast((event) => event.t <= t) ?? UNDECIDED,
+      verdicts.get(`${property} ${subject}`)?.findLast((event) => hasCome(header, event, t)) ??
+      OPEN,
   };
 }
 
@@ -87,7 +92,7 @@ function decisionRows({ header, rows }, kinds, lies) {
   const decisions = kinds
     .rows('decide')
     .filter((row) => present(rows.value, row) !== null && !ignored.has(rows.node[row]));
-  const violation = header.verdicts.find(({ status }) => status === 'violated');
+  const violation = header.verdicts.find((event) => event.violation?.end === null)?.violation;
   const wrong = decisions.findLast(
     (row) => rows.time[row] === violation?.t && violation.nodes.includes(rows.node[row]),
   );

@@ -84,7 +84,7 @@ export function voteHistory(trace, kinds) {
   const { header, rows } = trace;
   const bad = new Set(header.bad);
   const peers = header.n - header.clients;
-  const hasOrder = header.capabilities.valid === 'order';
+  const hasOrder = header.settings.problem === 'generals';
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
   const commander = hasOrder ? 0 : null;
   const hasRounds = header.round_spans.length > 0;

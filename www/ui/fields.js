@@ -41,11 +41,11 @@ const EXAMPLES = {
   steps: '1-1-3-0-b',
 };
 
-/** Generals have their own words for some settings.
+/** Generals have their own words for some settings. Check names those of the fault model.
  * @param {{ capabilities: Capabilities }} form @param {string} name `key` or `key.option` */
 function wordFor({ capabilities }, name) {
   const ids = [...(capabilities.commander ? [`param-generals-${name}`] : []), `param-${name}`];
-  const id = ids.find(has);
+  const id = [...ids, `check-model-${name}`].find(has);
   return id && t(id);
 }
 

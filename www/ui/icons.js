@@ -44,7 +44,7 @@ export const crown = icon(svg`<path class="solid" d="m2 5 3 3 3-4.5L11 8l3-3-1.2
 export const verdict = {
   held: icon(svg`<circle cx="8" cy="8" r="6.2"/><path d="m5.2 8.2 2 2 3.6-4"/>`),
   violated: icon(svg`<path d="M8 2 14.4 13.4H1.6z"/><path d="M8 6.4v3.2m0 1.9v.01"/>`),
-  undecided: icon(svg`<circle class="dotted" cx="8" cy="8" r="6.2"/>`),
+  open: icon(svg`<circle class="dotted" cx="8" cy="8" r="6.2"/>`),
   vacuous: icon(svg`<circle cx="8" cy="8" r="6.2"/><path d="M5 8h6"/>`),
 };
 

@@ -2,8 +2,8 @@
 // case opens one of its runs.
 
 import { html } from 'lit';
-import { libraryTitle } from '../i18n/core.js';
-import { formatPercent, t } from '../i18n/index.js';
+import { libraryTitle, titleOfProperty } from '../i18n/core.js';
+import { capitalize, formatPercent, t } from '../i18n/index.js';
 import { behaviourOf } from '../store/algorithms.js';
 import {
   CASES_MAX,
@@ -15,6 +15,7 @@ import {
   settledOf,
   sweepText,
 } from '../store/commands/sweep.js';
+import { propertyState } from '../store/map.js';
 import { conditionList, refusalOf } from '../ui/cost.js';
 import { labelOf, optionName } from '../ui/fields.js';
 import {
@@ -28,30 +29,27 @@ import {
 import { defineView, inputValue } from '../ui/view.js';
 import { wilsonInterval } from '../store/wilson-interval.js';
 
-/** @import { Distribution, Outcome, Valid } from '../pkg/types.js' */
+/** @import { Distribution, Outcome, PropertyInfo, Valid } from '../pkg/types.js' */
 /** @import { Sweep, SweepRow, State } from '../store/state.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {[heading: string, cell: (outcome: Outcome) => unknown]} Column */
+/** @typedef {[heading: string, cell: (outcome: Outcome, row: SweepRow) => unknown]} Column */
 
-/** The share of a verdict among the runs to which it applies.
- * @param {string} name @returns {Column[1]} */
-const verdictShare =
-  (name) =>
-  ({ verdicts, runs, errors }) => {
-    const verdict = verdicts[name];
-    const rule = /^(.*)(valid|agreed_but_wrong)$/.exec(name)?.[1];
-    const of =
-      rule === undefined
-        ? runs - errors
-        : ((verdicts[`${rule}valid`] ?? verdicts[`${rule}invalid`])?.of ?? 0);
-    if (of === 0) return '—';
-    const title = verdict ? t('sweep-interval', formatShare(verdict)) : '';
-    const base = of < runs ? ` ${t('sweep-judged', { of })}` : '';
-    return html`<span title=${title}>${formatPercent(verdict?.share ?? 0)}${base}</span>`;
-  };
+/** The share of the runs in which a property held, of those in which it is not vacuous.
+ * @param {PropertyInfo} property @returns {Column} */
+const heldColumn = ({ name }) => [
+  capitalize(titleOfProperty(name)),
+  (outcome) => {
+    const { share, open, runs } = propertyState(outcome, name);
+    if (!share) return '—';
+    const base = share.all < runs ? ` ${t('sweep-judged', { of: share.all })}` : '';
+    const rest = open > 0 ? `, ${t('sweep-open', { open })}` : '';
+    const title = t('sweep-interval', formatShare(share));
+    return html`<span title=${title}>${formatPercent(share.share)}${base}${rest}</span>`;
+  },
+];
 
 /** @param {number} count @param {number} all */
 function countWithInterval(count, all) {
@@ -64,37 +62,25 @@ function countWithInterval(count, all) {
 /** @param {Distribution | undefined} measure */
 const mean = (measure) => (measure?.mean == null ? '—' : formatDecimal(measure.mean));
 
-/** How often the generals agreed on which plan. @param {Outcome} outcome */
-function decisions({ verdicts }) {
-  const names = {
-    plan_attack: t('value-a'),
-    plan_retreat: t('value-r'),
-    plan_none: t('sweep-none'),
-  };
-  const reached = Object.entries(names).filter(([key]) => verdicts[key]?.count);
-  if (reached.length === 1) return reached[0][1];
-  return reached.map(([key, name]) => `${name} ${verdicts[key].count}`).join(', ') || '—';
+/** The algorithms that decide after gossip differ in their properties. @type {Column[1]} */
+function violations({ verdicts }, { preview }) {
+  const lines = preview?.valid?.properties.flatMap(({ name }) => {
+    const count = verdicts[`${name}_violated`]?.count;
+    return count ? html`<div>${titleOfProperty(name)}: ${count}</div>` : [];
+  });
+  return lines?.length ? lines : 0;
 }
 
 /** @type {Record<'generals' | 'votes' | 'methods', Column[]>} */
 const COLUMNS = {
   generals: [
-    [t('sweep-columns.runs'), ({ runs }) => runs],
-    [t('sweep-columns.plan'), decisions],
     [
       t('sweep-columns.heard'),
       ({ distributions }) =>
         `${mean(distributions.heard_attack)} / ${mean(distributions.heard_retreat)}`,
     ],
-    [t('sweep-columns.agreed'), verdictShare('agreed')],
-    [t('sweep-columns.om'), verdictShare('recursive_valid')],
-    [t('sweep-columns.flat'), verdictShare('flat_valid')],
   ],
   votes: [
-    [t('sweep-columns.runs'), ({ runs }) => runs],
-    [t('sweep-columns.agreed'), verdictShare('agreed')],
-    [t('sweep-columns.wrong'), verdictShare('agreed_but_wrong')],
-    [t('sweep-columns.undecided'), verdictShare('undecided')],
     [
       t('sweep-columns.rounds'),
       ({ distributions: { rounds } }) =>
@@ -103,27 +89,25 @@ const COLUMNS = {
   ],
   methods: [
     [
-      t('sweep-columns.agreed'),
+      t('sweep-methods-columns.agreed'),
       (outcome) => countWithInterval(settledOf(outcome).settled, settledOf(outcome).about),
     ],
     [
       t('sweep-methods-columns.valid'),
       (outcome) => countWithInterval(settledOf(outcome).valid, settledOf(outcome).settled),
     ],
-    [
-      t('sweep-methods-columns.runs'),
-      ({ verdicts, runs, errors }) => countWithInterval(verdicts.agreed?.count ?? 0, runs - errors),
-    ],
+    [t('sweep-methods-columns.violated'), violations],
     [t('sweep-methods-columns.rounds'), ({ distributions }) => mean(distributions.rounds)],
     [t('sweep-methods-columns.messages'), ({ distributions }) => mean(distributions.then_messages)],
   ],
 };
 
 /** @param {SweepRow} row @param {Column[]} columns */
-function resultCells({ outcome, preview }, columns) {
+function resultCells(row, columns) {
+  const { outcome, preview } = row;
   if (outcome && outcome.runs > 0) {
     return columns.map(
-      ([name, cell]) => html`<td data-label=${name}><div>${cell(outcome)}</div></td>`,
+      ([name, cell]) => html`<td data-label=${name}><div>${cell(outcome, row)}</div></td>`,
     );
   }
   if (!outcome && preview?.ok !== false) return html`<td colspan=${columns.length}>…</td>`;
@@ -151,12 +135,15 @@ function resultRow(row, columns, { openRun }) {
     ${resultCells(row, columns)}</tr>${conditions}`;
 }
 
-/** @param {SweepRow[]} rows @param {keyof typeof COLUMNS} kind @param {Commands} commands */
-function results(rows, kind, commands) {
+/** @param {SweepRow[]} rows @param {keyof typeof COLUMNS} kind @param {Valid} valid
+ * @param {Commands} commands */
+function results(rows, kind, { properties }, commands) {
   const columns = [...COLUMNS[kind]];
+  if (kind !== 'methods')
+    columns.unshift([t('sweep-columns.runs'), ({ runs }) => runs], ...properties.map(heldColumn));
   const failed = rows.find(({ fault }) => fault);
   if (failed) columns.unshift([t('sweep-errors'), ({ errors }) => errors]);
-  const note = { generals: null, votes: t('sweep-note'), methods: t('sweep-methods-note') }[kind];
+  const note = t(kind === 'methods' ? 'sweep-methods-note' : 'sweep-note');
   return html`<div class="scroll-x" tabindex="0" role="region" aria-label=${t('sweep-caption')}>
     <table class="tally stack" data-runs>
       <thead><tr><th scope="col">${t('sweep-columns.case')}</th>
@@ -211,13 +198,17 @@ export function sweepView(store, commands) {
     if (busy) commands.sweep.abort();
     else if (!error) commands.sweep();
   };
+  const table = () => [
+    behaviourLine(valid, behaviourOf(state, text).now),
+    results(rows, kind, valid, commands),
+  ];
   return html`<div class="sweep">
     <p class="quiet">${hasCases ? t('sweep-intro') : t('sweep-methods-intro')}</p>
     <form class="sweep-form" @submit=${submit}>${fields(store, valid, hasCases)}
       <button class="primary" data-action="run-sweep">
         ${busy ? t('sweep-stop') : t('sweep-run')}</button></form>
     <p role="status" data-sweep=${phase}>${status}</p>
-    ${hasResults(state) ? [behaviourLine(valid, behaviourOf(state, text).now), results(rows, kind, commands)] : null}</div>`;
+    ${hasResults(state) ? table() : null}</div>`;
 }
 
 /** @type {Mount<{ commands: Commands }>} */

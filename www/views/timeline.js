@@ -2,7 +2,6 @@
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
-import { isReplicatedLog } from './stage/cards/logs.js';
 import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
@@ -106,13 +105,12 @@ function bandShapes(state, { index }) {
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
-export function marks({ lesson }, { trace, index }) {
+export function marks({ lesson }, { index }) {
   // They would be those of only one world.
   if (lesson?.runs.length) return [];
   return index
     .milestones()
     .filter(({ kind }) => kind in RANK)
-    .filter(({ kind }) => !(isReplicatedLog(trace) && kind.endsWith('decision')))
     .filter(({ kind }) => index.votes || kind !== 'last-decision')
     .filter(({ kind }) => !(index.network && kind === 'first-decision'));
 }

@@ -12,7 +12,7 @@ import { withParams } from '../trace/scenario.js';
  * @property {number} seeds how many runs of each scenario
  * @property {number} chunk how many runs a task has at most
  * @property {(index: number, outcome: Outcome, fault: InputError | null) => void} [onOutcome]
- *   `fault` is the error with which a reader's program ended a run
+ *   `fault` is the first error of a reader's program or of a property
  * @property {AbortSignal} [signal]
  */
 
@@ -26,14 +26,14 @@ const NODES_TIMES_RUNS = 1600;
 export const chunkFor = (speed = 'slow', n) =>
   Math.min(Math.max(Math.floor(NODES_TIMES_RUNS / n), 1), RUNS[speed]);
 
-/** Repeats the first run in which the program failed, to get its error.
+/** Repeats the first run that has an error, to get it.
  * @param {Pool} pool @param {Outcome} outcome @param {AbortSignal} [signal]
  * @returns {Promise<InputError | null>} */
 async function faultIn(pool, { scenario, seeds: { error } }, signal) {
   if (!error) return null;
   const again = { run: { text: withParams(scenario, { seed: error }) } };
   const [{ report }] = await pool.run([again], { signal, first: true });
-  return report.output?.fault?.error ?? null;
+  return (report.output?.fault ?? report.property_error)?.error ?? null;
 }
 
 /**

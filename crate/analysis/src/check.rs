@@ -1,6 +1,6 @@
 //! The checker: searches the runs that a fault model allows for one that violates a property. It
-//! knows no protocol. The model and the properties belong to the scenario, so any search can use
-//! them, and a counterexample is an ordinary scenario.
+//! judges nothing itself: it reads the verdicts of each run. So a counterexample is an ordinary
+//! scenario, with the same verdicts wherever it runs.
 //!
 //! Each run follows from the text and its number. So workers may [`search`](Checker::search) any
 //! ranges in any order: the least [`Finding`] is always the same. A [`Shrinker`] then advances in
@@ -22,11 +22,13 @@ pub use shrink::Shrinker;
 pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::protocol::scenario::scenario;
-use bivouac_protocols::protocol::violation::{PropertyKind, SourceFactory, Violation};
+use bivouac_protocols::program::ProgramConfig;
+use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
+use bivouac_protocols::protocol::violation::{End, Violation};
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
-use bivouac_scenario::model::Model;
+use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
+use bivouac_sim::engine::Engine;
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
@@ -70,6 +72,7 @@ pub struct Case {
 pub struct Checker {
     /// The scenario without faults.
     base: Scenario,
+    model: Arc<Model>,
     /// The values of `adv` that are tried.
     strategies: Vec<&'static str>,
     scale: setup::Scale,
@@ -79,9 +82,8 @@ pub struct Checker {
 
 impl Checker {
     /// The fault model.
-    #[allow(clippy::missing_panics_doc, reason = "no checker is made without a model")]
     pub fn model(&self) -> &Arc<Model> {
-        self.base.model.as_ref().expect("a checker has a model")
+        &self.model
     }
 
     /// The work of all its runs so far, in steps of a program.
@@ -95,7 +97,7 @@ impl Checker {
         for run in runs {
             let (case, source) = swarm::draw(self, run);
             let Some(violation) = self.execute(&case, Some(source)).1 else { continue };
-            if violation.property != PropertyKind::Termination {
+            if !violation.is_liveness() {
                 return Some(Finding { is_liveness: false, run });
             }
             blocked.get_or_insert(Finding { is_liveness: true, run });
@@ -136,12 +138,19 @@ impl Checker {
         self.execute(case, None).1
     }
 
-    /// The scenario of a case, as it is read from its text.
+    /// The scenario of a case, as it is read from its text. A violation does not end a run, so that
+    /// of a program gets a `timeout` after it.
     ///
     /// # Errors
     /// The schedule is too long for a text.
     pub fn scenario(&self, case: &Case) -> Result<Scenario, Vec<InputError>> {
         let mut settings = self.settings(case);
+        if let (run, Some(violation)) = self.execute(case, None)
+            && run.has_failed()
+            && run.engine().is_open()
+        {
+            settings.put("timeout", ParamValue::Int(violation.t + 1));
+        }
         if !case.schedule.is_empty() {
             settings.put("do", ParamValue::Text(self.entries(case).join(".")));
         }
@@ -152,8 +161,17 @@ impl Checker {
         case.schedule.iter().map(|entry| entry_text(entry, self.base.alphabet())).collect()
     }
 
+    /// The parameters of the program, if the algorithm is one.
+    fn program(&self) -> Option<&ProgramConfig> {
+        self.base.protocol.algorithm().capabilities.editable.then(|| self.base.config())
+    }
+
     fn is_program(&self) -> bool {
-        self.model().problem.is_some()
+        self.program().is_some()
+    }
+
+    fn problem(&self) -> Option<ProblemKind> {
+        self.program().map(|program| program.problem)
     }
 
     /// The settings of a case, without its schedule.
@@ -185,8 +203,9 @@ impl Checker {
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
         let (mut run, scenario) = self.start(case, source);
-        while !run.advance(u32::MAX) {}
-        let violation = run.violation(&scenario);
+        while !run.has_failed() && !run.advance(if self.is_program() { 1 } else { u32::MAX }) {}
+        let violation = run.judge(&scenario).failure().cloned();
+        let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
         let messages = u64::from(run.engine().trace().tally().sent);
         self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
         (run, violation)
@@ -197,18 +216,26 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Scenario) {
-        // A program is parsed once, and its monitor needs no trace.
-        let (mut scenario, record) = if self.is_program() {
+        // A program is parsed once.
+        let mut scenario = if self.is_program() {
             let mut scenario = self.base.clone();
             scenario.seed = case.seed;
             scenario.inputs.clone_from(&case.inputs);
             scenario.faulty.clone_from(&case.byzantine);
-            (scenario, Record::SumsOnly)
+            scenario
         } else {
-            (scenario(self.settings(case), &mut Vec::new()), Record::Rows)
+            scenario(self.settings(case), &mut Vec::new())
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;
-        (scenario.protocol.start(&scenario, record), scenario)
+        (scenario.protocol.start(&scenario, Record::SumsOnly), scenario)
     }
+}
+
+/// A built-in algorithm has no deadline. Its run may end too soon after the last fault to show that
+/// it does not terminate, so such a run is no counterexample.
+fn had_time(violation: &Violation, engine: &Engine) -> bool {
+    matches!(violation.end, None | Some(End::Cycle { .. }))
+        || engine.is_open()
+        || 2 * engine.faults().stable() <= engine.now()
 }

@@ -2,14 +2,12 @@
 //!
 //! ```text
 //! question = subject [" is " expected] [" with " changes]
-//! expected = answer | "at least " n | "at most " n
+//! expected = answer | "at least " n | "at most " n      n may have decimals
 //!          | "less"                    than without the changes
 //! subject  = "decision of " node       what a node decides: a, r, …, or none
-//!          | "agreement" | "validity"  the verdict on the run: held, violated, …
-//!          | "termination" | property  the same for the algorithm's other properties, such as
-//!                                      finality, or invariant_NAME of a program with a fault model
+//!          | property                  its verdict, by its name: held, violated, vacuous or open
 //!          | "rounds" | "messages"     a number of the run; also a measure, such as tampered_pm
-//!          | "percent of " n " runs where " verdict or number "=" answer
+//!          | "percent of " n " runs where " property or number "=" answer
 //!                                      of 100 runs with different seeds, how many have this answer
 //!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
 //!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
@@ -21,23 +19,22 @@
 //!                                      takes the setting away
 //! ```
 //!
-//! A question with `is` is answered with yes or no. A lesson's goal is such a
-//! question: it is reached when the answer is yes. If a program fails in a run that a subject
-//! needs, its answer is `error`, with that run.
+//! A question with `is` is answered with yes or no. A lesson's goal is such a question: it is
+//! reached when the answer is yes. If a run that a subject needs has an error, the answer is
+//! `error`, with that run. Only a property that is violated in it is still `violated`.
 
+mod expected;
 mod facts;
-mod properties;
 
 use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
-use crate::check::{self, CheckResult, Checker};
+use crate::check::{self, CheckReport, CheckResult, Checker};
 use bivouac_protocols::payments::formulas::Formula;
 use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::report::Report;
 use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::PropertyKind;
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
+use expected::{Answers, Expected, number};
 use serde::Serialize;
 
 /// The most memory of an exhaustive search. It cannot be stopped, so it must end within seconds.
@@ -47,15 +44,14 @@ const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 /// The settings that each say who is a traitor: one replaces the others.
 const FAULTY_COUNT: [&str; 3] = ["bad", "t", "t_pm"];
 
-/// The answer if the program fails.
+/// The answer if a run has an error.
 const ERROR: &str = "error";
+/// The answer if there is no decision, or no smallest value.
+const NONE: &str = "none";
 
-/// How a question begins.
+/// How a question begins, unless it names a property or a measure.
 const SUBJECTS: &[&str] = &[
     "decision of",
-    "agreement",
-    "validity",
-    "termination",
     "rounds",
     "messages",
     "percent of",
@@ -88,7 +84,7 @@ pub struct RunSet {
     pub scenario: String,
     /// The seed of each run, in decimal digits.
     pub seeds: Vec<String>,
-    /// The name of the fact: a verdict, `rounds`, `messages` or a measure.
+    /// The name of the fact: a property, `rounds`, `messages` or a measure.
     pub fact: String,
     /// Its value in each run.
     pub values: Vec<String>,
@@ -113,15 +109,16 @@ impl QuestionAnswer {
 /// Answers a question about the scenario of a text.
 ///
 /// # Errors
-/// All that is wrong with the scenario, or an error that lists how questions begin.
+/// All that is wrong with the scenario, or an error that lists how questions begin, or which
+/// answers the subject can have.
 pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
     let text = changed(scenario, changes);
     if let Some(node) = subject.strip_prefix("same messages to ") {
         let node = node_id(node)?;
         let runs = [Run::begin(scenario)?.finish(), Run::begin(&text)?.finish()];
-        if let Some(failed) = runs.iter().map(Run::report).find(|it| it.verdict.is_none()) {
-            return Ok(QuestionAnswer::new(ERROR, &failed.scenario));
+        if let Some(failed) = runs.iter().find(|run| run.judgement().error.is_some()) {
+            return Ok(QuestionAnswer::new(ERROR, &failed.scenario().text()));
         }
         let same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
         return Ok(QuestionAnswer::new(yes_or_no(same), scenario));
@@ -132,19 +129,7 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
         return smallest(key, condition, &text);
     }
     if let Some((subject, expected)) = subject.split_once(" is ") {
-        let found = answer(subject, &text)?;
-        if expected == "less" && found.answer != ERROR {
-            let before = answer(subject, scenario)?;
-            let less = number(&found.answer) < number(&before.answer);
-            let runs = [before.runs, found.runs].concat();
-            return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
-        }
-        let yes = is_as_expected(&found.answer, expected);
-        // If few runs should be counted and few are, the run that is shown is not one of them.
-        let wants_few = expected == "0" || expected.starts_with("at most ");
-        let example = found.runs.first().filter(|runs| runs.statistic == "percent");
-        let scenario = example.and_then(|runs| runs.example(yes != wants_few)).or(found.scenario);
-        return Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found });
+        return compare(subject, expected, scenario, &text);
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
         return facts::percent(runs, &text);
@@ -164,28 +149,44 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::of_run(subject, &text);
     };
-    let Report { decisions, verdict, .. } = Run::begin(&text)?.finish().report();
+    let run = Run::begin(&text)?.finish();
+    let decisions = run.report().decisions;
     let decision = decisions.get(node_id(node)? as usize).ok_or_else(|| no_question(subject))?;
-    Ok(QuestionAnswer::new(verdict.map_or(ERROR, |_| decision.as_deref().unwrap_or("none")), &text))
+    let has_error = run.judgement().error.is_some();
+    let decision = if has_error { ERROR } else { decision.as_deref().unwrap_or(NONE) };
+    Ok(QuestionAnswer::new(decision, &text))
+}
+
+/// Whether a subject has the expected answer in `text`. `before` is that without the changes.
+fn compare(
+    subject: &str,
+    expected: &str,
+    before: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let found = answer(subject, text)?;
+    let expected = Answers::of(subject, &Scenario::parse(text)?).expected(expected)?;
+    let value = number(&found.answer);
+    let (yes, wants_few) = match (expected, value) {
+        (Expected::Exactly(answer), _) => (found.answer == answer, answer == "0"),
+        (_, None) => (false, false),
+        (Expected::AtLeast(least), Some(value)) => (value >= least, false),
+        (Expected::AtMost(most), Some(value)) => (value <= most, true),
+        (Expected::Less, Some(value)) => {
+            let before = answer(subject, before)?;
+            let less = number(&before.answer).is_some_and(|before| value < before);
+            let runs = [before.runs, found.runs].concat();
+            return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
+        }
+    };
+    // If few runs should be counted and few are, the run that is shown is not one of them.
+    let example = found.runs.first().filter(|runs| runs.statistic == "percent");
+    let scenario = example.and_then(|runs| runs.example(yes != wants_few)).or(found.scenario);
+    Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found })
 }
 
 const fn yes_or_no(yes: bool) -> &'static str {
     if yes { "yes" } else { "no" }
-}
-
-/// An answer as a number, if it is one.
-fn number(answer: &str) -> Option<u64> {
-    answer.parse().ok()
-}
-
-fn is_as_expected(answer: &str, expected: &str) -> bool {
-    if let Some(least) = expected.strip_prefix("at least ") {
-        return number(answer) >= number(least);
-    }
-    match expected.strip_prefix("at most ") {
-        Some(most) => number(answer).is_some_and(|answer| Some(answer) <= number(most)),
-        None => answer == expected,
-    }
 }
 
 /// The error for a text that is not a question.
@@ -246,9 +247,14 @@ fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer
                 let scenario = failing.or(reply.scenario);
                 return Ok(QuestionAnswer::showing(value.to_string(), scenario));
             }
-            Ok(reply) => {
+            Ok(reply) if ["no", "unknown", ERROR].contains(&&*reply.answer) => {
                 failing = reply.scenario;
-                found = Ok(QuestionAnswer::showing("none", None));
+                found = Ok(QuestionAnswer::showing(NONE, None));
+            }
+            // The condition is no question that is answered with yes.
+            Ok(_) => return Err(no_question(condition)),
+            Err(errors) if found.is_err() && errors.iter().all(|it| it.key == "question") => {
+                found = Err(errors);
             }
             Err(_) => {}
         }
@@ -263,10 +269,7 @@ fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = runs.ok_or_else(|| no_question(tries))?;
     let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
     let report = checker.conclude(runs, checker.search(0..runs))?;
-    let answer = match report.property {
-        Some(PropertyKind::Error) => ERROR,
-        property => yes_or_no(property.is_some()),
-    };
+    let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
@@ -275,15 +278,20 @@ fn holds(text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
     let options = Options { megabytes: MEGABYTES, ..Options::DEFAULT };
     let report = Exhaustive::new(&checker, options).conclude(0)?;
-    let is_whole = |it: ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
-    let is_whole = report.exhaustive.is_some_and(is_whole);
+    let is_whole = |it: &ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
+    let is_whole = report.exhaustive.as_ref().is_some_and(is_whole);
     let answer = match report.result {
+        _ if has_error(&report) => ERROR,
         CheckResult::Holds if is_whole => "yes",
-        CheckResult::Violated if report.property == Some(PropertyKind::Error) => ERROR,
         CheckResult::Violated => "no",
         _ => "unknown",
     };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
+}
+
+/// Whether the counterexample is an error, of the program or of a property.
+fn has_error(report: &CheckReport) -> bool {
+    report.result == CheckResult::PropertyError || report.property.as_deref() == Some(ERROR)
 }
 
 #[cfg(test)]
@@ -348,6 +356,51 @@ mod tests {
         assert_eq!(ask("validity", &shown.expect("a run")), "violated");
     }
 
+    /// OM(1) among four sends 3 + 3 · 2 messages.
+    #[test]
+    fn numbers_may_have_decimals() {
+        for (expected, answer) in [
+            ("at least 999.5", "no"),
+            ("at least 9.5", "no"),
+            ("at least 8.5", "yes"),
+            ("at most 8.5", "no"),
+            ("at most 9.5", "yes"),
+            ("9.0", "yes"),
+        ] {
+            assert_eq!(ask(&format!("messages is {expected} with n=4"), THREE), answer);
+        }
+    }
+
+    #[test]
+    fn an_answer_that_the_subject_cannot_have_is_refused_with_those_that_it_can() {
+        const VERDICTS: &str = "held, violated, vacuous, open";
+        const NUMBERS: &str = "0, 1, 2, …, at least 2.5, at most 2.5, less";
+        for (question, got, allowed) in [
+            ("agreement is helt", "helt", VERDICTS),
+            ("agreement is at least 1", "at least 1", VERDICTS),
+            ("agreement is less with n=4", "less", VERDICTS),
+            ("percent of 5 runs where agreement=helt", "helt", VERDICTS),
+            ("smallest n where agreement is helt", "helt", VERDICTS),
+            ("decision of 1 is b", "b", "r, a, none"),
+            ("breaks in 5 tries is held", "held", "yes, no"),
+            ("messages is held", "held", NUMBERS),
+            ("messages is 9.5", "9.5", NUMBERS),
+            ("messages is at least many", "at least many", NUMBERS),
+            ("messages is at most -1", "at most -1", NUMBERS),
+            ("mean rounds in 5 runs is at least NaN", "at least NaN", NUMBERS),
+            ("percent of 5 runs where rounds=many", "many", "0, 1, 2, …"),
+            (
+                "percent of 5 runs where rounds=2 is 101",
+                "101",
+                "0, 1, 2, …, 100, at least 2.5, at most 2.5, less",
+            ),
+        ] {
+            let values = allowed.split(", ").map(String::from).collect();
+            let error = InputError::value("question", got, Allowed::OneOf { values });
+            assert_eq!(answer(question, THREE), Err(vec![error]), "{question}");
+        }
+    }
+
     #[test]
     fn a_text_that_is_not_a_question_is_refused() {
         for question in [
@@ -356,7 +409,9 @@ mod tests {
             "decision of",
             "decision of 9",
             "smallest n where",
+            "smallest n where agreement",
             "weather",
+            "finality",
             "percent of 9 runs",
             "percent of 0 runs where agreement=held",
             "greatest rounds",

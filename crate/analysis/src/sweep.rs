@@ -10,11 +10,11 @@ mod sample;
 mod sums;
 mod table;
 
-pub use bivouac_protocols::protocol::run_result::{Generals, RunResult};
-pub use columns::{Columns, column_names, csv, quoted};
+pub use bivouac_protocols::protocol::run_result::RunResult;
+pub use columns::{Columns, csv, quoted};
 pub use grid::{Block, Cell, Grid};
 pub use sample::{Bin, Distribution, Firsts, Outcome, Sample, outcome, sample};
-pub use sums::{Sums, verdicts};
+pub use sums::Sums;
 pub use table::{Row, Share, Summary, rows};
 
 use bivouac_protocols::protocol::Scenario;

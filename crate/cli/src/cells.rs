@@ -7,15 +7,12 @@ use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 
-/// The columns that are shown if none are named; `undecided` only if a run is. Without it, a run
-/// that does not end would look like a disagreement.
-const DEFAULTS: [&str; 5] = ["agreed", "undecided", "valid", "rounds", "messages"];
 /// The length of a bar that stands for all runs.
 const BAR: usize = 5;
 /// Stands for a missing value.
 const MISSING: &str = "–";
 
-/// Writes the rows with these verdicts and measures; with the default ones if none are given.
+/// Writes the rows with these verdicts and measures; if none are given, with the default ones.
 ///
 /// # Errors
 /// They cannot be written.
@@ -25,9 +22,13 @@ pub(crate) fn write(
     names: &[String],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let is_shown =
-        |name: &&str| *name != "undecided" || rows.iter().any(|row| row.share(name).count > 0);
-    let defaults: Vec<String> = DEFAULTS.into_iter().filter(is_shown).map(String::from).collect();
+    let is_verdict = |name: &String| columns.shares().contains(name);
+    // Without the open runs, one that does not end would look like a violation.
+    let is_open =
+        |name: &str| name.ends_with("_open") && rows.iter().any(|row| row.share(name).count > 0);
+    let shares = columns.shares().iter().filter(|name| name.ends_with("_held") || is_open(name));
+    let defaults: Vec<String> =
+        shares.cloned().chain(["rounds".into(), "messages".into()]).collect();
     let names = if names.is_empty() { &defaults[..] } else { names };
     let keys: Vec<String> = columns.keys().iter().map(ToString::to_string).collect();
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
@@ -40,22 +41,20 @@ pub(crate) fn write(
         line.push(row.runs.to_string());
         line.extend(refused.as_ref().map(|_| row.refused.to_string()));
         line.extend(errors.as_ref().map(|_| row.errors.to_string()));
-        line.extend(names.iter().map(|name| cell(row, name)));
+        line.extend(names.iter().map(|name| {
+            if is_verdict(name) {
+                share(row.share(name), row.runs)
+            } else {
+                mean(row.summary(name))
+            }
+        }));
         lines.push(line);
     }
     align(&lines, out)?;
-    let shares = names.iter().any(|name| is_verdict(name)).then_some("shares");
+    let shares = names.iter().any(is_verdict).then_some("shares");
     let spreads = names.iter().any(|name| !is_verdict(name)).then_some("spreads");
     let notes = shares.into_iter().chain(spreads).chain(["more"]);
     notes.into_iter().try_for_each(|note| writeln!(out, "{}", paint(DIM, text("sweep", note))))
-}
-
-fn is_verdict(name: &str) -> bool {
-    bivouac::sweep::verdicts().any(|verdict| verdict == name)
-}
-
-fn cell(row: &Row, name: &str) -> String {
-    if is_verdict(name) { share(row.share(name), row.runs) } else { mean(row.summary(name)) }
 }
 
 /// A bar, the share with its interval, and how many runs it applies to if not to all.

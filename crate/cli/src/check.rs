@@ -20,8 +20,9 @@ use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 pub(crate) const EXIT_CODES: &str = "\
 Several programs can be checked at once. seed=N chooses other random runs.
 
-Exit codes: 0 no violation was found, 1 a property is violated, 2 wrong input,
-or a file could not be read. With several files, the highest code counts.";
+Exit codes: 0 no violation was found, 1 a property is violated or has an error,
+2 wrong input, or a file could not be read. With several files, the highest code
+counts.";
 
 /// What to check.
 #[derive(clap::Args)]
@@ -65,7 +66,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
             Ok(report) => {
-                worst = worst.max(report.property.map_or(0, |_| EXIT_VIOLATED));
+                worst = worst.max(report.property.as_ref().map_or(0, |_| EXIT_VIOLATED));
                 let mut line = json!(report);
                 line["text"] = visible(&text(&report)).into();
                 line
@@ -151,7 +152,7 @@ pub(crate) fn text(report: &CheckReport) -> String {
         Some(exhaustive) => (parameters(exhaustive), "exhaustive"),
         None => (json!({ "runs": report.runs }), "check"),
     };
-    given["property"] = report.violation.as_ref().map(sentences::property).into();
+    given["property"] = report.property.as_deref().map(sentences::property).into();
     let result = json!(report.result);
     let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
     head.push(model(&report.model));
@@ -174,14 +175,13 @@ pub(crate) fn text(report: &CheckReport) -> String {
 /// The parameters of the sentences about an exhaustive search.
 fn parameters(report: &ExhaustiveReport) -> Value {
     let mut given = json!(report);
-    let kinds = given["properties"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    let kinds = kinds.map(|kind| filled("property", kind, &Value::Null));
-    given["properties"] = kinds.chain(report.own_properties.iter().cloned()).collect();
+    given["properties"] = report.properties.iter().map(|it| sentences::property(it)).collect();
     given
 }
 
 fn model(model: &ModelReport) -> String {
     let mut given = json!(model);
+    given["properties"] = model.properties.iter().map(|it| sentences::property(it)).collect();
     given["deadline"] = model.deadline.map(milliseconds).into();
     given["grace"] = model.grace.map(milliseconds).into();
     let codes = [
@@ -189,7 +189,7 @@ fn model(model: &ModelReport) -> String {
         ("trusted", !model.trusted.is_empty()),
         ("inputs", model.inputs.is_some()),
         ("problem", model.problem.is_some()),
-        ("properties", model.problem.is_none()),
+        ("properties", !model.properties.is_empty()),
         ("deadline", model.deadline.is_some()),
         ("rounds", model.rounds.is_some()),
         ("chance", model.uses_chance),

@@ -50,24 +50,13 @@ const fn counted(name: &'static str, help: &'static str) -> Family {
     Family { name, ends: SHARE, unit: "runs", help }
 }
 
-const VERDICTS: [Family; 10] = [
-    counted("agreed", "Runs in which all loyal nodes decide the same value."),
-    counted("disagreed", "Runs in which two loyal nodes decide different values."),
-    counted("undecided", "Runs in which no decisions differ, but some loyal nodes do not decide."),
-    counted("valid", "Runs with a valid decision, of those in which validity applies."),
-    counted("invalid", "Runs with an invalid decision, of those in which validity applies."),
-    counted("agreed_but_wrong", "Runs in which the loyal nodes agree on an invalid value."),
-    counted("terminated", "Runs in which all loyal nodes decide."),
-    counted("capped", "Runs that end at a limit before all loyal nodes decide."),
+const VERDICTS: [Family; 3] = [
     counted(
-        "plan_attack",
-        "Runs in which all loyal lieutenants attack. There are also plan_retreat and plan_none.",
+        "PROPERTY_held",
+        "For each property: the runs in which it holds, of those in which it is not vacuous.",
     ),
-    counted(
-        "flat_agreed",
-        "The same if every report counts as a vote. For OM(m) there is recursive_agreed. The other \
-         verdicts on generals have such columns, too.",
-    ),
+    counted("PROPERTY_violated", "The same for the runs in which it is violated."),
+    counted("PROPERTY_open", "The same for the runs that end before its verdict is known."),
 ];
 
 /// Prints the description.
@@ -103,10 +92,11 @@ fn tables() -> Tables {
             "refused",
             "How many runs were not possible: the scenario is not valid, or too large.",
         ),
-        single("errors", "In how many of the runs the program failed. These have no verdict."),
+        single("errors", "In how many of the runs the program or a property had an error."),
     ];
     cell.extend(VERDICTS);
-    cell.push(distribution("rounds", "rounds", "The rounds of the runs that terminated."));
+    let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
+    cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
     cell.extend(bivouac::MEASURES.iter().map(|of| {
         distribution(of.name, sentences::unit(of.unit), sentences::text("measures", of.name))

@@ -3,7 +3,7 @@
 mod formats;
 
 use crate::output::{EXIT_VIOLATED, Output, invalid_input};
-use crate::sentences::{self, filled, visible};
+use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
 use crate::{check, progress};
 use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
@@ -17,7 +17,9 @@ use std::{fs, io, panic};
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
 Exit codes: 0 all cases have passed, 1 a case has failed, or the output could not
-be written, 2 the assignment or an option is wrong.";
+be written, 2 the assignment, one of its properties or an option is wrong.
+
+A case in which a property has an error is marked ERROR, and earns no points.";
 
 /// A larger file is not read.
 const FILE_MAX: u64 = 1 << 20;
@@ -97,6 +99,12 @@ pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
     };
     write(&submissions, &mut out)?;
     out.finish()?;
+    for submission in &submissions {
+        for case in submission.failed().filter(|case| case.has_error()) {
+            let head = case.feedback.lines().next().unwrap_or_default();
+            eprintln!("bivouac: {}, case {}: {head}", submission.file, case.number);
+        }
+    }
     Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
 }
 
@@ -154,16 +162,16 @@ fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
 }
 
 fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
-    if let Some(report) = &grade.report {
-        return visible(&check::text(report));
-    }
-    let given = json!({ "runs": grade.runs, "budget": case.budget });
+    let report = grade.report.as_ref();
+    let property = report.and_then(|it| it.property.as_deref()).map(sentences::property);
+    let given = json!({ "runs": grade.runs, "budget": case.budget, "property": property });
     let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
+    if let Some(text) = report.map(|report| visible(&check::text(report))) {
+        let (_, counterexample) = text.split_once('\n').expect("a result, and then the model");
+        let is_error = grade.result == GradeResult::PropertyError;
+        return if is_error { format!("{head}\n{counterexample}") } else { text };
+    }
     grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&sentences::error(error)))
-}
-
-fn one_line(text: &str) -> String {
-    visible(text).replace(['\n', '\t'], " ")
 }
 
 /// The English text, or else the first one.
@@ -188,6 +196,11 @@ impl Submission<'_> {
 impl GradedCase<'_> {
     fn has_passed(&self) -> bool {
         self.grade.result == GradeResult::Passed
+    }
+
+    /// Whether a property has an error. The lecturer or the student may have caused it.
+    fn has_error(&self) -> bool {
+        self.grade.result == GradeResult::PropertyError
     }
 
     /// Its number and its name.

@@ -29,9 +29,9 @@ use std::sync::atomic::Ordering::Relaxed;
 
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
-Exit codes: 0 success, 1 the program failed, or a file could not be read or
-written, 2 wrong input, 3 the run would have too many messages. With several
-scenarios, the highest code counts.";
+Exit codes: 0 success, 1 the program or a property has an error, or a file could
+not be read or written, 2 wrong input, 3 the run would have too many messages.
+With several scenarios, the highest code counts.";
 
 /// Simulate how distributed systems agree, and why they fail to.
 #[derive(Parser)]

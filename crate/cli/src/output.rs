@@ -8,7 +8,7 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process;
 
-/// The exit code if the program of a run fails.
+/// The exit code if the program of a run has an error, or a property in Python.
 pub(crate) const EXIT_PROGRAM: u8 = 1;
 /// The exit code if a check finds a violation.
 pub(crate) const EXIT_VIOLATED: u8 = 1;

@@ -2,15 +2,19 @@
 
 use crate::sentences::{self, milliseconds, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
-use bivouac::scenario::model::ProblemKind;
 use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
-use bivouac::{Answer, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value};
-use serde::Serialize;
-use serde_json::json;
+use bivouac::{
+    Answer, FaultReport, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value,
+    Verdict,
+};
+use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
-/// Prints a finished run below a heading. If its program failed, there is only what that printed.
+/// The most characters of a value in the table of nodes.
+const VALUE_MAX: usize = 200;
+
+/// Prints a finished run below a heading. If its program failed, there are no tables.
 pub(crate) fn text(
     heading: &str,
     report: &Report,
@@ -21,32 +25,38 @@ pub(crate) fn text(
     for Printed { node, t, text } in report.output.iter().flat_map(|output| &output.printed) {
         writeln!(out, "node {node}, {} ms: {}", milliseconds(*t), visible(text))?;
     }
-    let Some(verdict) = report.verdict else { return Ok(()) };
-    faults(report, run, out)?;
-    match &report.generals {
-        Some(_) => generals(report, out)?,
-        None if run.scenario().capabilities().payments => payments(report, out)?,
-        None => nodes(report, out)?,
+    if report.fault().is_none() {
+        tables(report, run, out)?;
     }
-    let measures = MEASURES.iter().filter(|_| report.generals.is_none());
-    let row = |it: &bivouac::Measure| {
-        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it.unit)])
-    };
-    style::table(&["measure", "value"], &measures.filter_map(row).collect::<Vec<_>>(), out)?;
-    let [agreement, validity] = [word(verdict.agreement), word(verdict.validity)];
-    let termination = word(verdict.termination);
-    writeln!(out, "\nagreement {agreement}, validity {validity}, termination {termination}")?;
+    let all = report.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
+    writeln!(out)?;
+    if !report.verdict.0.is_empty() {
+        writeln!(out, "{}", verdicts(all))?;
+    }
     if let Some(Generals { recursive, flat, .. }) = &report.generals
         && recursive.decisions != flat.decisions
     {
         answer("by OM(m)", recursive, out)?;
         answer("by a flat count", flat, out)?;
     }
-    if let Some(violation) = &report.violation {
-        let property = paint(BAD, sentences::property(violation) + " is violated.");
-        writeln!(out, "{property} {}", visible(&sentences::violation(violation)))?;
+    for violation in &report.violations {
+        let head = format!("Violated: {}.", sentences::property(&violation.property));
+        writeln!(out, "{} {}", paint(BAD, head), sentences::violation(violation))?;
     }
     writeln!(out, "{}", paint(DIM, totals(report, run)))
+}
+
+fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    faults(report, run, out)?;
+    match &report.generals {
+        Some(_) => return generals(report, out),
+        None if run.scenario().capabilities().payments => payments(report, out)?,
+        None => nodes(report, run, out)?,
+    }
+    let row = |it: &bivouac::Measure| {
+        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it.unit)])
+    };
+    style::table(&["measure", "value"], &MEASURES.iter().filter_map(row).collect::<Vec<_>>(), out)
 }
 
 /// The rounds, the messages, the duration and the digest.
@@ -80,24 +90,31 @@ fn quantity(value: u64, unit: &str) -> String {
     }
 }
 
-/// A verdict, in its colour.
-fn word(verdict: impl Serialize) -> String {
-    let word = json!(verdict);
-    let word = word.as_str().expect("a verdict is a word");
-    let style = match word {
-        "held" | "reached" => GOOD,
-        "violated" => BAD,
-        "vacuous" => DIM,
-        _ => OPEN,
+/// Such as `agreement held, validity violated`, each verdict in its colour.
+fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> String {
+    let named = |(name, verdict): (&str, Verdict)| {
+        let style = match verdict {
+            Verdict::Held => GOOD,
+            Verdict::Violated => BAD,
+            Verdict::Vacuous => DIM,
+            Verdict::Open => OPEN,
+        };
+        format!("{name} {}", paint(style, verdict.name()))
     };
-    paint(style, word)
+    verdicts.into_iter().map(named).collect::<Vec<_>>().join(", ")
 }
 
-/// The entries of the schedule that had an effect. The requests of a model's client are none.
+/// The effects of the scenario's own schedule. The requests of a log's client come after them.
+pub(crate) fn scheduled<'a>(
+    report: &'a Report,
+    run: &Run,
+) -> impl Iterator<Item = &'a FaultReport> {
+    report.interventions.iter().take(run.scenario().schedule.len())
+}
+
+/// The entries of the schedule that had an effect.
 fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let problem = run.scenario().model.as_ref().and_then(|model| model.problem);
-    let is_shown = |text: &str| problem != Some(ProblemKind::Log) || !text.contains("-request-");
-    let done = report.interventions.iter().filter(|it| it.missed.is_none() && is_shown(&it.text));
+    let done = scheduled(report, run).filter(|it| it.missed.is_none());
     let rows = done.map(|it| vec![quantity(it.tick.unwrap_or(0), "ticks"), visible(&it.text)]);
     style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
@@ -122,14 +139,62 @@ fn generals(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     style::table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
 }
 
-fn nodes(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    let row = |node: &NodeReport| {
+fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    let row = |(node, state): (&NodeReport, String)| {
         let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
         let decision = node.decision.as_deref().unwrap_or_default();
-        vec![node.id.to_string(), fault(node), counts(heard), decision.into()]
+        vec![node.id.to_string(), fault(node), counts(heard), decision.into(), state]
     };
-    let rows: Vec<_> = report.nodes.iter().map(row).collect();
-    style::table(&["node", "role", "heard", "decides"], &rows, out)
+    let rows: Vec<_> = report.nodes.iter().zip(last_states(run)).map(row).collect();
+    style::table(&["node", "role", "heard", "decides", "last state"], &rows, out)
+}
+
+/// What each node of a program shows at the end, such as `role='leader', term=2`. All are empty if
+/// there is no program, or if the trace lacks the last changes.
+fn last_states(run: &Run) -> impl Iterator<Item = String> {
+    let changes = run.trace().changes();
+    let is_known = run.scenario().capabilities().editable && changes.truncated.is_none();
+    let is_field = |&index: &usize| CHANGE_NAMES[usize::from(changes.kind[index])] == "field";
+    let mut states = vec![Vec::<(&str, &str)>::new(); run.scenario().nodes() as usize];
+    for index in (0..changes.kind.len()).filter(|_| is_known).filter(is_field) {
+        let (state, name) = (&mut states[changes.node[index] as usize], changes.name.at(index));
+        match (state.iter().position(|field| field.0 == name), changes.value.at(index)) {
+            (Some(place), "") => drop(state.remove(place)),
+            (Some(place), value) => state[place].1 = value,
+            (None, value) => state.push((name, value)),
+        }
+    }
+    let field = |(name, json): (&str, &str)| {
+        let mut value = serde_json::from_str(json).map_or("…".into(), |json| python(&json));
+        if let Some((end, _)) = value.char_indices().nth(VALUE_MAX) {
+            value.replace_range(end.., "…");
+        }
+        sentences::one_line(&format!("{name}={value}"))
+    };
+    states.into_iter().map(move |state| state.into_iter().map(field).collect::<Vec<_>>().join(", "))
+}
+
+/// The value of a field as Python writes it. In its JSON, `{"tuple":[1,2]}` is a tuple.
+fn python(value: &Json) -> String {
+    let list = |items: &Json, item: fn(&Json) -> String| {
+        items.as_array().into_iter().flatten().map(item).collect::<Vec<_>>().join(", ")
+    };
+    let entry = |pair: &Json| format!("{}: {}", python(&pair[0]), python(&pair[1]));
+    match value {
+        Json::Null => "None".into(),
+        Json::Bool(true) => "True".into(),
+        Json::Bool(false) => "False".into(),
+        Json::Number(number) => number.to_string(),
+        Json::String(text) => format!("'{text}'"),
+        Json::Array(_) => format!("[{}]", list(value, python)),
+        Json::Object(_) => {
+            let form = |name| value.get(name);
+            let text = (form("tuple").map(|items| format!("({})", list(items, python))))
+                .or(form("set").map(|items| format!("{{{}}}", list(items, python))))
+                .or(form("dict").or(form("record")).map(|it| format!("{{{}}}", list(it, entry))));
+            text.unwrap_or_else(|| value["repr"].as_str().unwrap_or_default().into())
+        }
+    }
 }
 
 /// How many honest nodes end with each version of each payment.
@@ -141,11 +206,11 @@ fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         for version in honest.iter().filter_map(|&node| *payment.decisions.get(node)?) {
             *holders.entry(version).or_default() += 1;
         }
-        let agreement = payment.verdict.map(|verdict| word(verdict.agreement));
-        vec![payment.id.clone(), counts(holders), agreement.unwrap_or_default()]
+        let all = payment.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
+        vec![payment.id.clone(), counts(holders), verdicts(all)]
     };
     let rows: Vec<_> = report.instances.iter().map(row).collect();
-    style::table(&["payment", "honest nodes by version", "agreement"], &rows, out)
+    style::table(&["payment", "honest nodes by version", "verdicts"], &rows, out)
 }
 
 /// Such as `a: 3, b: 1`.
@@ -159,8 +224,8 @@ fn fault(node: &NodeReport) -> String {
 }
 
 fn answer(rule: &str, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    let [agreement, validity] = [word(answer.agreement), word(answer.validity)];
-    writeln!(out, "{rule}: agreement {agreement}, validity {validity}")
+    let both = [("agreement", answer.agreement), ("validity", answer.validity)];
+    writeln!(out, "{rule}: {}", verdicts(both))
 }
 
 /// Prints how a run that has too many messages would end, if there is a formula for it.

@@ -3,7 +3,7 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
 use crate::{report, sentences};
-use bivouac::{FaultReport, InputError, Report, Run, Source, preview};
+use bivouac::{InputError, Report, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -95,13 +95,14 @@ fn run_one(
         let report = run.report();
         write_run(&run, &report, arguments, out)?;
         out.flush()?;
-        let fault = report.fault().map(sentences::fault);
-        for sentence in
-            digest_mismatch(&run, &report).into_iter().chain(missed(&report)).chain(fault)
-        {
+        let error = run.judgement().error.as_ref().map(sentences::violation);
+        let code = if error.is_some() { EXIT_PROGRAM } else { 0 };
+        let missed = report::scheduled(&report, &run).filter(|it| it.missed.is_some());
+        let notes = digest_mismatch(&run, &report).into_iter().chain(missed.map(sentences::missed));
+        for sentence in notes.chain(error) {
             eprintln!("bivouac: {label}{sentence}");
         }
-        return Ok(report.fault().map_or(0, |_| EXIT_PROGRAM));
+        return Ok(code);
     }
     for error in &preview.errors {
         eprintln!("bivouac: {label}{}", sentences::error(error));
@@ -145,12 +146,6 @@ fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
     let digest = &report.digest;
     (!digest.starts_with(expected))
         .then(|| format!("d: this run has the digest {digest}, but {expected} was expected."))
-}
-
-/// For each intervention without an effect, a sentence that says why.
-fn missed(report: &Report) -> Vec<String> {
-    let sentence = |one: &FaultReport| one.missed.map(|_| sentences::missed(one));
-    report.interventions.iter().filter_map(sentence).collect()
 }
 
 fn write_run(

@@ -50,20 +50,23 @@ impl ColumnType {
 
 /// Where the value of a column comes from.
 #[derive(Clone, Copy)]
-pub(crate) enum Field {
+pub(crate) enum Field<'a> {
     Refused,
     Error,
-    Result(fn(&RunResult) -> Option<Value>),
+    /// That of the property with this name.
+    Verdict(&'a str),
+    Number(fn(&RunResult) -> u64),
     Measure(&'static str),
 }
 
-impl Field {
+impl Field<'_> {
     fn of(self, result: Option<&RunResult>) -> Option<Value> {
-        let successful = result.filter(|result| result.verdict.is_ok());
+        let successful = result.filter(|result| result.error.is_none());
         match self {
             Self::Refused => Some(result.is_none().into()),
-            Self::Error => Some(result?.verdict.is_err().into()),
-            Self::Result(read) => read(successful?),
+            Self::Error => Some(result?.error.is_some().into()),
+            Self::Verdict(name) => Some(result?.verdict.get(name)?.name().into()),
+            Self::Number(read) => Some(read(successful?).into()),
             Self::Measure(name) => Some(json!(successful?.measures.get(name))),
         }
     }
@@ -82,73 +85,31 @@ pub(crate) fn identity_columns() -> [Column; 4] {
     ]
 }
 
-/// The columns after them.
-pub(crate) fn result_columns() -> Vec<(Column, Field)> {
+/// The columns after them. One stands for those of all properties.
+pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
     let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
-    let error = "Whether the program failed. Then the verdicts and measures are empty.";
+    let error = "Whether the program or a property had an error. Then the numbers are empty.";
+    let property = "A column for each property, with its name. It is empty in a run that does not \
+                    have this property.";
+    let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
     let programs = PARAMS.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
     let count = |name, help| Column { unit: name, ..Column::new(name, ColumnType::Int, help) };
     let mut columns = vec![
         (Column::new("refused", ColumnType::Bool, refused), Field::Refused),
         (Column { algorithms, ..Column::new("error", ColumnType::Bool, error) }, Field::Error),
+        (Column::new("PROPERTY", verdict, property), Field::Verdict("")),
+        (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
+        (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
     ];
-    columns.extend(verdict_columns());
-    columns.extend([
-        (count("rounds", rounds), Field::Result(|run| Some(run.rounds.into()))),
-        (
-            count("messages", "How many messages were sent."),
-            Field::Result(|run| Some(run.sent.into())),
-        ),
-    ]);
     columns.extend(MEASURES.iter().map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));
         let (unit, algorithms) = (sentences::unit(measure.unit), measure.algorithms.to_vec());
         (Column { unit, algorithms, ..column }, Field::Measure(measure.name))
     }));
     columns
-}
-
-fn verdict_columns() -> [(Column, Field); 8] {
-    let agreement = ColumnType::Text(&["held", "violated", "undecided"]);
-    let validity = ColumnType::Text(&["held", "violated", "vacuous"]);
-    let termination = ColumnType::Text(&["reached", "capped"]);
-    let algorithms = bivouac::describe().algorithms.into_iter();
-    let relaying = algorithms.filter(|algorithm| algorithm.capabilities.relays);
-    let generals: Vec<&str> = relaying.map(|algorithm| algorithm.name).collect();
-    let plan = "The decision of all loyal lieutenants, if it is the same.";
-    let terminates = "Whether all loyal nodes decide before the run ends at a limit.";
-    let all = |name, kind, help, read| (Column::new(name, kind, help), Field::Result(read));
-    let om = |name, kind, help, read| {
-        let algorithms = generals.clone();
-        (Column { algorithms, ..Column::new(name, kind, help) }, Field::Result(read))
-    };
-    [
-        all("agreement", agreement, "Whether all loyal nodes decide the same value.", |run| {
-            Some(json!(run.verdict.as_ref().ok()?.agreement))
-        }),
-        all("validity", validity, "Whether this value is valid.", |run| {
-            Some(json!(run.verdict.as_ref().ok()?.validity))
-        }),
-        all("termination", termination, terminates, |run| {
-            Some(json!(run.verdict.as_ref().ok()?.termination))
-        }),
-        om("flat_agreement", agreement, "Agreement if every report counts as a vote.", |run| {
-            Some(json!(run.generals?.flat.0))
-        }),
-        om("flat_validity", validity, "Validity if every report counts as a vote.", |run| {
-            Some(json!(run.generals?.flat.1))
-        }),
-        om("recursive_agreement", agreement, "Agreement by OM(m).", |run| {
-            Some(json!(run.generals?.recursive.0))
-        }),
-        om("recursive_validity", validity, "Validity by OM(m).", |run| {
-            Some(json!(run.generals?.recursive.1))
-        }),
-        om("plan", ColumnType::Text(&["r", "a"]), plan, |run| Some(json!(run.generals?.plan))),
-    ]
 }
 
 /// Keys with the same name as another column. If such a key varies, its column gets `key_` before
@@ -171,7 +132,7 @@ pub(crate) struct Schema<'a> {
     pub(crate) names: Vec<String>,
     /// For each key that varies, whether it has numbers.
     numeric: Vec<bool>,
-    results: Vec<(Column, Field)>,
+    fields: Vec<Field<'a>>,
 }
 
 impl<'a> Schema<'a> {
@@ -182,9 +143,18 @@ impl<'a> Schema<'a> {
         });
         let mut names = identity_columns().map(|column| column.name.to_owned()).to_vec();
         names.splice(2..2, keys.iter().map(|(key, _)| name_of(key)));
-        names.extend(results.iter().map(|(column, _)| column.name.to_owned()));
+        let mut fields = Vec::new();
+        for (column, field) in results {
+            if let Field::Verdict(_) = field {
+                names.extend(grid.properties().map(String::from));
+                fields.extend(grid.properties().map(Field::Verdict));
+            } else {
+                names.push(column.name.into());
+                fields.push(field);
+            }
+        }
         let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
-        Self { grid, names, numeric, results }
+        Self { grid, names, numeric, fields }
     }
 
     /// Writes the rows of a block as JSON lines or as CSV. A run that was refused has no result.
@@ -201,7 +171,7 @@ impl<'a> Schema<'a> {
         });
         let of_cell: Vec<Value> = keys.chain([json!(cell.text())]).collect();
         for (run, result) in block.seeds.clone().zip(results) {
-            let fields = self.results.iter().map(|(_, field)| field.of(result.as_ref()));
+            let fields = self.fields.iter().map(|field| field.of(result.as_ref()));
             let row: Vec<Value> = fields.map(Option::unwrap_or_default).collect();
             let (numbers, seed) =
                 ([json!(block.cell), json!(run)], json!(self.grid.seed(cell, run)));

@@ -1,9 +1,9 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{FaultReport, InputError, Notice, RunFault, Tick, Violation};
+use bivouac::{FaultReport, InputError, Notice, Tick, Violation};
 use fluent_bundle::concurrent::FluentBundle;
-use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource};
+use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource, FluentValue};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
@@ -29,37 +29,36 @@ pub(crate) fn error(error: &InputError) -> String {
     format!("{text} {}", filled("traceback", "calls", &json!({ "calls": calls })))
 }
 
-/// Where and when a program failed, and why.
-pub(crate) fn fault(fault: &RunFault) -> String {
-    format!("node {}, tick {}: {}", fault.node, fault.t, visible(&error(&fault.error)))
+/// The title of the property with this name.
+pub(crate) fn property(name: &str) -> String {
+    match name.strip_prefix("invariant_").or(name.strip_prefix("eventually_")) {
+        Some(own) => own.replace('_', " "),
+        None => filled("property", name, &Value::Null),
+    }
 }
 
-/// The name of the property that is violated.
-pub(crate) fn property(violation: &Violation) -> String {
-    violation.name.clone().unwrap_or_else(|| sentence("property", "property", violation))
-}
-
-/// How a property is violated.
+/// How a property is violated, or which error a run has.
 pub(crate) fn violation(violation: &Violation) -> String {
-    let Violation { name, nodes, entries, fault, .. } = violation;
-    let property = json!(violation.property);
-    let code = match property.as_str().expect("a property is a word") {
-        "termination" if name.is_some() => "eventually",
-        "validity" if !entries.is_empty() => "unrequested",
-        "log_agreement" if entries.len() == 1 => "removed",
-        code => code,
-    };
+    let Violation { nodes, values, .. } = violation;
+    let ms = milliseconds(violation.t);
     let given = json!({
-        "ms": milliseconds(violation.t),
-        "name": name,
+        "reason": violation.reason,
+        "ms": ms,
+        "name": property(&violation.property),
         "nodes": nodes,
         "first": nodes.first(),
         "last": nodes.last(),
-        "earlier": entries.first(),
-        "entry": entries.last(),
-        "error": fault.as_ref().map(|fault| error(&fault.error)).unwrap_or_default(),
+        "one": values.first(),
+        "other": values.last(),
+        "error": violation.error.as_ref().map(error).unwrap_or_default(),
     });
-    filled("violation", code, &given).trim_end().into()
+    let mut text = sentence("violation", "reason", &given).trim_end().to_owned();
+    if let Some(end) = violation.end {
+        let mut given = json!(end);
+        given["ms"] = ms.into();
+        text = format!("{text} {}", sentence("end", "code", &given));
+    }
+    visible(&text)
 }
 
 /// Ticks as milliseconds.
@@ -70,6 +69,11 @@ pub(crate) fn milliseconds(ticks: Tick) -> String {
 /// A text of a program without control characters, which a terminal would obey.
 pub(crate) fn visible(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
+}
+
+/// The same in one line.
+pub(crate) fn one_line(text: &str) -> String {
+    visible(text).replace(['\n', '\t'], " ")
 }
 
 /// A notice for programs: its code, its parameters, and its sentence.
@@ -125,8 +129,13 @@ fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
 pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
     let pattern = attribute(section, code).expect("every code has a sentence").value();
     let fields = record.as_object().into_iter().flatten();
+    // A sentence can choose its form by a number, but not by the text of one.
+    let argument = |value: &Value| match value.as_u64().map(u32::try_from) {
+        Some(Ok(number)) => Some(FluentValue::from(number)),
+        _ => field_text(value).map(FluentValue::from),
+    };
     let args: FluentArgs =
-        fields.filter_map(|(name, value)| Some((name, field_text(value)?))).collect();
+        fields.filter_map(|(name, value)| Some((name, argument(value)?))).collect();
     let mut errors = Vec::new();
     let text = ENGLISH.format_pattern(pattern, Some(&args), &mut errors);
     debug_assert!(errors.is_empty(), "core-{section}.{code}: {errors:?}");

@@ -3,13 +3,14 @@
 
 use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, invalid_input};
-use crate::table::{self, Destination, Each, Table};
+use crate::table::{Destination, Each, Table};
 use crate::threads::Threads;
 use crate::{progress, sentences};
-use bivouac::sweep::{Block, Cell, Grid, results, results_by_engine};
+use bivouac::sweep::{Block, Cell, Columns, Grid, Share, results, results_by_engine};
 use bivouac::{Notice, Scenario, Source, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
+use serde_json::json;
 use std::io;
 use std::ops::Range;
 
@@ -38,9 +39,9 @@ pub(crate) struct Arguments {
     threads: Threads,
     #[command(flatten)]
     destination: Destination,
-    /// The verdicts and measures of each cell, such as agreed,rounds. `bivouac describe` lists
-    /// them. JSON has all of them.
-    #[arg(long, value_delimiter = ',', value_parser = table::measure)]
+    /// The verdicts and measures of each cell, such as `agreement_held,rounds`. JSON has all of
+    /// them.
+    #[arg(long, value_delimiter = ',')]
     measures: Vec<String>,
     /// Simulate every message, even if there is a faster way to the same result.
     #[arg(long, hide = true)]
@@ -89,6 +90,11 @@ pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
         .map_err(|error| invalid_input(sentences::error(&error)))?;
     if !check(&text, &grid) {
         return Ok(EXIT_INPUT);
+    }
+    if let Some(unknown) = arguments.measures.iter().find(|name| !Columns::has(&grid, name)) {
+        let shares: Vec<_> = grid.properties().flat_map(Share::names).collect();
+        let given = json!({ "got": unknown, "shares": shares });
+        return Err(invalid_input(sentences::filled("sweep", "unknown_measure", &given)));
     }
     let shard = arguments.shard.unwrap_or(Shard::WHOLE);
     let mut table = Table::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;

@@ -4,8 +4,8 @@ use crate::cells;
 use crate::output::{EXIT_PROGRAM, Output, invalid_input};
 use crate::runs::Schema;
 use crate::sentences::{self, text};
-use bivouac::sweep::{Block, Columns, Grid, RunResult, Sums, column_names, csv, rows};
-use bivouac::{Scenario, Source, preview};
+use bivouac::sweep::{Block, Columns, Grid, RunResult, Sums, csv, rows};
+use bivouac::{Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
@@ -40,12 +40,6 @@ pub(crate) enum Each {
     Cell,
     /// Each run, with its seed and its result.
     Run,
-}
-
-/// The name of a verdict or a measure, for `--measures`.
-pub(crate) fn measure(name: &str) -> Result<String, String> {
-    let known = || column_names().any(|known| known == name);
-    known().then(|| name.into()).ok_or_else(|| text("sweep", "unknown_measure").into())
 }
 
 /// The sums of a block and, in a table of runs, its lines.
@@ -100,11 +94,11 @@ impl<'a> Table<'a> {
     pub(crate) fn formatter(
         &self,
     ) -> impl Fn(&Block, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
-        let (schema, each, as_json) =
-            (Schema::of(self.grid), self.each, self.format == Format::Json);
+        let schema = (self.each == Each::Run).then(|| Schema::of(self.grid));
+        let as_json = self.format == Format::Json;
         move |block, results| {
             let mut lines = Vec::new();
-            if each == Each::Run {
+            if let Some(schema) = &schema {
                 schema.write(block, results, as_json, &mut lines)?;
             }
             Ok((Sums::of(block.seeds.start, results), lines))
@@ -163,16 +157,17 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
 }
 
-/// If the program failed in some runs, prints in how many, and the error of the first one.
+/// If some runs had an error, prints how many, and that of the first one.
 fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let errors: u64 = cells.iter().map(|cell| cell.errors).sum();
     let first =
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
-    let result = Scenario::parse(&grid.text(cell, run)).ok().and_then(RunResult::of);
-    let why = result.and_then(|it| it.verdict.err()).map(|fault| sentences::fault(&fault));
+    let again = Run::begin(&grid.text(cell, run)).ok().map(Run::finish);
+    let why = again.and_then(|run| run.judgement().error.as_ref().map(sentences::violation));
+    let why = why.unwrap_or_default();
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));
-    let first = values.chain([seed]).chain(why).collect::<Vec<_>>().join(", ");
-    eprintln!("bivouac: the program failed in {errors} of {runs} runs; first: {first}");
+    let first = values.chain([seed]).collect::<Vec<_>>().join(", ");
+    eprintln!("bivouac: {errors} of {runs} runs had an error; first: {first}. {why}");
 }

@@ -42,7 +42,10 @@ pub fn describe() -> Description {
         grammar: 1,
         engine: crate::MAJOR_VERSION,
         algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
-        library: PROTOCOLS.iter().filter_map(|it| Some((it.name(), it.library_title()?))).collect(),
+        library: PROTOCOLS
+            .iter()
+            .filter_map(|it| Some((it.name(), it.algorithm().title?)))
+            .collect(),
         params: PARAMS.all(),
         orders: Alphabet::Orders.names(),
         values: Alphabet::Letters.names(),

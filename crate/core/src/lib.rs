@@ -17,21 +17,20 @@ pub mod types;
 
 pub use bivouac_analysis::{assignment, check, sweep};
 pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
-pub use bivouac_protocols::protocol::analyses::{
-    Count, Forecast, HeardCounts, Level, LoyalDecisions, ProgramCall, Reply, ReportTree, Tally,
-    Variable,
+pub use bivouac_protocols::preview::{Cost, Nearest, Preview, Valid, preview};
+pub use bivouac_protocols::protocol::conditions::Condition;
+pub use bivouac_protocols::protocol::monitor::{
+    Judgement, Kind as PropertyKind, PropertyInfo, Verdict, VerdictEvent, Verdicts,
 };
-pub use bivouac_protocols::protocol::preview::{Cost, Nearest, Preview, Valid, preview};
-pub use bivouac_protocols::protocol::properties::{self, Condition};
 pub use bivouac_protocols::protocol::report::{
     Answer, Counts, FaultReport, Generals, InstanceReport, Measure, NodeReport, Output, Printed,
-    Report, RunFault, Verdict,
+    Report, RunFault,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
-pub use bivouac_protocols::protocol::violation::{NodeFields, PropertyKind, Violation};
-pub use bivouac_protocols::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Capabilities, Scenario, Speed, ValidDecision,
+pub use bivouac_protocols::protocol::violation::{
+    End as RunEnd, NodeFields, Reason as ViolationReason, Violation,
 };
+pub use bivouac_protocols::protocol::{Algorithm, AlgorithmStep, Capabilities, Scenario, Speed};
 pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
 pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};
 pub use bivouac_sim::adversary::Adversary;
@@ -69,6 +68,6 @@ pub mod scenario {
 /// The record of a run, and its buffer for the page.
 pub mod trace {
     pub use bivouac_protocols::EVENT_NAMES;
-    pub use bivouac_protocols::protocol::encode;
+    pub use bivouac_protocols::encode;
     pub use bivouac_sim::trace::*;
 }

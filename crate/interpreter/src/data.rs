@@ -53,17 +53,6 @@ impl Data {
         if let Self::Text(text) = self { text.clone() } else { self.to_string() }
     }
 
-    /// Whether Python takes it as true. Every instance counts as true.
-    pub fn is_true(&self) -> bool {
-        match self {
-            Self::None | Self::Bool(false) | Self::Int(0) | Self::Float(0.0) => false,
-            Self::Text(text) => !text.is_empty(),
-            Self::List(items) | Self::Tuple(items) | Self::Set(items) => !items.is_empty(),
-            Self::Dict(pairs) => !pairs.is_empty(),
-            _ => true,
-        }
-    }
-
     /// Whether it passes a test, or any value within it does.
     pub fn any(&self, test: &dyn Fn(&Self) -> bool) -> bool {
         let in_list = |items: &[Self]| items.iter().any(|item| item.any(test));

@@ -323,7 +323,31 @@ pub enum Problem {
         /// The handlers.
         known: String,
     },
-    /// The fault model forbids something.
+    /// A property is defined twice, indented or assigned, so it would not be judged.
+    PropertyPlace {
+        /// Its name.
+        name: String,
+    },
+    /// A property cannot be called with one argument.
+    PropertyParameters {
+        /// Its name.
+        name: String,
+    },
+    /// Nobody calls this function, and its name is nearly that of a property.
+    SimilarProperty {
+        /// The name.
+        name: String,
+        /// The name that would be judged.
+        nearest: String,
+    },
+    /// A property returns neither `True` nor `False`.
+    PropertyResult {
+        /// Its name.
+        name: String,
+        /// What it returns.
+        found: String,
+    },
+    /// The scenario forbids something.
     NeedsModel {
         /// What the program uses.
         feature: &'static str,

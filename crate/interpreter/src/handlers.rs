@@ -1,5 +1,6 @@
-//! Checks the handlers of a program: the functions that its host calls. A program may leave out
-//! each of them, so one with a wrong name or in a wrong location would never run, without any error.
+//! Checks the functions that the host of a program calls: handlers and properties. A program may
+//! leave out each of them, so one with a wrong name or in a wrong location would never run, without
+//! any error.
 
 use crate::ast::{Definition, Function, ParameterKind, Program, StatementKind};
 use crate::error::{Error, Problem};
@@ -49,6 +50,66 @@ impl Program {
             }
         }
         Ok(program)
+    }
+
+    /// The names of its properties: the functions that begin with one of these words and `_`.
+    ///
+    /// # Errors
+    /// The first definition that looks like a property, but would not be called as one.
+    pub fn properties(&self, words: &[&str]) -> Result<Vec<String>, Error> {
+        let mut names = Vec::new();
+        for definition in &self.definitions {
+            let name = definition.name.to_string();
+            let (first, rest) = name.split_once('_').unwrap_or((&name, ""));
+            let problem = if rest.is_empty() || !words.contains(&first) {
+                self.similar_property(definition, words)
+            } else if definition.function.is_none() || definition.function != self.top_level(&name)
+            {
+                Some(Problem::PropertyPlace { name })
+            } else {
+                let function = definition.function.map(|number| &self.functions[number]);
+                let fits =
+                    |it: &Function| accepts(it, &("", &["nodes"])) || !it.decorators.is_empty();
+                names.push(name.clone());
+                (!function.is_some_and(fits)).then_some(Problem::PropertyParameters { name })
+            };
+            if let Some(problem) = problem {
+                return Err(Error::new(definition.location, problem));
+            }
+        }
+        let mut methods = self.functions.iter().filter(|function| {
+            let (first, rest) = function.name.split_once('_').unwrap_or_default();
+            words.contains(&first)
+                && !rest.is_empty()
+                && !names.iter().any(|it| **it == *function.name)
+        });
+        match methods.next() {
+            Some(method) => {
+                let location = method.body.first().map(|first| first.location).unwrap_or_default();
+                Err(Error::new(location, Problem::PropertyPlace { name: method.name.to_string() }))
+            }
+            None => Ok(names),
+        }
+    }
+
+    /// A function that nobody calls is a mistake if a part of its name is nearly one of the words.
+    fn similar_property(&self, found: &Definition, words: &[&str]) -> Option<Problem> {
+        found.function.filter(|_| !self.used.contains(&found.name))?;
+        let name = found.name.to_ascii_lowercase();
+        let parts = || name.split('_').filter(|part| !part.is_empty());
+        let (word, part) = words.iter().find_map(|word| {
+            let is_near = |part: &&str| {
+                part.starts_with(word) || nearest(part, [*word].into_iter()).is_some()
+            };
+            Some((word, parts().find(is_near)?))
+        })?;
+        let glued = part.strip_prefix(word).filter(|rest| rest.len() > 1);
+        let rest: Vec<&str> = glued.into_iter().chain(parts().filter(|it| *it != part)).collect();
+        let rest = if rest.is_empty() { "NAME".into() } else { rest.join("_") };
+        Some(Problem::SimilarProperty {
+            name: found.name.to_string(),
+            nearest: format!("{word}_{rest}"),
+        })
     }
 
     /// What is wrong with a definition that has the name of a handler.

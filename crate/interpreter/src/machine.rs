@@ -349,7 +349,7 @@ impl Machine {
     }
 
     /// Where the body of a function begins.
-    fn location_of(&self, name: &str) -> Location {
+    pub fn location_of(&self, name: &str) -> Location {
         let function = &self.program.functions[self.program.top_level(name).unwrap_or(0)];
         function.body.first().map_or(Location::default(), |first| first.location)
     }
@@ -366,13 +366,31 @@ impl Machine {
         self.budget.free(self.counted);
     }
 
-    /// A record with the wanted fields of the node, as far as they can be copied.
-    pub fn snapshot(&mut self, is_wanted: impl Fn(&str) -> bool) -> Data {
-        let Object::Record(_, fields) = self.heap.get(self.me) else { return Data::None };
+    /// The wanted fields of the node, as far as they can be copied. The copy takes steps of
+    /// `budget`, not of the machine's own, so it does not change how the program goes on.
+    pub fn snapshot(
+        &mut self,
+        is_wanted: impl Fn(&str) -> bool,
+        budget: &Budget,
+    ) -> Vec<(String, Data)> {
+        let Object::Record(_, fields) = self.heap.get(self.me) else { return Vec::new() };
         let names = fields.iter().map(|(name, _)| &**name).filter(|name| is_wanted(name));
         let names: Vec<String> = names.map(Into::into).collect();
+        let own = std::mem::replace(&mut self.budget, budget.clone());
         let field = |name: String| self.field(&name).map(|data| (name, data));
-        Data::Record("node", names.into_iter().filter_map(field).collect())
+        let fields = names.into_iter().filter_map(field).collect();
+        self.budget = own;
+        fields
+    }
+
+    /// The string or number that a member of an enumeration equals, such as `Role.LEADER` of a
+    /// `StrEnum`. `None` if it equals none.
+    pub fn value_of_member(&mut self, name: &str) -> Option<Data> {
+        let (program, mut no_host) = (self.program.clone(), ());
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let member = evaluator.import_data(&Data::Name(name.into())).ok()?;
+        let plain = Some(evaluator.plain(member)).filter(|&plain| plain != member)?;
+        evaluator.export(plain).ok()
     }
 
     /// A field of the node. The copy takes steps of the budget.

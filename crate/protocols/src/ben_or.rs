@@ -16,12 +16,15 @@ mod peer;
 pub use params::{BenOrConfig, Coin, Mode};
 pub use peer::{Peer, peers};
 
+use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
-use crate::protocol::properties::{Condition, Validity, deciders, keeps_unanimous_input};
-use crate::protocol::report::{Measure, measure};
+use crate::protocol::monitor::{Judgement, Property, PropertyInfo, listed};
+use crate::protocol::properties::{Nodes, Replay, changes};
+use crate::protocol::report::measure;
+use crate::protocol::violation::{End, Reason};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, ParamReader};
@@ -50,16 +53,13 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "benor",
     settings: &["n", "f", "adv", "mode", "coin", "seed"],
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities {
-        votes: true,
-        proposals: true,
-        valid: ValidDecision::Unanimous,
-        ..Capabilities::NONE
-    },
+    capabilities: Capabilities { votes: true, proposals: true, ..Capabilities::NONE },
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses::NONE,
+    title: None,
+    event_kinds: &[],
+    measures: &[measure("tosses", "coins")],
 };
 
 impl Protocol for BenOr {
@@ -71,8 +71,8 @@ impl Protocol for BenOr {
         params::params()
     }
 
-    fn measures(&self) -> &'static [Measure] {
-        const { &[measure("tosses", "coins")] }
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        listed(properties(scenario))
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
@@ -89,29 +89,7 @@ impl Protocol for BenOr {
         if scenario.config::<BenOrConfig>().mode == Mode::Seed {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
         }
-        engine
-    }
-
-    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
-        let mut report = ProtocolReport::of_trace(scenario, engine.trace());
-        let tosses = &engine.trace().tally().tosses;
-        let tosses = deciders(scenario).map(|node| u64::from(tosses[node as usize])).sum();
-        report.measures.insert("tosses", tosses);
-        report
-    }
-
-    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
-        let all_count = scenario.config::<BenOrConfig>().mode == Mode::A;
-        let inputs = scenario.inputs.iter().zip(0..);
-        let inputs = inputs.filter(|&(_, node)| all_count || scenario.is_honest(node));
-        keeps_unanimous_input(scenario, decisions, inputs.map(|(&input, _)| input))
-    }
-
-    fn default_model(&self, scenario: &Scenario) -> &'static [(&'static str, &'static str)] {
-        match scenario.config::<BenOrConfig>().mode {
-            Mode::A => &[("faults", "crash"), ("timing", "async")],
-            Mode::B | Mode::Seed => &[("faults", "byzantine"), ("timing", "async")],
-        }
+        Box::new(EngineRun { engine, judge, report })
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
@@ -125,10 +103,54 @@ impl Protocol for BenOr {
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
-        (key == "f").then(|| scenario.config::<BenOrConfig>().f.to_string())
+        let config: &BenOrConfig = scenario.config();
+        match key {
+            "f" => Some(config.f.to_string()),
+            "faults" if config.mode == Mode::A => Some("crash".into()),
+            "timing" => Some("async".into()),
+            _ => None,
+        }
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
         Some(&payment_votes::Votes)
     }
+}
+
+type Decisions = Nodes<Value>;
+
+fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
+    let name = |value| Alphabet::Letters.name(value).into();
+    let (inputs, mode) = (scenario.inputs.clone(), scenario.config::<BenOrConfig>().mode);
+    vec![
+        Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
+            nodes.agreement(is_over, &name)
+        }),
+        Property::always("validity", "unanimous", move |nodes: &Decisions, is_over| {
+            if mode == Mode::A {
+                return nodes.keeps_unanimous(inputs.iter().copied(), is_over, &name);
+            }
+            let inputs = nodes.honest().map(|(node, _)| inputs[node as usize]);
+            nodes.keeps_unanimous(inputs, is_over, &name)
+        }),
+        Property::eventually("termination", "termination", |nodes: &Decisions, _| {
+            nodes.all_have_one(Reason::Undecided)
+        }),
+    ]
+}
+
+fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    let (trace, rounds) = (engine.trace(), scenario.config::<BenOrConfig>().rounds);
+    let is_last = trace.tally().rounds >= rounds;
+    let end = if is_last { End::Rounds { rounds, chance: true } } else { End::Rest };
+    let replay = Replay::new(scenario, trace, Some(end).filter(|_| engine.is_open()));
+    replay.judge(properties(scenario), Nodes::of(scenario), changes(trace, EventKind::DECIDE))
+}
+
+fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+    let mut report = ProtocolReport::of_trace(scenario, engine.trace());
+    let tosses = &engine.trace().tally().tosses;
+    let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();
+    report.measures.insert("tosses", tosses);
+    report
 }

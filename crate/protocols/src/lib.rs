@@ -10,7 +10,9 @@ pub mod om;
 pub mod payments;
 pub mod program;
 
+pub mod encode;
 pub mod ledger;
+pub mod preview;
 pub mod protocol;
 
 use crate::protocol::Protocol;
@@ -37,7 +39,7 @@ static BUILT_IN: &[&dyn Protocol] = &[
 
 /// What the protocols declare: each item once, with the names of the protocols that declare it.
 pub(crate) fn declared<T: PartialEq>(
-    of: impl Fn(&dyn Protocol) -> Vec<T>,
+    of: impl Fn(&'static dyn Protocol) -> Vec<T>,
 ) -> Vec<(T, &'static [&'static str])> {
     let mut items: Vec<(T, Vec<&'static str>)> = Vec::new();
     for protocol in PROTOCOLS.iter() {
@@ -58,15 +60,16 @@ pub(crate) fn named(name: &str) -> &'static dyn Protocol {
 
 /// The parameters of all protocols.
 pub static PARAMS: LazyLock<ParamTable> = LazyLock::new(|| {
-    let own = declared(|protocol| protocol.params()).into_iter();
+    let own = declared(Protocol::params).into_iter();
     let own = own.map(|(param, algorithms)| Param { algorithms, ..param }).collect();
-    let names = |list: &[&dyn Protocol]| list.iter().map(|it| it.name()).collect::<Vec<_>>();
+    let names =
+        |list: &[&'static dyn Protocol]| list.iter().map(|it| it.name()).collect::<Vec<_>>();
     ParamTable::new(own, names(&PROTOCOLS).leak(), names(BUILT_IN))
 });
 
 /// The names of all kinds of event, by number: those of the engine and of the protocols.
 pub static EVENT_NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
-    let own = declared(|protocol| protocol.event_kinds().to_vec());
+    let own = declared(|protocol| protocol.algorithm().event_kinds.to_vec());
     let mut names = Vec::new();
     for &(kind, name) in own.iter().map(|(kind, _)| kind).chain(EventKind::EVENT_KINDS) {
         let number = usize::from(kind.0);
@@ -82,7 +85,7 @@ const MISSED_INTERVENTIONS: Measure = measure("missed_interventions", "intervent
 
 /// Every measure that a report may have.
 pub static MEASURES: LazyLock<Vec<Measure>> = LazyLock::new(|| {
-    let mut rows = declared(|protocol| protocol.measures().to_vec());
+    let mut rows = declared(|protocol| protocol.algorithm().measures.to_vec());
     rows.extend(declared(|_| vec![MISSED_INTERVENTIONS]));
     rows.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
 });

@@ -10,6 +10,7 @@ mod conditions;
 mod merchant;
 mod miner;
 mod params;
+pub(crate) mod properties;
 
 mod time;
 

@@ -5,8 +5,8 @@
 //! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
 //! the same time, and a peer's own value counts as a vote.
 
-use super::neighbours::{MajorityVote, NeighbourTie, STEPS, VoteRule};
-use crate::protocol::{Algorithm, Analyses, Capabilities, Speed};
+use super::neighbours::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
+use crate::protocol::{Algorithm, Capabilities, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
@@ -27,7 +27,9 @@ pub static MAJORITY: MajorityVote = MajorityVote {
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,
-        analyses: Analyses::NONE,
+        title: None,
+        event_kinds: &[],
+        measures: MEASURES,
     },
     params: &[PARAMS, COMPLETE_GRAPH],
     among_all: true,

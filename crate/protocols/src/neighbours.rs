@@ -2,36 +2,34 @@
 //! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
 //! at once). In the exercise of the course notebook, peers vote one after another within a round.
 //!
-//! A decision is valid if the value was among the most common ones of the loyal at the start.
+//! The nodes must converge, and to a value that was among the most common ones at the start.
 //! Clients send their values, but these do not count, and nobody waits for clients. A peer without
 //! neighbours keeps its value.
 
 pub mod evaluation;
 mod params;
 mod payment_votes;
+mod properties;
 mod report;
 mod vote_counts;
 mod voter;
 
 pub(super) use params::ROUNDS_OF_VOTES;
 pub use params::{NeighbourTie, Stop, Update, VoteRule, VotingConfig};
+pub(super) use report::MEASURES;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, slot, voters};
 
 use crate::protocol::cost::Cost;
-use crate::protocol::properties::{Agreement, Validity, agreement, decided_among, deciders};
-use crate::protocol::report::Measure;
+use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
-use crate::protocol::violation::{Property, PropertyKind};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{ANY_GRAPH, INPUTS};
 use bivouac_scenario::{Alphabet, ParamReader};
-use bivouac_sim::Value;
-use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Record};
 
 /// A majority vote, among all or among neighbours.
@@ -53,7 +51,9 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,
-        analyses: Analyses::NONE,
+        title: None,
+        event_kinds: &[],
+        measures: MEASURES,
     },
     params: &[params::PARAMS, ANY_GRAPH],
     among_all: false,
@@ -87,8 +87,8 @@ impl Protocol for MajorityVote {
         [shared, self.params.concat()].concat()
     }
 
-    fn measures(&self) -> &'static [Measure] {
-        report::MEASURES
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        properties::list(scenario)
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
@@ -101,28 +101,8 @@ impl Protocol for MajorityVote {
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let instance = scenario.instance().with_observer(voter::observer(scenario));
-        scenario.engine(instance, voters(scenario), record)
-    }
-
-    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
-        report::report(scenario, engine)
-    }
-
-    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
-        if agreement(scenario, decisions) != Agreement::Held {
-            return Validity::Vacuous;
-        }
-        let inputs = deciders(scenario).map(|node| scenario.inputs[node as usize]);
-        decided_among(scenario, decisions, &VoteCounts::of(inputs).leaders())
-    }
-
-    fn properties(&self, scenario: &Scenario) -> &'static [Property] {
-        const CONVERGENCE: Property =
-            ("termination", PropertyKind::Termination, Some("convergence"));
-        match scenario.config::<VotingConfig>().stop {
-            Stop::Oracle => &[CONVERGENCE],
-            Stop::Local => &[("agreement", PropertyKind::Agreement, None), CONVERGENCE],
-        }
+        let engine = scenario.engine(instance, voters(scenario), record);
+        Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -19,26 +19,29 @@ mod general;
 mod lies;
 mod params;
 mod payment_votes;
+mod properties;
 mod report;
 mod report_tree;
 
+pub use forecast::{Forecast, HeardCounts, LoyalDecisions, forecast, loyal_decisions};
 pub use general::{General, Report, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
+pub use report_tree::{Count, Level, Reply, ReportTree, Tally, reply, report_tree};
 
-use crate::protocol::cost::{Band, Cost};
-use crate::protocol::properties::{Condition, Validity, decided_among};
-use crate::protocol::report::{Measure, measure};
+use crate::protocol::conditions::Condition;
+use crate::protocol::cost::Cost;
+use crate::protocol::monitor::{PropertyInfo, listed};
+use crate::protocol::report::measure;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Capabilities, Command, Config, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
 use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader};
-use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Record};
-use bivouac_sim::{NodeId, Round, Value};
+use bivouac_sim::{NodeId, Round};
 
 /// The commander's id.
 pub const COMMANDER: NodeId = 0;
@@ -63,23 +66,19 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "om",
     settings: &["n", "m", "order", "rule", "adv", "messengers", "seed"],
     alphabet: Alphabet::Orders,
-    capabilities: Capabilities {
-        commander: true,
-        relays: true,
-        valid: ValidDecision::Order,
-        ..Capabilities::NONE
-    },
+    capabilities: Capabilities { commander: true, relays: true, ..Capabilities::NONE },
     tolerance: Some("m"),
     speed: Speed::Fast,
     steps: STEPS,
-    analyses: Analyses {
-        answers: Some(report_tree::reply),
-        report_tree: Some(report_tree::report_tree),
-        program_call: None,
-        forecast: Some(forecast::forecast),
-        loyal_decisions: Some(forecast::loyal_decisions),
-    },
+    title: None,
+    event_kinds: &[],
+    measures: &[measure("heard_attack", "messages"), measure("heard_retreat", "messages")],
 };
+
+/// The parameters of a scenario, if its algorithm is OM(m).
+pub fn config(scenario: &Scenario) -> Option<&OmConfig> {
+    scenario.config.get()
+}
 
 impl Protocol for OralMessages {
     fn algorithm(&self) -> &'static Algorithm {
@@ -90,8 +89,8 @@ impl Protocol for OralMessages {
         [params::PARAMS, COMPLETE_GRAPH].concat()
     }
 
-    fn measures(&self) -> &'static [Measure] {
-        const { &[measure("heard_attack", "messages"), measure("heard_retreat", "messages")] }
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        listed(properties::properties(scenario))
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
@@ -103,35 +102,12 @@ impl Protocol for OralMessages {
         Cost::exact(messages(scenario.n.into(), om.m.into()))
     }
 
-    fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
-        let (n, m) = (u64::from(scenario.n), u64::from(scenario.config::<OmConfig>().m));
-        let (shallower, fewer) = nearest(n, m);
-        let shallower = shallower.map(|m| ("m", m, messages(n, m)));
-        let fewer = fewer.map(|n| ("n", n, messages(n, m)));
-        shallower.into_iter().chain(fewer).collect()
-    }
-
     /// Every row is recorded, whatever was asked for: the answers by both rules are read from them.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let record = if record == Record::Everything { record } else { Record::Rows };
         let instance = scenario.instance().with_rounds(rounds(scenario));
-        scenario.engine(instance, generals(scenario), record)
-    }
-
-    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
-        report::report(scenario, engine.trace())
-    }
-
-    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
-        if !scenario.is_honest(COMMANDER) {
-            return Validity::Vacuous;
-        }
-        decided_among(scenario, decisions, &[scenario.config::<OmConfig>().order])
-    }
-
-    fn command(&self, scenario: &Scenario) -> Option<Command> {
-        let om: &OmConfig = scenario.config();
-        Some(Command { commander: COMMANDER, order: om.order, depth: om.m })
+        let engine = scenario.engine(instance, generals(scenario), record);
+        Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
     }
 
     /// Lamport 1982, Theorem 1.
@@ -173,12 +149,6 @@ pub fn messages(n: u64, m: u64) -> Option<u128> {
     sum
 }
 
-/// The deepest m with the same n, then the greatest n with the same m, that still run.
-fn nearest(n: u64, m: u64) -> (Option<u64>, Option<u64>) {
-    let runs = |n, m| Band::of(messages(n, m)) != Band::Refuse;
-    ((0..m).rev().find(|&m| runs(n, m)), (m + 2..n).rev().find(|&n| runs(n, m)))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -205,7 +175,12 @@ mod tests {
 
     #[test]
     fn the_nearest_values_are_the_greatest_that_run() {
-        assert_eq!(nearest(30, 10), (Some(3), None));
-        assert_eq!(nearest(16, 5), (Some(4), Some(13)));
+        let nearest = |text| {
+            let scenario = Scenario::parse(text).expect("a valid text");
+            let found = Cost::of(&scenario).cheaper(&scenario).into_iter();
+            found.map(|(key, value, _)| (key, value)).collect::<Vec<_>>()
+        };
+        assert_eq!(nearest("alg=om&n=30&m=10"), [("m", 3)]);
+        assert_eq!(nearest("alg=om&n=16&t=5"), [("m", 4), ("n", 13)]);
     }
 }

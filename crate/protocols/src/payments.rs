@@ -5,24 +5,24 @@ mod config;
 mod cost;
 pub mod formulas;
 mod measures;
-mod monitor;
+mod properties;
 mod report;
 mod run;
 
 use super::{lottery, program};
 use crate::gossip::PAYMENTS;
 use crate::ledger;
+use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
-use crate::protocol::properties::Condition;
-use crate::protocol::report::Measure;
-use crate::protocol::violation::{Property, PropertyKind};
+use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, Participants, PaymentTerms, Protocol,
-    ProtocolRun, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Capabilities, Config, Participants, Protocol, ProtocolRun, STEP,
+    Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
 use bivouac_scenario::{Alphabet, Notice, ParamReader};
+use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Record};
 use config::{PaymentsConfig, Then};
 use cost::messages;
@@ -54,15 +54,13 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "gossip",
     settings: &["n", "client", "adv", "gossip", "loc", "downtime", "then", "then_adv", "seed"],
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities {
-        payments: true,
-        valid: ValidDecision::HeldVersion,
-        ..Capabilities::NONE
-    },
+    capabilities: Capabilities { payments: true, ..Capabilities::NONE },
     tolerance: None,
     speed: Speed::Slow,
     steps: STEPS,
-    analyses: program::CALLS,
+    title: None,
+    event_kinds: ledger::EVENT_KINDS,
+    measures: MEASURES,
 };
 
 impl Protocol for Gossip {
@@ -74,38 +72,16 @@ impl Protocol for Gossip {
         config::params()
     }
 
-    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
-        ledger::EVENT_KINDS
-    }
-
-    fn measures(&self) -> &'static [Measure] {
-        MEASURES
-    }
-
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
         Config::new(config::configure(reader, participants, None))
     }
 
-    fn properties(&self, _scenario: &Scenario) -> &'static [Property] {
-        &[
-            ("convergence", PropertyKind::Termination, Some("convergence")),
-            ("delivery", PropertyKind::Termination, Some("delivery")),
-        ]
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        properties::list(scenario)
     }
 
     fn normalize(&self, reader: &mut ParamReader) {
         program::normalize_then(reader);
-    }
-
-    fn map_config(
-        &self,
-        config: &Config,
-        change: &dyn Fn(&Config) -> Option<Config>,
-    ) -> Option<Config> {
-        let config = config.get::<PaymentsConfig>()?;
-        let Some(Then::Votes(protocol, then)) = &config.then else { return None };
-        let then = Some(Then::Votes(*protocol, change(then)?));
-        Some(Config::new(PaymentsConfig { then, ..config.clone() }))
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -146,14 +122,38 @@ impl Protocol for Gossip {
         };
         protocol.derived(&run::following_scenario(scenario), key)
     }
+}
 
-    fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {
-        Some(payment_terms(scenario))
-    }
+/// Changes the parameters of the vote that follows gossip. `None` if there is none, or if `change`
+/// does not apply to them.
+pub(crate) fn map_votes(
+    config: &Config,
+    change: impl Fn(&Config) -> Option<Config>,
+) -> Option<Config> {
+    let config = config.get::<PaymentsConfig>()?;
+    let Some(Then::Votes(protocol, then)) = &config.then else { return None };
+    let then = Some(Then::Votes(*protocol, change(then)?));
+    Some(Config::new(PaymentsConfig { then, ..config.clone() }))
 }
 
 /// The terms for clients and merchants.
-fn payment_terms(scenario: &Scenario) -> PaymentTerms {
+pub(crate) struct PaymentTerms {
+    /// What a client has at first.
+    pub(crate) balance: u32,
+    /// The protocol that decides about contested payments, if one does.
+    pub(crate) then: Option<&'static str>,
+    /// Whether the decisions of that protocol are only in the report, not in the trace.
+    pub(crate) decisions_in_report: bool,
+    /// The merchant, if payments are put into blocks.
+    pub(crate) shop: Option<NodeId>,
+    /// How many blocks deep a payment is when the merchant ships.
+    pub(crate) ship: u32,
+    /// How many blocks deep it is final.
+    pub(crate) confirm: u32,
+}
+
+/// Those of a scenario of gossip or of a lottery.
+pub(crate) fn terms(scenario: &Scenario) -> PaymentTerms {
     let config: &PaymentsConfig = scenario.config();
     let lottery = config.any_lottery();
     let instances = |protocol: &dyn Protocol| {
@@ -163,7 +163,7 @@ fn payment_terms(scenario: &Scenario) -> PaymentTerms {
         balance: config.gossip.client.balance,
         then: config.then.as_ref().map(|then| match then {
             Then::Votes(protocol, _) => protocol.name(),
-            Then::Lottery(_) => Lottery.name(),
+            Then::Lottery(_) => LOTTERY_ALGORITHM.name,
         }),
         decisions_in_report: matches!(
             &config.then,
@@ -174,6 +174,7 @@ fn payment_terms(scenario: &Scenario) -> PaymentTerms {
         confirm: lottery.map_or(0, |lottery| lottery.confirm),
     }
 }
+
 /// Agreement by lottery.
 pub struct Lottery;
 
@@ -197,16 +198,13 @@ static LOTTERY_ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
     settings: &["n", "client", "adv", "mine", "mine_mean", "gossip", "loc", "ship", "seed"],
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities {
-        payments: true,
-        blocks: true,
-        valid: ValidDecision::HeldVersion,
-        ..Capabilities::NONE
-    },
+    capabilities: Capabilities { payments: true, blocks: true, ..Capabilities::NONE },
     tolerance: None,
     speed: Speed::Slow,
     steps: LOTTERY_STEPS,
-    analyses: Analyses::NONE,
+    title: None,
+    event_kinds: ledger::EVENT_KINDS,
+    measures: MEASURES,
 };
 
 impl Protocol for Lottery {
@@ -214,23 +212,12 @@ impl Protocol for Lottery {
         &LOTTERY_ALGORITHM
     }
 
-    fn properties(&self, _scenario: &Scenario) -> &'static [Property] {
-        &[
-            ("finality", PropertyKind::Invariant, Some("finality")),
-            ("no_double_spend", PropertyKind::Invariant, Some("no_double_spend")),
-        ]
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        properties::list(scenario)
     }
 
     fn params(&self) -> Vec<Param> {
         [PAYMENTS, lottery::PARAMS, lottery::OWN_PARAMS, ANY_GRAPH, PEER_NETWORK].concat()
-    }
-
-    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
-        ledger::EVENT_KINDS
-    }
-
-    fn measures(&self) -> &'static [Measure] {
-        MEASURES
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
@@ -253,10 +240,6 @@ impl Protocol for Lottery {
 
     fn notice(&self, scenario: &Scenario) -> Option<Notice> {
         unreachable_height(scenario)
-    }
-
-    fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {
-        Some(payment_terms(scenario))
     }
 }
 

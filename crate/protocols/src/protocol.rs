@@ -1,14 +1,12 @@
 //! What a protocol tells the rest of the program. Each protocol implements [`Protocol`] in its own
-//! folder, and `lib.rs` lists them all. No other file names one.
+//! module, and `lib.rs` lists them all.
 
 mod algorithm;
-pub mod analyses;
+pub mod conditions;
 pub mod cost;
-pub mod encode;
 pub mod monitor;
 mod payment_votes;
-pub mod preview;
-pub mod properties;
+pub(crate) mod properties;
 pub mod report;
 pub mod rounding;
 pub mod run;
@@ -16,23 +14,22 @@ pub mod run_result;
 pub mod scenario;
 pub mod violation;
 
-pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed, ValidDecision};
+pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
-pub use analyses::Analyses;
 pub use payment_votes::{ContestedPayment, ContestedPayments, Decision, PaymentVotes};
 pub use report::ProtocolReport;
+pub(crate) use run::EngineRun;
 pub use run::ProtocolRun;
 pub use scenario::Scenario;
 
-use crate::protocol::cost::{Cost, smaller_values};
-use crate::protocol::properties::{Condition, Validity};
-use crate::protocol::report::Measure;
+use crate::protocol::conditions::Condition;
+use crate::protocol::cost::Cost;
+use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Lie, Notice, ParamReader, vote_lie_error};
-use bivouac_sim::engine::Engine;
-use bivouac_sim::trace::{EventKind, Record};
-use bivouac_sim::{NodeId, Value};
+use bivouac_sim::NodeId;
+use bivouac_sim::trace::Record;
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
@@ -50,6 +47,9 @@ pub trait Protocol: Sync {
     /// refused.
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config;
 
+    /// The properties by which [`ProtocolRun::judge`] judges the run, in the same order.
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
+
     /// How many messages a run sends.
     fn cost(&self, scenario: &Scenario) -> Cost;
 
@@ -58,78 +58,11 @@ pub trait Protocol: Sync {
 
     // The other methods have defaults.
 
-    /// Its name in a scenario's text.
-    fn name(&self) -> &'static str {
-        self.algorithm().name
-    }
-
-    /// Its English title, if it is an algorithm of the library.
-    fn library_title(&self) -> Option<&'static str> {
-        None
-    }
-
     /// Brings the settings into their canonical form, before they are read. That form may name
     /// another algorithm.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
-    /// The kinds of event that its nodes report, with their names.
-    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
-        &[]
-    }
-
-    /// What its reports may measure beside rounds and messages.
-    fn measures(&self) -> &'static [Measure] {
-        &[]
-    }
-
-    /// Changes the parameters of the protocol that decides: its own, or those of one that follows
-    /// it. `None` if `change` does not apply to them.
-    fn map_config(
-        &self,
-        config: &Config,
-        change: &dyn Fn(&Config) -> Option<Config>,
-    ) -> Option<Config> {
-        change(config)
-    }
-
-    /// The report on a run with one engine. If a protocol has its own type of [`ProtocolRun`], that
-    /// type writes the report.
-    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
-        ProtocolReport::of_trace(scenario, engine.trace())
-    }
-
-    /// Whether what the loyal nodes decided is valid.
-    fn validity(&self, _scenario: &Scenario, _decisions: &[Option<Value>]) -> Validity {
-        Validity::Vacuous
-    }
-
-    /// The settings of the fault model in which it is checked, unless a scenario has others.
-    fn default_model(&self, _scenario: &Scenario) -> &'static [(&'static str, &'static str)] {
-        &[("faults", "byzantine"), ("timing", "sync")]
-    }
-
-    /// The verdicts that a checker must not see fail, those on safety first.
-    fn properties(&self, _scenario: &Scenario) -> &'static [violation::Property] {
-        violation::OF_CONSENSUS
-    }
-
-    /// The names of the properties that a fault model checks while a program runs, beside agreement
-    /// and validity. Those in Python have the names of their functions.
-    fn monitored_properties(&self, _scenario: &Scenario) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// The commander with his order, where there is one.
-    fn command(&self, _scenario: &Scenario) -> Option<Command> {
-        None
-    }
-
-    /// Whether a node has to decide if it is loyal.
-    fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
-        self.command(scenario).is_none_or(|command| command.commander != node)
-    }
-
-    /// The conditions under which the protocol keeps its promise.
+    /// The conditions under which a theorem guarantees its properties.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
         Vec::new()
     }
@@ -144,11 +77,6 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// The nearest values that cost less, with the messages that they would take.
-    fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
-        smaller_values(scenario)
-    }
-
     /// What would be allowed in place of a lie that no message of `n` participants can carry.
     fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
         vote_lie_error(lie, n, self.algorithm().capabilities.proposals)
@@ -157,11 +85,6 @@ pub trait Protocol: Sync {
     /// What kind of run a scenario makes.
     fn capabilities(&self, _scenario: &Scenario) -> Capabilities {
         self.algorithm().capabilities
-    }
-
-    /// The terms for clients and merchants, where there are payments.
-    fn payment_terms(&self, _scenario: &Scenario) -> Option<PaymentTerms> {
-        None
     }
 
     /// The result of a run, computed without an engine. It is faster and equals the engine's result
@@ -176,6 +99,13 @@ pub trait Protocol: Sync {
     }
 }
 
+impl dyn Protocol {
+    /// Its name in a scenario's text.
+    pub fn name(&self) -> &'static str {
+        self.algorithm().name
+    }
+}
+
 /// The participants of a scenario, as far as a protocol's parameters depend on them.
 #[derive(Clone, Copy, Debug)]
 pub struct Participants<'a> {
@@ -185,34 +115,6 @@ pub struct Participants<'a> {
     pub(crate) faulty: &'a [NodeId],
     /// The scenario's seed.
     pub seed: u64,
-}
-
-/// A commander and his order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Command {
-    /// The commander's id.
-    pub commander: NodeId,
-    /// The order, before any lie.
-    pub order: Value,
-    /// How many times reports about it are relayed.
-    pub(crate) depth: u32,
-}
-
-/// The terms for clients and merchants.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct PaymentTerms {
-    /// What a client has at first.
-    pub(crate) balance: u32,
-    /// The protocol that decides about contested payments, if one does.
-    pub then: Option<&'static str>,
-    /// Whether the decisions of that protocol are only in the report, not in the trace.
-    pub(crate) decisions_in_report: bool,
-    /// The merchant, if payments are put into blocks.
-    pub(crate) shop: Option<NodeId>,
-    /// How many blocks deep a payment is when the merchant ships.
-    pub(crate) ship: u32,
-    /// How many blocks deep it is final.
-    pub(crate) confirm: u32,
 }
 
 impl fmt::Debug for dyn Protocol {

@@ -9,15 +9,7 @@ from ._command import BivouacError, BivouacWarning, describe
 from ._command import version as _version
 from ._node import Message, Node
 from ._program import program
-from ._run import (
-    CheckResult,
-    ProgramError,
-    Run,
-    Verdict,
-    Violation,
-    check,
-    run,
-)
+from ._run import CheckResult, ProgramError, Run, Violation, check, run
 from ._sweep import sweep
 
 __all__ = [
@@ -28,7 +20,6 @@ __all__ = [
     "Node",
     "ProgramError",
     "Run",
-    "Verdict",
     "Violation",
     "check",
     "describe",

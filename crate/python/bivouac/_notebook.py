@@ -33,7 +33,7 @@ def show(run):
     They are two outputs. Of a single one, Jupyter would show the widget even without a kernel. The
     page is in a widget because a notebook does not save the state of widgets unless it is asked to.
     """
-    verdicts = ", ".join(f"{name} {word}" for name, word in run.report["verdict"].items())
+    verdicts = ", ".join(f"{name} {word}" for name, word in run.verdict.items())
     svg = picture(run.report, verdicts.capitalize())
     # A notebook that is not trusted shows no SVG, but it shows an img element.
     source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"

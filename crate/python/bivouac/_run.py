@@ -14,28 +14,19 @@ from ._settings import ScenarioText, options, words
 
 
 class ProgramError(BivouacError):
-    """The program of a scenario failed. The `scenario` of `report` repeats the run."""
+    """A program or a property has an error. The `scenario` of `report` repeats the run."""
 
     report: dict
 
 
 @dataclass(frozen=True)
-class Verdict:
-    """Whether the correct nodes agree, on a valid value, and all decide."""
-
-    agreement: Literal["held", "violated", "undecided"]
-    validity: Literal["held", "violated", "vacuous"]
-    termination: Literal["reached", "capped"]
-
-
-@dataclass(frozen=True)
 class Violation:
-    """The first violation of a property in a run that has a fault model."""
+    """The violation of a property."""
 
     property: str
-    """Such as 'agreement' or 'invariant'."""
-    name: str | None
-    """The name of a property of the algorithm's own."""
+    """Its name, such as 'agreement' or 'invariant_one_leader'."""
+    reason: str
+    """What is wrong, such as 'disagreement'."""
     t: int
     """When it is violated, in ticks."""
     nodes: list[int]
@@ -50,7 +41,8 @@ class Run:
     """
 
     scenario: str
-    verdict: Verdict
+    verdict: dict[str, Literal["held", "violated", "vacuous", "open"]]
+    """The verdict on each property, by its name."""
     decisions: list
     """What each node decided, or None."""
     rounds: int
@@ -60,7 +52,8 @@ class Run:
     digest: str = field(repr=False)
     measures: dict[str, int] = field(repr=False)
     """`describe()["measures"]` explains them."""
-    violation: Violation | None = field(repr=False)
+    violations: list[Violation] = field(repr=False)
+    """The earliest first."""
     report: dict = field(repr=False)
     """All that the command reports."""
 
@@ -94,7 +87,7 @@ class Run:
 class CheckResult:
     """The result of `check`. It prints as sentences."""
 
-    result: Literal["violated", "holds", "not_found"]
+    result: Literal["violated", "holds", "not_found", "property_error"]
     runs: int
     violation: Violation | None
     scenario: str | None
@@ -106,7 +99,7 @@ class CheckResult:
 
     @cached_property
     def counterexample(self) -> Run | None:
-        """Its run. Raises `ProgramError` if the violation is an error of the program."""
+        """Its run. Raises `ProgramError` if the program or a property has an error in it."""
         return self.scenario and run(self.scenario)
 
     def __repr__(self):
@@ -152,9 +145,8 @@ def _report(answer):
     return {**report, "scenario": report["scenario"] and ScenarioText(report["scenario"])}
 
 
-def _violation(report):
-    found = report.get("violation")
-    return found and Violation(found["property"], found["name"], found["t"], found["nodes"])
+def _violation(found):
+    return found and Violation(found["property"], found["reason"], found["t"], found["nodes"])
 
 
 def run(scenario=None, /, **settings) -> Run:
@@ -162,7 +154,7 @@ def run(scenario=None, /, **settings) -> Run:
 
     `scenario` is a text, a name such as "raft", the path of a program, or an earlier result.
     Settings replace its own. Raises `BivouacError` if they are wrong, and `ProgramError` if the
-    program fails.
+    program or a property has an error.
     """
     answer = call("run", *words(scenario, settings), "--format", "json")
     report = _report(answer)
@@ -173,12 +165,12 @@ def run(scenario=None, /, **settings) -> Run:
             error.add_note("node {node} printed at tick {t}: {text}".format(**printed))
         raise error
     answer.warn()
+    same = ("scenario", "verdict", "rounds", "ticks", "digest", "measures")
     return Run(
-        **{key: report[key] for key in ("scenario", "rounds", "ticks", "digest", "measures")},
-        verdict=Verdict(**report["verdict"]),
+        **{key: report[key] for key in same},
         decisions=[_value(name) for name in report["decisions"]],
         messages=report["messages"]["sent"],
-        violation=_violation(report),
+        violations=[_violation(found) for found in report["violations"]],
         report=report,
     )
 
@@ -206,4 +198,4 @@ def check(
     given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)
     report = _report(call("check", *given, progress=progress).warn())
     known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
-    return CheckResult(**known, violation=_violation(report), report=report)
+    return CheckResult(**known, violation=_violation(report["violation"]), report=report)

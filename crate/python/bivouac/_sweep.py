@@ -110,7 +110,7 @@ def _sweep_with(executor, arguments, tasks, progress):
     table = _read_runs(b"".join(answer.output for answer in answers))
     # Notes on the settings are those that all shards have. The others count the runs of one shard.
     notes = [note for note in answers[0].notes if all(note in it.notes for it in answers)]
-    for column, what in [("refused", "were refused"), ("error", "had an error of the program")]:
+    for column, what in [("refused", "were refused"), ("error", "had an error")]:
         if column in table and table[column].any():
             notes.append(f"{table[column].sum()} of {len(table)} runs {what}")
     warn(notes)
@@ -123,7 +123,9 @@ def _read_runs(lines):
     types, categories = {}, {}
     for name, value in json.loads(io.BytesIO(lines).readline()).items():
         # A key that varies has numbers in all rows, or texts in all rows.
-        column = described.get(name, {"type": "int64" if isinstance(value, int) else "string"})
+        key = {"type": "int64" if isinstance(value, int) else "string"}
+        # The keys come before the seed, and the properties after it.
+        column = described.get(name, described["PROPERTY"] if "seed" in types else key)
         types[name] = column["type"].replace("dictionary of strings", "string")
         if types[name] == "string":
             categories[name] = column.get("words")

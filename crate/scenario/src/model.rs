@@ -1,12 +1,12 @@
-//! The fault model: which faults a checker may choose, and which problem must be solved despite
-//! them. A scenario that states a model is judged by it.
+//! The fault model, which says what a checker may choose, and the problem that a program must solve.
+//! The model only bounds the checker: it changes no event and no verdict of a run.
 
 use crate::params::Fallback::{Derived, Nothing, Value};
 use crate::params::{Group, NODES_OR_NONE, Param, SOME_TICKS, SWITCH, choice, param};
-use crate::{Allowed, ParamReader, ParamType, escape};
+use crate::{Allowed, ParamReader, ParamType, Settings, escape};
 use bivouac_interpreter::MILLION_STEPS;
+use bivouac_sim::NodeId;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
-use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeSet;
 
 /// The keys of every algorithm.
@@ -20,16 +20,14 @@ pub(crate) const PARAMS: &[Param] = &[
 
 /// The further keys of programs.
 pub const PROGRAM_PARAMS: &[Param] = &[
-    param("signatures", Group::Model, choice(SWITCH), Value("off")),
-    param("problem", Group::Model, choice(ProblemKind::NAMES), Nothing),
-    param("deadline", Group::Model, SOME_TICKS, Derived("2000 * delay")).unit("ticks"),
+    param("signatures", Group::Model, choice(SWITCH), Nothing),
+    param("problem", Group::Model, choice(ProblemKind::NAMES), Derived("consensus")),
+    param("requests", Group::Model, choice(SWITCH), Derived("problem=log")),
+    param("deadline", Group::Model, SOME_TICKS, Nothing).unit("ticks"),
     param("steps_max", Group::Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
     param("properties", Group::Model, ParamType::Program { max: 16_384 }, Nothing),
     param("assignment", Group::Model, ParamType::Text { max: 100_000 }, Nothing),
 ];
-
-/// The default deadline, in delays of a message.
-pub const DEADLINE_DELAYS: Tick = 2_000;
 
 crate::choice! {
     /// How nodes fail.
@@ -48,6 +46,8 @@ crate::choice! {
     ProblemKind {
         /// If all honest nodes have the same input, they decide it.
         Consensus = "consensus",
+        /// The same, but only nodes that never crash have to agree.
+        NonuniformConsensus = "nonuniform-consensus",
         /// They decide any of the values.
         Agreement = "agreement",
         /// If node 0 is correct, they decide its input.
@@ -80,24 +80,18 @@ pub struct Model {
     pub asynchronous: bool,
     /// Whether they may be lost and duplicated until then.
     pub lossy: bool,
-    /// Whether a program may sign values and forward messages.
-    pub signatures: bool,
-    /// The problem of a program. Built-in algorithms have their own properties.
-    pub problem: Option<ProblemKind>,
-    /// The time that a program has to terminate; see [`Self::due`].
-    pub deadline: Tick,
 }
 
 impl Model {
-    /// When termination is judged, if the network stabilises at this tick. Time-outs that doubled
-    /// until then need time in proportion.
-    pub fn due(&self, stable: Tick) -> Tick {
-        4 * stable + self.deadline
-    }
-
-    /// How long a run goes on after termination.
-    pub fn grace(&self) -> Tick {
-        self.deadline.div_ceil(100)
+    /// The model that some settings state; `None` without `faults` or `timing`.
+    pub fn of(settings: &Settings) -> Option<Self> {
+        Some(Self {
+            faults: FaultKind::named(settings.word("faults")?),
+            t: settings.int("t_max").unwrap_or(0) as u32,
+            trusted: settings.ids("trusted").unwrap_or_default(),
+            asynchronous: settings.word("timing")? == "async",
+            lossy: settings.word("channels") == Some("lossy"),
+        })
     }
 
     /// Whether a checker may choose these Byzantine nodes and this schedule. A schedule is finite,
@@ -128,52 +122,37 @@ impl Model {
 }
 
 impl ParamReader<'_> {
-    /// The model of `n` nodes, if the scenario states a whole one.
-    pub fn model(&mut self, n: u32) -> Option<Model> {
+    /// Refuses a model that does not fit `n` nodes.
+    pub fn check_model(&mut self, n: u32) {
         if self.has("t_max") {
             self.at_most("t_max", (0, n), "n");
         }
-        if self.has("trusted") && self.ids("trusted")?.iter().any(|&id| id >= n) {
+        if self.has("trusted")
+            && self.ids("trusted").is_some_and(|ids| ids.iter().any(|&id| id >= n))
+        {
             self.refuse("trusted", Allowed::IdsUpTo { max: n - 1 });
         }
-        if !self.states_model() {
-            return None;
-        }
-        Some(Model {
-            faults: FaultKind::named(self.word("faults")),
-            t: self.optional_int("t_max").or(self.optional_int("f")).unwrap_or(0) as u32,
-            trusted: self.ids("trusted").unwrap_or_default(),
-            asynchronous: self.word("timing") == "async",
-            lossy: self.word("channels") == "lossy",
-            signatures: self.optional_word("signatures") == Some("on"),
-            problem: self.optional_word("problem").map(ProblemKind::named),
-            deadline: self.optional_int("deadline").unwrap_or(DEADLINE_DELAYS * self.int("delay")),
-        })
     }
+}
 
-    /// Whether all keys are given that a model needs.
-    pub fn states_model(&self) -> bool {
-        self.has("faults")
-            && self.has("timing")
-            && (self.has("problem") || !self.settings.knows("problem"))
-    }
+/// The words of a program's first line, such as `# bivouac: n=3 f=1`.
+pub fn first_line(program: &str) -> impl Iterator<Item = &str> {
+    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
+    let line = line.and_then(|line| line.strip_prefix('#')?.trim_start().strip_prefix("bivouac:"));
+    line.unwrap_or_default().split_whitespace()
 }
 
 /// A scenario's text with the settings of a program's first line, such as `# bivouac: n=3 f=1`.
 /// Those of the text win. In that line `t` is the most faulty nodes. A text with `properties` takes
 /// nothing from the line, because somebody else has stated what the program must do.
 pub fn with_first_line(text: &str, program: &str) -> String {
-    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
-    let line = line.and_then(|line| line.strip_prefix('#')?.trim_start().strip_prefix("bivouac:"));
     let has = |key: &str| text.split('&').any(|pair| pair.split('=').next() == Some(key));
     let pair = |word: &str| {
         let Some((key, value)) = word.split_once('=') else { return Some(escape(word)) };
         let key = if key == "t" { "t_max" } else { key };
-        let is_replaced = has(key) || (key == "problem" && has("promise"));
         let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
-        (!is_replaced).then(|| format!("{key}={value}"))
+        (!has(key)).then(|| format!("{key}={value}"))
     };
-    let line = line.filter(|_| !has("properties"));
-    let pairs = line.unwrap_or_default().split_whitespace().filter_map(pair);
+    let pairs = first_line(program).filter(|_| !has("properties")).filter_map(pair);
     pairs.fold(text.to_owned(), |text, pair| format!("{text}&{pair}"))
 }

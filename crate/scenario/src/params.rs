@@ -78,7 +78,7 @@ const ORDER: &str = "
     bandwidth_sd downtime down_after down_after_sd up up_sd down down_sd down_list part part_from
     part_to
     until then then_adv then_m then_f then_rounds
-    faults t_max trusted timing channels signatures problem deadline
+    faults t_max trusted timing channels signatures problem requests deadline
     seed disk do at title names d";
 
 /// The most peers. With this many, a round of votes among neighbours may have a million messages.

@@ -21,7 +21,7 @@ mod observer;
 use event::{Event, Step};
 pub use faults::Faults;
 use hooks::Hooks;
-pub use hooks::{FaultSource, Monitor, Outgoing, Twin};
+pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
 pub use instance::Instance;
 pub use nodes::{AnyNodes, Input, Nodes};
 pub use observer::{Look, Observation, Observer};
@@ -47,7 +47,6 @@ pub struct World {
     /// The fault schedule.
     pub faults: Faults,
     hooks: Option<Box<Hooks>>,
-    is_monitored: bool,
 }
 
 impl World {
@@ -55,7 +54,7 @@ impl World {
     pub fn new(network: Network, faults: Faults, trace: Trace, limit: u32) -> Self {
         let trace = if network.has_inboxes() { trace.with_network_columns() } else { trace };
 
-        Self { network, trace, now: 0, limit, faults, hooks: None, is_monitored: false }
+        Self { network, trace, now: 0, limit, faults, hooks: None }
     }
 
     /// Whether a node is online now.
@@ -70,6 +69,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     world: World,
     instances: Vec<Instance>,
     timeout: Option<Tick>,
+    /// Otherwise the rounds that are left end at the time-out, so that nodes stop waiting.
+    timeout_ends_rounds: bool,
     /// The events to come, with their instances.
     queue: Queue<(u32, Event)>,
     /// What a node asks for. It is kept between events so that its memory can be used again.
@@ -109,6 +110,7 @@ impl<N: Node + 'static> Engine<Nodes<N>> {
             world,
             instances,
             timeout: None,
+            timeout_ends_rounds: false,
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
@@ -342,7 +344,7 @@ impl Engine {
     /// Cuts off all messages that are on their way. No more are sent.
     fn cut(&mut self) {
         self.open = false;
-        if self.world.is_monitored {
+        if self.timeout_ends_rounds {
             self.limit_rounds(0);
         }
         let mut left = self.queue.drain();

@@ -12,7 +12,6 @@ mod event_kinds;
 mod rounds;
 mod ticks;
 
-mod verdicts;
 mod write;
 
 pub use changes::{CHANGE_NAMES, Changes};
@@ -27,7 +26,6 @@ pub use write::FaultDetail;
 use crate::{NodeId, Round, TAMPERED, VALUES_MAX, Value};
 use std::any::Any;
 use std::collections::BTreeMap;
-pub use verdicts::{Status, VerdictEvent, VerdictLog};
 use write::Event;
 pub(crate) use write::Sent;
 
@@ -48,9 +46,9 @@ pub enum Record {
     Everything,
     /// Every row and every message.
     Rows,
-    /// The digest and the sums.
+    /// The digest, the sums, and the rows that are about no message: properties read those.
     Sums,
-    /// The sums. This is the fastest, for sweeps.
+    /// The same without the digest. This is the fastest, for sweeps.
     SumsOnly,
 }
 

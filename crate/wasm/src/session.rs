@@ -7,6 +7,7 @@ use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Shrinker};
+use bivouac::protocols::{om, program};
 use bivouac::questions;
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, sweep};
@@ -85,12 +86,20 @@ impl Session {
                 to_js(&bivouac::preview(&text, source))
             }
             Request::Answers { t, node } => {
-                to_js(&self.run()?.answers(t as u64, node).ok_or_else(no_general)?)
+                let run = self.run()?;
+                to_js(
+                    &om::reply(run.scenario(), run.trace(), t as u64, node)
+                        .ok_or_else(no_general)?,
+                )
             }
             Request::ReportTree { t, node } => {
-                to_js(&self.run()?.report_tree(t as u64, node).ok_or_else(no_general)?)
+                let run = self.run()?;
+                let tree = om::report_tree(run.scenario(), run.trace(), t as u64, node);
+                to_js(&tree.ok_or_else(no_general)?)
             }
-            Request::ProgramCall { t, node } => to_js(&self.run()?.program_call(t as u64, node)),
+            Request::ProgramCall { t, node } => {
+                to_js(&program::last_call(self.run()?.scenario(), t as u64, node))
+            }
             Request::Sample { text, from, to } => sample_to_js(&sweep::sample(&text, from..to)),
             Request::Outcome { text, parts } => to_js(&sweep::outcome(&text, &parts)),
             Request::Question { question, text } => to_js(&questions::answer(&question, &text)?),

@@ -1,6 +1,7 @@
 //! The bodies of the fuzz targets. Ordinary tests run them over the inputs that fuzzing kept. For
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
 
+use bivouac::protocols::om;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
 use bivouac::trace::Record;
@@ -50,8 +51,8 @@ fn read(bytes: &[u8], source: Source) {
 pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
         let run = Run::begin("alg=om&n=4&m=1&bad=3").expect("a valid scenario").finish();
-        assert_eq!(run.answers(t, node).is_some(), node < 4);
-        assert_eq!(run.report_tree(t, node).is_some(), node < 4);
+        assert_eq!(om::reply(run.scenario(), run.trace(), t, node).is_some(), node < 4);
+        assert_eq!(om::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     // A grid of a million cells is allowed but slow. So long ranges and many values are skipped.

@@ -161,6 +161,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
       traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
       rounds: 1,
       round_spans: [],
+      properties: [],
       verdicts: [],
       interventions: [],
       values: ['r', 'a'],

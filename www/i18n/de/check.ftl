@@ -32,6 +32,7 @@ check-model-timing = Zeitmodell
     .async = asynchron
 check-model-problem = Problem
     .consensus = Konsens
+    .nonuniform-consensus = nicht-uniformer Konsens
     .agreement = Einigung
     .broadcast = Broadcast
     .generals = Generäle
@@ -63,8 +64,11 @@ check-meaning-timing =
     .async = Bis zu einer unbekannten Stabilisierungszeit können Nachrichten zu spät kommen und
         Timer zu früh ablaufen.
 check-meaning-problem =
-    .consensus = Alle korrekten Knoten entscheiden gleich. Haben alle ehrlichen Knoten dieselbe Eingabe,
+    .consensus = Alle korrekten Knoten entscheiden sich. Keine zwei ehrlichen Knoten entscheiden
+        verschieden, auch wenn einer später abstürzt. Haben alle ehrlichen Knoten dieselbe Eingabe,
         entscheiden sie sich für diese.
+    .nonuniform-consensus = Wie Konsens, aber ein Knoten, der abstürzt, darf anders entschieden
+        haben.
     .agreement = Alle korrekten Knoten entscheiden gleich. Jeder Wert aus me.values ist erlaubt.
     .broadcast = Alle korrekten Knoten entscheiden gleich. Ist Knoten 0 korrekt, entscheiden sie sich
         für seine Eingabe.
@@ -73,7 +77,7 @@ check-meaning-problem =
     .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 fehlerhaft ist, entscheiden alle korrekten
         Knoten oder keiner.
     .commit = Alle korrekten Knoten entscheiden gleich: a heißt Commit und ist nur erlaubt, wenn alle mit
-        a beginnen. Im synchronen Modell ohne Fehler ist der Commit dann Pflicht.
+        a beginnen. Ohne Fehler ist der Commit dann Pflicht.
     .election = Alle korrekten Knoten entscheiden sich für dieselbe Eingabe. Kein korrekter Knoten hat
         eine größere.
     .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Festgeschriebene Einträge

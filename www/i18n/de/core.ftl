@@ -235,6 +235,11 @@ core-allowed =
     .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
         entferne sie. Knoten rufen nur diese auf: { $known }
+    .property_place = „{ $name }“ ist der Name einer Eigenschaft. Definiere sie nur einmal und ohne
+        Einrückung, mit „def { $name }(nodes):“
+    .property_parameters = Eine Eigenschaft hat einen Parameter. Schreibe „def { $name }(nodes):“
+    .similar_property = Niemand prüft „{ $name }“. Vielleicht meinst du „{ $nearest }“
+    .property_result = „{ $name }“ muss True oder False zurückgeben, gibt aber { $found } zurück
     .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
         Funktion oder sich selbst
     .no_timer_handler = „wake_in“ braucht eine Funktion „wake(me, name)“, und das Programm hat keine
@@ -443,33 +448,31 @@ core-help =
     .names = Die Namen der Knoten und Clients, in der Reihenfolge der Ids.
     .d = Der Digest, den der Lauf haben soll.
     .py = Das Programm in Python, das jeder Knoten ausführt.
-    .promise = Welche Entscheidungen gültig sind: der Wert, mit dem alle ehrlichen Knoten beginnen
-        (unanimous), der Wert von Knoten 0 (sender), der Befehl von Knoten 0, wobei nur die anderen
-        entscheiden (order), oder kein Commit, wenn ein ehrlicher Knoten mit einem anderen Wert als a
-        beginnt (commit). Ein Knoten, der nur ausfällt, zählt hier als ehrlich.
-        Mit any ist jede Entscheidung erlaubt.
     .faults = Wie Knoten bei einer Prüfung ausfallen dürfen: Sie stürzen ab, sie stürzen ab und
         starten vielleicht neu, oder sie sind byzantinisch.
     .t_max = Die Höchstzahl fehlerhafter Knoten bei einer Prüfung. Ohne Angabe gilt t, sonst f.
     .trusted = Die Knoten, die bei einer Prüfung nie fehlerhaft sind.
-    .timing = Ob jede Nachricht rechtzeitig ankommt (sync) oder beliebig lange brauchen darf, bis
-        das Netz stabil ist (async).
-    .channels = Ob Nachrichten verloren gehen und doppelt ankommen dürfen, bis das Netz stabil ist
-        (lossy).
-    .signatures = Ob das Fehlermodell me.sign und Nachrichten in Nachrichten erlaubt.
-    .problem = Das Problem, das das Programm lösen muss. Es tritt an die Stelle von promise.
-    .deadline = Die Zeit, in der ein Programm in einem Fehlermodell terminieren muss. Eine Prüfung
-        misst das Programm und wählt sie.
+    .timing = Ob bei einer Prüfung jede Nachricht rechtzeitig ankommt (sync) oder beliebig lange
+        brauchen darf, bis das Netz stabil ist (async).
+    .channels = Ob bei einer Prüfung Nachrichten verloren gehen und doppelt ankommen dürfen, bis das
+        Netz stabil ist (lossy).
+    .signatures = Ob das Programm me.sign und Nachrichten in Nachrichten nutzen darf. Ohne Angabe
+        ist das in einem Lauf erlaubt, bei einer Prüfung nicht.
+    .problem = Das Problem, das das Programm lösen muss. Es bestimmt die Eigenschaften eines Laufs.
+        Ohne Angabe gilt das aus der ersten Zeile des Programms, sonst consensus.
+    .requests = Ob ein Client Befehle anfragt und es wiederholt, bis sie festgeschrieben sind.
+    .deadline = Die Zeit, nach der alles gelten muss, was irgendwann gelten muss. Die vierfache
+        Stabilisierungszeit kommt hinzu. Eine Prüfung misst das Programm und wählt sie.
     .steps_max = Die meisten Schritte eines Laufs, in Millionen. Ohne Angabe 50.
-    .properties = Funktionen invariant_NAME und eventually_NAME in Python. In einem Fehlermodell
-        gelten sie anstelle derer des Programms, und seine erste Zeile wird ignoriert.
+    .properties = Funktionen invariant_NAME und eventually_NAME in Python. Sie gelten anstelle derer
+        des Programms, und seine erste Zeile wird ignoriert.
     .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
     .end = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value halten.
     .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
         zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
-    .program-timeout = Bei diesem Tick warten die Knoten nicht länger. Nachrichten, die noch
-        unterwegs sind, gehen verloren.
+    .program-timeout = Bei diesem Tick endet der Lauf spätestens. Eine Eigenschaft, die irgendwann
+        gelten muss und noch nicht gilt, bleibt offen.
     .program-f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
         als me.f.
 
@@ -553,13 +556,14 @@ core-measures =
 
 # Only the command says these.
 core-sweep =
-    .shares = Urteile: der Anteil an den Läufen, über die sich urteilen lässt, und in Klammern der
-        Bereich des wahren Anteils mit 95 % Sicherheit.
+    .shares = Urteile: der Anteil an den Läufen, in denen die Eigenschaft etwas verlangt, und in
+        Klammern der Bereich des wahren Anteils mit 95 % Sicherheit.
     .spreads = Zahlen: der Durchschnitt, und in Klammern die Zahl, die 90 % der Läufe nicht
         überschreiten.
     .more = --measures wählt andere Spalten. --format csv gibt alle aus.
     .judged = von { $count }
-    .unknown_measure = „bivouac describe“ nennt die Urteile und Messwerte
+    .unknown_measure = --measures: „{ $got }“ ist unbekannt. Erlaubt sind rounds, messages, die
+        Messwerte, die „bivouac describe“ nennt, und diese Urteile: { $shares }.
     .measures_of_runs = --measures wählt Spalten von Zellen. Eine Tabelle von Läufen hat alle
         Spalten.
     .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv
@@ -569,6 +573,7 @@ core-sweep =
 core-check =
     .not_found = Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
     .violated = Verletzt: { $property }. Läufe: { $runs }.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Läufe: { $runs }.
     .model = Modell: Bis zu { $t } von { $n } Knoten dürfen { $faults ->
             [crash] abstürzen
             [restart] abstürzen und neu starten
@@ -597,6 +602,7 @@ core-exhaustive =
         } in jedem Lauf innerhalb der folgenden Schranken.
     .not_found = Keine Verletzung gefunden, aber nicht jeder Lauf wurde probiert. Das ist kein Beweis.
     .violated = Verletzt: { $property }.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler.
     .states = Zustände des Systems: { $states }. Zustände einzelner Knoten: { $node_states }.
     .variable = Die Variable mit den meisten Werten ist me.{ $variable }.
     .properties = Geprüft: { $properties }.
@@ -638,6 +644,8 @@ core-unfinished =
 core-grade =
     .passed = Bestanden. Läufe: { $runs }.
     .violated = Verletzt: { $property }.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Er kann an ihr oder am
+        Programm liegen. Die Lehrperson sollte sich diesen Testfall ansehen.
     .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls verbraucht.
         Läufe: { $runs }.
     .refused = Das Programm konnte nicht geprüft werden.
@@ -645,14 +653,14 @@ core-grade =
 core-property =
     .agreement = Übereinstimmung
     .validity = Gültigkeit
-    .integrity = Integrität
     .termination = Terminierung
     .log_agreement = Übereinstimmung der Logs
-    .error = Fehlerfreiheit
     .convergence = Konvergenz
     .delivery = Zustellung
-    .finality = Endgültigkeit bestätigter Zahlungen
-    .no_double_spend = Ausschluss doppelter Ausgaben
+    .same_chain = gleiche Kette
+    .finality = Endgültigkeit
+    .no_double_spend = kein Double Spend
+    .error = Fehlerfreiheit
 
 core-story =
     .input = Knoten { $node } beginnt mit { $value }.
@@ -682,18 +690,59 @@ core-story =
         entscheidet sich für { $value }.
 
 core-violation =
-    .agreement = Die Knoten { $first } und { $last } haben verschieden entschieden.
-    .validity = Bei diesen Eingaben erlaubt das Problem diese Entscheidung nicht.
-    .unrequested = Bei { $ms } ms schreibt Knoten { $first } { $entry } fest, was kein Client
+    .disagreement = Knoten { $first } hat sich für { $one } entschieden, Knoten { $last } für
+        { $other }.
+    .not_order = Knoten { $first } hat sich für { $one } entschieden, aber Knoten 0 ist korrekt und
+        hat { $other } befohlen.
+    .not_unanimous = Knoten { $first } hat sich für { $one } entschieden, aber alle ehrlichen Knoten
+        haben mit { $other } begonnen.
+    .not_a_value = Knoten { $first } hat sich für { $one } entschieden, was nicht in me.values steht.
+    .commit = Knoten { $first } hat sich für { $one } entschieden, also für Commit, aber Knoten
+        { $last } hat mit { $other } begonnen.
+    .abort = Knoten { $first } hat sich für { $one } entschieden, aber alle Knoten haben mit
+        { $other } begonnen, und nichts ist ausgefallen.
+    .not_largest = Knoten { $first } hat sich für { $one } entschieden. Der Leader muss eine Eingabe
+        sein, und nicht kleiner als { $other }.
+    .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
+        ihnen häufiger.
+    .not_held = Knoten { $first } hat sich für die Version { $one } entschieden, die kein korrekter
+        Knoten bekommen hatte.
+    .undecided = Korrekte Knoten, die sich nicht entschieden haben: { $nodes }.
+    .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
+    .missing = Korrekte Knoten, denen eine Zahlung fehlt: { $nodes }.
+    .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
+        Block.
+    .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
+    .both_versions = Die Kette von Knoten { $first } enthält beide Versionen einer Zahlung.
+    .merchant = Der Händler hat die Ware geliefert, aber seine Kette enthält die andere Version der
+        Zahlung.
+    .unrequested = Bei { $ms } ms schreibt Knoten { $first } { $one } fest, was kein Client
         angefragt hat.
-    .integrity = Bei { $ms } ms ändert Knoten { $first } seine Entscheidung. { $error }
-    .termination = Der Lauf endet bei { $ms } ms. Korrekte Knoten, die nicht terminiert haben:
-        { $nodes }.
-    .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht. { $error }
-    .log_agreement = Bei { $ms } ms schreibt Knoten { $last } { $entry } an der Stelle fest, an der
-        Knoten { $first } { $earlier } festgeschrieben hat.
-    .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $entry } aus
+    .logs_differ = Bei { $ms } ms schreibt Knoten { $last } { $other } an der Stelle fest, an der
+        Knoten { $first } { $one } festgeschrieben hat.
+    .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
-    .invariant = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
-    .state = Knoten { $node } hat dann { $fields }.
+    .uncommitted = Korrekte Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
+    .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }
+    .property_error = Bei { $ms } ms hat die Eigenschaft „{ $name }“ einen Fehler. { $error }
+    .state = Knoten { $node } hat dann { $fields }.
+
+core-end =
+    .rest = Der Lauf endet bei { $ms } ms, weil nichts mehr zu tun ist.
+    .cycle = { $period ->
+            [1] Kein Wert ändert sich mehr.
+           *[other] Die Werte wiederholen sich alle { $period } Runden.
+        }
+    .rounds = Nicht innerhalb von { $rounds ->
+            [1] 1 Runde
+           *[other] { $rounds } Runden
+        }.{ $chance ->
+            [true] {" "}Der Lauf nutzt Zufall, daher ist das nur eine Schranke.
+           *[false] {""}
+        }
+    .deadline = Der Lauf endet mit seiner Frist bei { $ms } ms.{ $chance ->
+            [true] {" "}Er nutzt Zufall, daher ist das nur eine Schranke.
+           *[false] {""}
+        }
+    .stop = Der Algorithmus hält bei { $ms } ms an.

@@ -3,10 +3,6 @@
 map-title = Welche Einstellungen sind sicher?
 map-intro = Für jedes Feld startet die Seite dieses Szenario viele Male, mit verschiedenen Seeds.
 map-show = Zeigen
-map-verdict =
-    .agreed = Übereinstimmung
-    .valid = Gültigkeit
-    .terminated = Terminierung
 map-measures = Durchschnitt
 map-measure =
     .rounds = Runden
@@ -78,7 +74,7 @@ map-done =
         [one] Feld
        *[other] Felder
     }.
-map-fault = Mit { $cell } brach das Programm mit einem Fehler ab.
+map-fault = Mit { $cell } hat das Programm oder eine Eigenschaft einen Fehler.
 map-slow = Diese Läufe dauern einige Zeit. Drücke auf den Knopf, um zu beginnen.
 map-no-values =
     Schreibe Werte wie 4..16 oder 4, 7, 10. Höchstens 40 verschiedene Werte sind möglich.
@@ -88,7 +84,7 @@ map-grid =
     Karte mit Zeilen für { $down } und Spalten für { $across }. Die Pfeiltasten wählen ein Feld aus,
     Enter öffnet seinen Lauf.
 map-legend =
-    .error = das Programm brach ab
+    .error = ein Lauf hat einen Fehler
     .pending = noch nicht berechnet
 map-bound =
     .n-3m-1 = die Grenze n = 3m + 1
@@ -115,7 +111,7 @@ map-millions = { $value } Mio.
 map-cell =
     .pending = Noch nicht berechnet.
     .none = Dieses Szenario ist nicht möglich oder zu groß.
-    .error = Das Programm brach in { map-of-runs } mit einem Fehler ab.
+    .error = Das Programm oder eine Eigenschaft hat in { map-of-runs } einen Fehler.
     .vacuous = Es gibt nichts zu beurteilen: Zu wenige sind loyal, oder kein Lauf kam so weit.
     .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
     .mean =
@@ -123,6 +119,7 @@ map-cell =
             [one] Lauf
            *[other] Läufen
         }.
+map-open = Läufe, in denen das offen bleibt: { $open }.
 map-of-runs =
     { $count } von { $all } { $all ->
         [one] Lauf
@@ -144,7 +141,8 @@ sweep-methods-intro =
     Versionen.
 sweep-methods-columns =
     .valid = Übereinstimmung und Gültigkeit
-    .runs = Läufe mit voller Übereinstimmung
+    .agreed = Übereinstimmung
+    .violated = Läufe mit einer Verletzung
     .rounds = Runden oder Blöcke
     .messages = Nötige Nachrichten
 sweep-algorithm =
@@ -179,23 +177,18 @@ sweep-caption = Ergebnisse
 sweep-columns =
     .case = Fall
     .runs = Läufe
-    .plan = Entscheidung
     .heard = Gehört A / R
-    .om = Gültig mit OM
-    .flat = Gültig, wenn jede Nachricht zählt
-    .agreed = Übereinstimmung
-    .wrong = Übereinstimmung, aber keine Gültigkeit
-    .undecided = Nicht entschieden
     .rounds = Runden: Durchschnitt, p90, max.
-sweep-errors = Programmfehler
+sweep-errors = Fehler
 sweep-refused = nicht möglich
-sweep-none = keiner
 sweep-judged =
     von { $of } { $of ->
         [one] Lauf
        *[other] Läufen
     }
-sweep-note = In manchen Läufen verspricht die Gültigkeit nichts. Solche Läufe zählen nicht mit.
+sweep-open = { $open } offen
+sweep-note = In wie vielen Läufen jede Eigenschaft galt. Läufe, von denen sie nichts verlangt, zählen
+    nicht.
 sweep-others = Wenn sie etwas anderes tun, können die Ergebnisse schlechter sein.
 sweep-interval = mit 95 % Sicherheit { $low } bis { $high }
 sweep-share-interval = { $share } ({ $low } bis { $high })

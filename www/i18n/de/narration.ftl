@@ -150,30 +150,18 @@ narration-chains =
             }
     }
 
+ending-violated = Verletzt: { $properties }.
+ending-open = Noch offen: { $properties }.
+
 ending-generals =
-    .no-receipt =
-        Eine Nachricht ging verloren, also blieben die Quittungen aus. Beide Generäle entscheiden
-        sich für { $value }.
-    .both = Beide Generäle entscheiden sich für { $value }.
+    { $validity ->
+        [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber befohlen
+            hat.
+        [vacuous] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+            fehlerhaft.
+       *[other] Die loyalen Generäle entscheiden sich für { $value }.
+    }
     .nobody = Kein loyaler General ist übrig, der entscheidet.
-    .capped = Der Lauf endete, bevor jeder loyale General entschieden hatte.
-    .split =
-        Die loyalen Generäle sind sich nicht einig: Einige greifen an, andere ziehen sich zurück.
-    .obeyed =
-        { $count ->
-            [one] { CAPITALIZE($node) } entscheidet
-           *[other] Alle loyalen Generäle entscheiden
-        } sich für { $value }, wie der Befehlshaber befohlen hat.
-    .traitor =
-        { $count ->
-            [one] { CAPITALIZE($node) } entscheidet
-           *[other] Alle loyalen Generäle entscheiden
-        } sich für { $value }. Der Befehlshaber ist ein Verräter.
-    .disobeyed =
-        Der loyale Befehlshaber hat { $order } befohlen, aber { $count ->
-            [one] { $node } entscheidet
-           *[other] alle anderen loyalen Generäle entscheiden
-        } sich für { $value }.
 ending-other-rule =
     { $flat ->
         [true] Mit OM({ $m })
@@ -203,57 +191,16 @@ ending-rounds =
         [one] 1 Runde
        *[other] { $rounds } Runden
     }
-ending-since =
-    { $since ->
-        [0] Seit dem Start
-       *[other] Seit Runde { $since }
-    }
 ending-votes =
-    .nobody = Kein ehrlicher Knoten nimmt teil.
-    .agreed =
-        { $hasRounds ->
-            [true] Alle ehrlichen Knoten sind sich nach { ending-rounds } einig: { $value }.
-           *[false] Alle ehrlichen Knoten sind sich einig: { $value }.
-        }
-    .split = Die ehrlichen Knoten sind sich nicht einig: { $counts }.
-    .stuck =
-        Die ehrlichen Knoten einigen sich nie. { $period ->
-            [1] { ending-since } ändert sich kein Wert: { $counts }.
-           *[other]
-                { ending-since } wiederholen sich ihre Werte alle { $period } Runden. Jetzt:
-                { $counts }.
-        }
-    .capped = Die ehrlichen Knoten haben sich in { ending-rounds } nicht geeinigt: { $counts }.
-    .undecided =
-        { $count ->
-            [all] Kein ehrlicher Knoten entscheidet sich.
-            [one] 1 von { $n } ehrlichen Knoten entscheidet sich nie.
-           *[other] { $count } von { $n } ehrlichen Knoten entscheiden sich nie.
-        } Am Ende halten sie { $counts }.
+    { $hasRounds ->
+        [true] Alle korrekten Knoten sind sich nach { ending-rounds } einig: { $value }.
+       *[false] Alle korrekten Knoten sind sich einig: { $value }.
+    }
     .lost =
         In { $rounds } späteren { $rounds ->
             [one] Runde
            *[other] Runden
         } hielten einige von ihnen einen anderen Wert.
-    .stopped =
-        { $n ->
-            [one] 1 Knoten hat
-           *[other] { $n } Knoten haben
-        } zu früh aufgehört, mit einem anderen Wert als die meisten.
-ending-inputs = Die ehrlichen Knoten begannen mit { $counts }.
-    .sender = Knoten 0 begann mit { $value }.
-    .majority =
-        { $validity ->
-            [violated] Das war am Anfang nicht der häufigste Wert.
-           *[other] Das war am Anfang der häufigste Wert.
-        }
-    .unanimous =
-        { $validity ->
-            [held] Alle haben mit diesem Wert begonnen.
-           *[other] Die Knoten haben mit verschiedenen Werten begonnen.
-        }
-    .unknown = { $value } ist kein Wert des Szenarios. Um ihn zu erlauben, stelle „Gültige
-        Entscheidung“ auf „Jeder Wert“.
 
 ending-network =
     .gossip =
@@ -271,18 +218,6 @@ ending-network =
             [one] ist
            *[other] sind
         } für alle endgültig.
-    .reversed =
-        { $count ->
-            [one] 1 endgültige Zahlung wurde rückgängig gemacht.
-           *[other] { $count } endgültige Zahlungen wurden rückgängig gemacht.
-        }
-    .double-spend = Aber die Kette enthält beide Versionen von { event-payments }.
-    .merchant =
-        Der Händler hat die Ware geliefert, aber die Kette enthält die andere Version der Zahlung.
-        { $count ->
-            [0] Der Händler verliert die Ware.
-           *[other] Der Händler verliert Ware im Wert von { $count }.
-        }
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 

@@ -12,38 +12,25 @@ lesson-trial = Du hast alle ausprobiert
 worlds-number = Welt { $world }
 worlds-moment = Du siehst alle Welten im selben Moment.
 worlds-end = Die Läufe sind zu Ende.
-worlds-broken =
-    .agreement = In Welt { $world } ist die Übereinstimmung verletzt.
-    .validity = In Welt { $world } ist die Gültigkeit verletzt.
-worlds-agreement =
-    { $status ->
-        [held] Überein{ "\u00AD" }stimmung gilt.
-       *[other] Überein{ "\u00AD" }stimmung verletzt.
+worlds-violated = In Welt { $world } ist { $property } verletzt.
+worlds-verdict =
+    { $name ->
+        [agreement] Überein{ "\u00AD" }stimmung
+       *[other] { CAPITALIZE($property) }
+    } { $verdict ->
+        [held] gilt.
+       *[other] verletzt.
     }
-    .reason =
-        { $status ->
+worlds-generals =
+    .agreement =
+        { $verdict ->
             [held] Die loyalen Generäle tun dasselbe.
            *[other] Einer greift an, einer zieht ab.
         }
-    .nodes =
-        { $status ->
-            [held] Die ehrlichen Knoten entscheiden gleich.
-           *[other] Ehrliche Knoten entscheiden verschieden.
-        }
-worlds-validity =
-    { $status ->
-        [held] Gültigkeit gilt.
-       *[other] Gültigkeit verletzt.
-    }
-    .reason =
-        { $status ->
+    .validity =
+        { $verdict ->
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
-        }
-    .nodes =
-        { $status ->
-            [held] Die Entscheidung ist erlaubt.
-           *[other] Die Entscheidung ist nicht erlaubt.
         }
 worlds-votes = Was { $node } zählt
     .two = Die Stimmen, die zwei Generäle zählen

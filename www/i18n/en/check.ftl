@@ -32,6 +32,7 @@ check-model-timing = Timing
     .async = asynchronous
 check-model-problem = Problem
     .consensus = consensus
+    .nonuniform-consensus = non-uniform consensus
     .agreement = agreement
     .broadcast = broadcast
     .generals = generals
@@ -61,13 +62,15 @@ check-meaning-timing =
     .sync = Every message arrives within a known time. So nodes can use rounds and time-outs.
     .async = Messages may be late and timers may fire early, until an unknown stabilisation time.
 check-meaning-problem =
-    .consensus = All correct nodes decide the same. If all honest nodes have one input, they decide it.
+    .consensus = All correct nodes decide. No two honest nodes decide differently, even if one crashes
+        later. If all honest nodes have one input, they decide it.
+    .nonuniform-consensus = Like consensus, but a node that crashes may have decided differently.
     .agreement = All correct nodes decide the same. It may be any of me.values.
     .broadcast = All correct nodes decide the same. If node 0 is correct, they decide its input.
     .generals = Like broadcast, but only node 0 has an input, and only the others must decide.
     .reliable-broadcast = Like broadcast, but if node 0 is faulty, all correct nodes decide or none does.
-    .commit = All correct nodes decide the same: a commits, and only if all start with a. With
-        synchronous timing and no fault, they then must commit.
+    .commit = All correct nodes decide the same: a commits, and only if all start with a. Without a
+        fault, they then must commit.
     .election = All correct nodes decide the same input. No correct node has a larger one.
     .log = All correct nodes commit every command of a client. Their committed entries never differ.
     .custom = Your functions invariant_NAME and eventually_NAME state what must hold.

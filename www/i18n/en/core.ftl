@@ -216,6 +216,11 @@ core-allowed =
     .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
     .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Nodes call only
         { $known }
+    .property_place = “{ $name }” is the name of a property. Define it only once and without
+        indentation, with “def { $name }(nodes):”
+    .property_parameters = a property has one parameter. Write “def { $name }(nodes):”
+    .similar_property = nobody judges “{ $name }”. Perhaps you mean “{ $nearest }”
+    .property_result = “{ $name }” must return True or False, but returns { $found }
     .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
         itself
     .no_timer_handler = “wake_in” needs a function “wake(me, name)”, and the program has none
@@ -413,32 +418,31 @@ core-help =
     .names = The names of the nodes and clients, in the order of the ids.
     .d = The digest that the run should have.
     .py = The program that each node runs, in Python.
-    .promise = Which decisions are valid: the value that all honest nodes start with (unanimous),
-        the value of node 0 (sender), the order of node 0, where only the others decide (order), or
-        no commit if an honest node starts with another value than a (commit). A node that only
-        crashes counts as honest here.
-        With any, every decision is allowed.
     .faults = How nodes may fail in a check: they crash, they crash and may restart, or they are
         Byzantine.
     .t_max = The most faulty nodes in a check. By default it is t, or else f.
     .trusted = The nodes that are never faulty in a check.
-    .timing = Whether every message arrives in time (sync), or may take any time until the network
-        stabilises (async).
-    .channels = Whether messages may be lost and duplicated until the network stabilises (lossy).
-    .signatures = Whether the fault model allows me.sign and messages inside messages.
-    .problem = The problem that the program must solve. It takes the place of promise.
-    .deadline = The time that a program has to terminate in a fault model. A check measures the
-        program and chooses it.
+    .timing = Whether in a check every message arrives in time (sync), or may take any time until
+        the network stabilises (async).
+    .channels = Whether in a check messages may be lost and duplicated until the network stabilises
+        (lossy).
+    .signatures = Whether the program may use me.sign and messages inside messages. By default a run
+        allows it, and a check does not.
+    .problem = The problem that the program must solve. It says which properties a run has. By
+        default it is that of the program's first line, or else consensus.
+    .requests = Whether a client requests commands, and retries until they are committed.
+    .deadline = The time after which all must hold that must hold eventually. Four times the
+        stabilisation time is added. A check measures the program and chooses it.
     .steps_max = The most steps of a run, in millions. By default 50.
-    .properties = Functions invariant_NAME and eventually_NAME in Python. In a fault model they count
-        in place of those of the program, and its first line is ignored.
+    .properties = Functions invariant_NAME and eventually_NAME in Python. They count in place of
+        those of the program, and its first line is ignored.
     .assignment = The assignment that the page shows beside the program. It does not change the run.
     .end = When the run ends: when all honest nodes have decided, when nothing is left to do, or
         when all honest nodes hold the same me.value after a round.
     .program-messengers = Whether messengers carry the messages. They need more time to reach
         distant nodes. A node with one messenger waits for its return before it sends again.
-    .program-timeout = At this tick all nodes stop waiting. Messages that are still on their way are
-        lost.
+    .program-timeout = At this tick the run ends at the latest. A property that must hold eventually
+        and does not hold yet stays open.
     .program-f = How many faulty nodes the program should tolerate. The program reads it as me.f.
 
 core-units =
@@ -516,12 +520,13 @@ core-measures =
 
 # Only the command says these.
 core-sweep =
-    .shares = Verdicts: the share of the runs that could be judged, and in brackets the range of the
-        true share with 95 % confidence.
+    .shares = Verdicts: the share of the runs in which the property is not vacuous, and in brackets
+        the range of the true share with 95 % confidence.
     .spreads = Numbers: the average, and in brackets the number that 90 % of the runs do not exceed.
     .more = --measures chooses other columns. --format csv prints all.
     .judged = of { $count }
-    .unknown_measure = “bivouac describe” lists the verdicts and measures
+    .unknown_measure = --measures: “{ $got }” is unknown. Allowed are rounds, messages, the measures
+        that “bivouac describe” lists, and these verdicts: { $shares }.
     .measures_of_runs = --measures chooses columns of cells. A table of runs has all columns.
     .table_of_runs = A table for people has a row for each cell. For runs choose csv or json.
     .shard_of_cells = A shard has a row for each run. Leave out --each cell.
@@ -530,6 +535,7 @@ core-sweep =
 core-check =
     .not_found = No violation was found. Runs: { $runs }. That is no proof.
     .violated = Violated: { $property }. Runs: { $runs }.
+    .property_error = The property “{ $property }” has an error. Runs: { $runs }.
     .model = Model: up to { $t } of { $n } nodes may { $faults ->
             [crash] crash
             [restart] crash and restart
@@ -558,6 +564,7 @@ core-exhaustive =
         } in every run within the bounds below.
     .not_found = No violation was found, but not every run was tried. That is no proof.
     .violated = Violated: { $property }.
+    .property_error = The property “{ $property }” has an error.
     .states = States of the system: { $states }. States of single nodes: { $node_states }.
     .variable = The variable with the most values is me.{ $variable }.
     .properties = Judged: { $properties }.
@@ -594,21 +601,23 @@ core-unfinished =
 core-grade =
     .passed = Passed. Runs: { $runs }.
     .violated = Violated: { $property }.
+    .property_error = The property “{ $property }” has an error. The property or the program may
+        have caused it, so the lecturer should look at this case.
     .too_slow = The program has used up the { $budget } million steps of this case. Runs: { $runs }.
     .refused = The program could not be checked.
 
-# The kinds of property.
+# The titles of the built-in properties. One in Python has the name of its function.
 core-property =
     .agreement = agreement
     .validity = validity
-    .integrity = integrity
     .termination = termination
     .log_agreement = log agreement
-    .error = absence of errors
     .convergence = convergence
     .delivery = delivery
-    .finality = finality of confirmed payments
-    .no_double_spend = absence of double spends
+    .same_chain = same chain
+    .finality = finality
+    .no_double_spend = no double spend
+    .error = absence of errors
 
 # The steps of a counterexample.
 core-story =
@@ -636,17 +645,57 @@ core-story =
     .decide_on = At { $ms } ms, node { $node } receives { $message } from node { $peer } and decides
         { $value }.
 
-# How a property is violated.
+# How a property is violated. For one that must hold eventually, one of core-end follows.
 core-violation =
-    .agreement = Nodes { $first } and { $last } have decided differently.
-    .validity = With these inputs, the problem does not allow this decision.
-    .unrequested = At { $ms } ms, node { $first } commits { $entry }, which no client has requested.
-    .integrity = At { $ms } ms, node { $first } changes its decision. { $error }
-    .termination = The run ends at { $ms } ms. Correct nodes that have not terminated: { $nodes }.
-    .eventually = The run ends at { $ms } ms, and “{ $name }” does not hold. { $error }
-    .log_agreement = At { $ms } ms, node { $last } commits { $entry } at the index where node
-        { $first } committed { $earlier }.
-    .removed = At { $ms } ms, node { $first } removes the committed entry { $entry } from its log.
-    .invariant = At { $ms } ms, “{ $name }” does not hold. { $error }
-    .state = Node { $node } then has { $fields }.
+    .disagreement = Node { $first } has decided { $one }, and node { $last } has decided { $other }.
+    .not_order = Node { $first } has decided { $one }, but node 0 is correct and has ordered
+        { $other }.
+    .not_unanimous = Node { $first } has decided { $one }, but all honest nodes have started with
+        { $other }.
+    .not_a_value = Node { $first } has decided { $one }, which is not one of me.values.
+    .commit = Node { $first } has decided { $one }, which commits, but node { $last } has started
+        with { $other }.
+    .abort = Node { $first } has decided { $one }, but all nodes have started with { $other }, and
+        nothing has failed.
+    .not_largest = Node { $first } has decided { $one }. The leader must be an input, and no less
+        than { $other }.
+    .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
+        the start.
+    .not_held = Node { $first } has decided the version { $one }, which no correct node had received.
+    .undecided = Correct nodes that have not decided: { $nodes }.
+    .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
+    .missing = Correct nodes that lack a payment: { $nodes }.
+    .fork = The chains of nodes { $first } and { $last } differ in a confirmed block.
+    .reversed = Node { $first } has replaced a confirmed block.
+    .both_versions = The chain of node { $first } has both versions of a payment.
+    .merchant = The merchant has shipped the goods, but its chain has the other version of the
+        payment.
+    .unrequested = At { $ms } ms, node { $first } commits { $one }, which no client has requested.
+    .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
+        { $first } committed { $one }.
+    .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
+    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
+    .false = At { $ms } ms, “{ $name }” does not hold. { $error }
     .error = At { $ms } ms, the program fails in node { $first }. { $error }
+    .property_error = At { $ms } ms, the property “{ $name }” has an error. { $error }
+    .state = Node { $node } then has { $fields }.
+
+# By when a property should have held. $period and $rounds are numbers, not texts.
+core-end =
+    .rest = The run ends at { $ms } ms, because nothing is left to do.
+    .cycle = { $period ->
+            [1] No value changes any more.
+           *[other] The values repeat every { $period } rounds.
+        }
+    .rounds = Not within { $rounds ->
+            [1] 1 round
+           *[other] { $rounds } rounds
+        }.{ $chance ->
+            [true] {" "}The run uses chance, so that is only a bound.
+           *[false] {""}
+        }
+    .deadline = The run ends at its deadline, at { $ms } ms.{ $chance ->
+            [true] {" "}It uses chance, so that is only a bound.
+           *[false] {""}
+        }
+    .stop = The algorithm stops at { $ms } ms.

@@ -3,10 +3,6 @@
 map-title = Which settings are safe?
 map-intro = For each cell the page runs this scenario many times, with different seeds.
 map-show = Show
-map-verdict =
-    .agreed = Agreement
-    .valid = Validity
-    .terminated = Termination
 map-measures = Average of
 map-measure =
     .rounds = rounds
@@ -78,7 +74,7 @@ map-done =
         [one] cell
        *[other] cells
     }.
-map-fault = With { $cell } the program stopped with an error.
+map-fault = With { $cell } the program or a property has an error.
 map-slow = These runs take some time. Press the button to start.
 map-no-values = Write values such as 4..16 or 4, 7, 10. At most 40 different values are possible.
 map-same-keys = Choose two different settings.
@@ -87,7 +83,7 @@ map-grid =
     Map with rows for { $down } and columns for { $across }. The arrow keys select a cell, Enter
     opens its run.
 map-legend =
-    .error = the program failed
+    .error = a run has an error
     .pending = not computed yet
 map-bound =
     .n-3m-1 = the bound n = 3m + 1
@@ -114,7 +110,7 @@ map-millions = { $value }M
 map-cell =
     .pending = Not computed yet.
     .none = This scenario is not possible or too large.
-    .error = The program failed in { map-of-runs }.
+    .error = The program or a property has an error in { map-of-runs }.
     .vacuous = There is nothing to judge: too few are loyal, or no run got so far.
     .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
     .mean =
@@ -122,6 +118,7 @@ map-cell =
             [one] run
            *[other] runs
         }.
+map-open = Runs in which it stays open: { $open }.
 map-of-runs =
     { $count } of { $all } { $all ->
         [one] run
@@ -141,7 +138,8 @@ sweep-methods-intro =
     that decide which version counts. All of them start with the same versions.
 sweep-methods-columns =
     .valid = Agreement and validity
-    .runs = Runs with full agreement
+    .agreed = Agreement
+    .violated = Runs with a violation
     .rounds = Rounds or blocks
     .messages = Messages needed
 sweep-algorithm =
@@ -176,23 +174,17 @@ sweep-caption = Results
 sweep-columns =
     .case = Case
     .runs = Runs
-    .plan = Decision
     .heard = Heard A / R
-    .om = Valid with OM
-    .flat = Valid if every message counts
-    .agreed = Agreement
-    .wrong = Agreement, but not validity
-    .undecided = Not decided
     .rounds = Rounds: average, p90, max
-sweep-errors = Program errors
+sweep-errors = Errors
 sweep-refused = not possible
-sweep-none = none
 sweep-judged =
     of { $of } { $of ->
         [one] run
        *[other] runs
     }
-sweep-note = Validity is counted only in the runs where it applies.
+sweep-open = { $open } open
+sweep-note = In how many runs each property held. Runs of which it demands nothing are not counted.
 sweep-others = If they do something else, the results can be worse.
 sweep-interval = with 95 % confidence { $low } to { $high }
 sweep-share-interval = { $share } ({ $low } to { $high })

@@ -158,29 +158,20 @@ narration-chains =
             }
     }
 
-## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
+## How a run ended. The reasons of violations are in core.ftl.
+
+ending-violated = Violated: { $properties }.
+ending-open = Still open: { $properties }.
+
+## How a run of generals ended.
 
 ending-generals =
-    .no-receipt = A message was lost, so the receipts stopped. Both generals decide to { $value }.
-    .both = Both generals decide to { $value }.
+    { $validity ->
+        [held] The loyal generals decide to { $value }, as the commander ordered.
+        [vacuous] The loyal generals decide to { $value }. The commander is faulty.
+       *[other] The loyal generals decide to { $value }.
+    }
     .nobody = No loyal general is left to decide.
-    .capped = The run ended before every loyal general had decided.
-    .split = The loyal generals disagree: some attack, others retreat.
-    .obeyed =
-        { $count ->
-            [one] { CAPITALIZE($node) } decides
-           *[other] All loyal generals decide
-        } to { $value }, as the commander ordered.
-    .traitor =
-        { $count ->
-            [one] { CAPITALIZE($node) } decides
-           *[other] All loyal generals decide
-        } to { $value }. The commander is a traitor.
-    .disobeyed =
-        The loyal commander ordered { $order }, but { $count ->
-            [one] { $node } decides
-           *[other] all other loyal generals decide
-        } to { $value }.
 ending-other-rule =
     { $flat ->
         [true] With OM({ $m })
@@ -211,51 +202,16 @@ ending-rounds =
         [one] 1 round
        *[other] { $rounds } rounds
     }
-ending-since =
-    { $since ->
-        [0] Since the start
-       *[other] Since round { $since }
-    }
 ending-votes =
-    .nobody = No honest node takes part.
-    .agreed =
-        { $hasRounds ->
-            [true] All honest nodes agree on { $value } after { ending-rounds }.
-           *[false] All honest nodes agree on { $value }.
-        }
-    .split = The honest nodes do not agree: { $counts }.
-    .stuck =
-        The honest nodes never agree. { $period ->
-            [1] { ending-since } no value changes: { $counts }.
-           *[other] { ending-since } their values repeat every { $period } rounds. Now: { $counts }.
-        }
-    .capped = The honest nodes did not agree in { ending-rounds }: { $counts }.
-    .undecided =
-        { $count ->
-            [all] No honest node decides.
-            [one] 1 of { $n } honest nodes never decides.
-           *[other] { $count } of { $n } honest nodes never decide.
-        } At the end they hold { $counts }.
+    { $hasRounds ->
+        [true] All correct nodes agree on { $value } after { ending-rounds }.
+       *[false] All correct nodes agree on { $value }.
+    }
     .lost =
         In { $rounds } later { $rounds ->
             [one] round
            *[other] rounds
         } some of them held another value.
-    .stopped = { narration-peers } stopped too early, with another value than most.
-ending-inputs = The honest nodes started with { $counts }.
-    .sender = Node 0 started with { $value }.
-    .majority =
-        { $validity ->
-            [violated] This was not the most common value at the start.
-           *[other] This was the most common value at the start.
-        }
-    .unanimous =
-        { $validity ->
-            [held] All of them started with this value.
-           *[other] The nodes started with different values.
-        }
-    .unknown = { $value } is not one of the scenario’s values. To allow it, set “Valid decision” to
-        “Any value”.
 
 ## How gossip or a blockchain ended.
 
@@ -273,18 +229,6 @@ ending-network =
             [one] is
            *[other] are
         } final for all of them.
-    .reversed =
-        { $count ->
-            [one] 1 final payment was reversed.
-           *[other] { $count } final payments were reversed.
-        }
-    .double-spend = But the chain contains both versions of { event-payments }.
-    .merchant =
-        The merchant delivered the goods, but the chain contains the other version of the payment.
-        { $count ->
-            [0] The merchant loses the goods.
-           *[other] The merchant loses goods worth { $count }.
-        }
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 

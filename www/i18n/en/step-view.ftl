@@ -12,38 +12,22 @@ lesson-trial = You have tried them all
 worlds-number = World { $world }
 worlds-moment = All worlds are shown at the same moment.
 worlds-end = The runs have ended.
-worlds-broken =
-    .agreement = In world { $world }, agreement is broken.
-    .validity = In world { $world }, validity is broken.
-worlds-agreement =
-    { $status ->
-        [held] Agreement holds.
-       *[other] Agreement is broken.
+worlds-violated = In world { $world }, { $property } is violated.
+worlds-verdict =
+    { CAPITALIZE($property) } { $verdict ->
+        [held] holds.
+       *[other] is violated.
     }
-    .reason =
-        { $status ->
+worlds-generals =
+    .agreement =
+        { $verdict ->
             [held] The loyal generals do the same.
            *[other] One attacks, another retreats.
         }
-    .nodes =
-        { $status ->
-            [held] The honest nodes decide the same.
-           *[other] Honest nodes decide differently.
-        }
-worlds-validity =
-    { $status ->
-        [held] Validity holds.
-       *[other] Validity is broken.
-    }
-    .reason =
-        { $status ->
+    .validity =
+        { $verdict ->
             [held] The loyal commander is obeyed.
            *[other] The loyal commander is not obeyed.
-        }
-    .nodes =
-        { $status ->
-            [held] The decision is allowed.
-           *[other] The decision is not allowed.
         }
 worlds-votes = What { $node } counts
     .two = The votes that two generals count

@@ -35,7 +35,8 @@ def invariant_same_vector(nodes):
 
 def invariant_true_inputs(nodes):
     vectors = [node.vector for node in nodes if node.vector]
-    return all(vector[node.id] == node.input for vector in vectors for node in nodes)
+    running = [node for node in nodes if not node.crashed]
+    return all(vector[node.id] == node.input for vector in vectors for node in running)
 
 def eventually_all_decide(nodes):
     return all(node.vector for node in nodes)

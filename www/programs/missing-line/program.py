@@ -9,11 +9,13 @@ def start(me):
         me.broadcast(me.input)
 
 def receive(me, message):
+    if message.sender == 0 and me.round > 1:
+        return  # This order is too late.
     if message.sender != me.id and message.sender not in me.heard:
         me.heard[message.sender] = message.value
         if message.sender == 0:
             pass
 
 def end_round(me, round):
-    if round == 1:
+    if round == 2:
         me.decide(max(me.values, key=list(me.heard.values()).count))

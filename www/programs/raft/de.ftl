@@ -1,7 +1,6 @@
 about-raft = Raft
     .summary = Die Knoten wählen einen Leader, der die Befehle von Clients in einem Log repliziert.
-        Ein Eintrag aus seinem Term ist festgeschrieben, wenn eine Mehrheit ihn hat. Außerdem entscheiden
-        sich alle Knoten für die Eingabe des Leaders, der den ersten Eintrag geschrieben hat.
+        Ein Eintrag aus seinem Term ist festgeschrieben, wenn eine Mehrheit ihn hat.
     .guarantee-1 = Election Safety: Ein Term hat höchstens einen Leader.
     .guarantee-2 = Leader Completeness: Ein Leader hat alle Einträge, die in früheren Terms
         festgeschrieben wurden.

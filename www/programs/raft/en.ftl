@@ -1,7 +1,6 @@
 about-raft = Raft
     .summary = The nodes elect a leader, which replicates the commands of clients in a log. An entry
-        of the leader’s term is committed when a majority has it. All nodes also decide the
-        input of the leader that wrote the first entry.
+        of the leader’s term is committed when a majority has it.
     .guarantee-1 = Election Safety: A term has at most one leader.
     .guarantee-2 = Leader Completeness: A leader has all entries that were committed in earlier
         terms.

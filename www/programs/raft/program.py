@@ -20,7 +20,7 @@ def persist(me):
     me.disk = (me.term, me.voted_for, tuple(me.log))
 
 def term_at(me, index):
-    # An entry begins with its term and ends with its command.
+    # An entry is a pair of a term and a command.
     return me.log[index - 1][0] if 0 < index <= len(me.log) else 0
 
 def wake(me, name):
@@ -89,9 +89,8 @@ def become_leader(me):
     me.next_index = [len(me.log) + 1] * me.n
     me.match_index = [0] * me.n
     me.cancel('election')
-    # A leader begins with an entry without a command (section 8). Here it also has the leader's
-    # input. All decide the input in the first entry, so the log solves consensus, too.
-    append_entry(me, (me.term, me.input, None))
+    # A leader begins with a no-op, an entry without a command (section 8).
+    append_entry(me, (me.term, None))
     send_heartbeats(me)
 
 # Log replication (section 5.3)
@@ -163,7 +162,6 @@ def advance_commit_index(me):
 def commit(me, index):
     if index > me.committed:
         me.committed = index
-        me.decide(me.log[0][1])
 
 def show(me):
     state = {'role': me.role, 'term': me.term, 'voted_for': me.voted_for,
@@ -172,12 +170,12 @@ def show(me):
         state.update(next_index=me.next_index, match_index=me.match_index)
         # The entry that it commits next, or else the last one. Its own first entry shows the votes.
         index = min(me.committed + 1, len(me.log))
-        if me.log[index - 1] != (me.term, me.input, None):
+        if me.log[index - 1] != (me.term, None):
             copies = {server for server in range(me.n) if me.match_index[server] >= index}
             return {**state, f'copies of entry {index}': copies}
     return state if me.role == 'follower' else {**state, 'votes': me.votes}
 
-# The properties of figure 3. The checker itself tests State Machine Safety, as log agreement.
+# The properties of figure 3. State Machine Safety is log agreement, which problem=log includes.
 
 def invariant_election_safety(nodes):
     # A term has at most one leader.

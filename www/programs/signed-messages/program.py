@@ -11,8 +11,11 @@ def start(me):
         me.broadcast(me.sign(me.input))
 
 def receive(me, message):
-    # An order counts if node 0 has signed it. Each different one is passed on once.
-    if message.signers[:1] != [0] or message.value not in me.values or message.value in me.orders:
+    # An order counts if node 0 has signed it, and if it is in time: in round r it has r signers.
+    if message.signers[:1] != [0] or len(set(message.signers)) < me.round:
+        return
+    # Each different one is passed on once.
+    if message.value not in me.values or message.value in me.orders:
         return
     me.orders.append(message.value)
     # Of m + 1 different signers one is honest, and has told all others.
@@ -24,5 +27,5 @@ def receive(me, message):
 
 def end_round(me, round):
     # No more messages can come in time. If two orders arrived, or none, node 0 is faulty.
-    if round == 1:
+    if round == me.f + 1:
         me.decide(me.orders[0] if len(me.orders) == 1 else me.values[0])

@@ -1,6 +1,7 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
+import { firstLineOf } from '../fault-model.js';
 import { stepShows } from '../lesson-state.js';
 import { programOf } from '../state.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
@@ -17,13 +18,19 @@ import { PROGRAM } from '../../scenarios/built-in.js';
 /** The program that a visitor begins with: the first one, among four peers. */
 const FIRST = withParams(PROGRAM, { n: 4, bad: [0] });
 
-/** The title of a card of the library does not fit another program.
+/** The title of a card of the library does not fit another program. A new problem in the first line
+ * replaces that of the scenario, unless an assignment sets it.
  * @param {string} scenario @param {string} py */
 function withProgramText(scenario, py) {
-  const { title } = paramsOf(scenario);
-  const losesTitle =
-    py !== programIn(scenario) && CARDS.some((card) => paramsOf(card.scenario).title === title);
-  return withParams(scenario, losesTitle ? { py, title: null } : { py });
+  const { title, problem, assignment } = paramsOf(scenario);
+  const before = programIn(scenario);
+  const losesTitle = py !== before && CARDS.some((card) => paramsOf(card.scenario).title === title);
+  const keepsProblem = assignment || firstLineOf(py)?.problem === firstLineOf(before)?.problem;
+  return withParams(scenario, {
+    py,
+    title: losesTitle ? null : title,
+    problem: keepsProblem ? problem : null,
+  });
 }
 
 /** @param {Store} store @param {DraftEditor} drafts @param {OpenRun} openRun */

@@ -3,7 +3,7 @@
 import { html, noChange, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
-import { errorText, modelText, propertyName, violationText } from '../../i18n/core.js';
+import { errorText, modelText, titleOfProperty } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { drawText, problemList } from '../../markdown/draw.js';
 import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
@@ -12,7 +12,7 @@ import { copyText, download, fileName } from '../../platform/browser.js';
 import { assignmentOf, translated } from '../../store/assignment.js';
 import { programOf, showNotice } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
-import { counterexample, startCheck } from './check.js';
+import { counterexample, findingsInRun, startCheck } from './check.js';
 
 /** @import { AssignmentCase, CheckReport, Grade } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -81,7 +81,7 @@ function reveal({ currentTarget }) {
 
 /** @param {Grade} grade @param {AssignmentCase} graded */
 function resultText({ result, runs, report, errors }, { budget }) {
-  const property = report?.violation && propertyName(report.violation);
+  const property = report?.violation && titleOfProperty(report.violation.property);
   const sentence = t(`core-grade.${result}`, { runs, budget, property });
   return [sentence, ...errors.map(errorText)].join(' ');
 }
@@ -91,7 +91,7 @@ function resultText({ result, runs, report, errors }, { budget }) {
 function caseItem(one, index, store, commands) {
   const { phase, grades, tried } = store.state().assignment;
   const grade = grades.at(index);
-  const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'undecided';
+  const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'open';
   const name = translated(one.name);
   const progress = html`<progress max=${one.runs} value=${tried.at(index) ?? 0}
     aria-label=${name}></progress>`;
@@ -125,15 +125,6 @@ function status({ assignment: { phase, grades, program, message }, program: { te
     ${hasFailed ? t('assignment-points.failed') : nothing}`;
 }
 
-/** After a repair, the run on the page shows whether its faults still do harm.
- * @param {Store} store */
-function violationInRun({ state, run }) {
-  const violation = state().program.text === programOf(state()) && run()?.report.violation;
-  if (!violation) return nothing;
-  return html`<p class="broken">${t('check-run-violates', { property: propertyName(violation) })}
-    ${violationText(violation)}</p>`;
-}
-
 /** @param {Store} store @param {Commands} commands @returns null without an assignment */
 export function assignmentCases(store, commands) {
   const state = store.state();
@@ -153,5 +144,5 @@ export function assignmentCases(store, commands) {
     <div class="check-result" role="status">${status(state, content.cases)}</div>
     <ol class="assignment-cases" aria-label=${t('assignment-cases')}>
       ${content.cases.map((one, index) => caseItem(one, index, store, commands))}</ol>
-    ${violationInRun(store)}</section>`;
+    ${state.program.text === programOf(state) ? findingsInRun(store) : nothing}</section>`;
 }

@@ -4,8 +4,8 @@ import { html, nothing } from 'lit';
 import {
   exhaustiveTexts,
   modelText,
-  propertyName,
   storyText,
+  titleOfProperty,
   violationText,
 } from '../../i18n/core.js';
 import { formatNumber, suffixesOf, t } from '../../i18n/index.js';
@@ -134,7 +134,7 @@ function status({ text, phase, isShrinking, tried, states, report, message }, is
   if (!isCurrent) return report && text ? t('check-outdated') : nothing;
   if (!report) return message;
   const { result, violation, runs, model, exhaustive } = report;
-  const property = violation && propertyName(violation);
+  const property = violation && titleOfProperty(violation.property);
   const head =
     exhaustive && result !== 'not_found'
       ? t(`core-exhaustive.${result}`, { property, is_safety_only: `${exhaustive.is_safety_only}` })
@@ -196,6 +196,20 @@ export function counterexample({ story, violation }, state, { showCounterexample
       @click=${() => showCounterexample(story.length)}>${t('check-open')}</button></p>`;
 }
 
+/** The first violation in the run on the page, and the error of a property. After a repair, they
+ * show whether the faults of a counterexample still do harm. @param {Store} store */
+export function findingsInRun({ run }) {
+  const { violations: [first] = [], property_error: error } = run()?.report ?? {};
+  return [
+    first &&
+      html`<p class="broken" data-violation=${first.property}>
+        ${t('check-run-violates', { property: titleOfProperty(first.property) })}
+        ${violationText(first)}</p>`,
+    error &&
+      html`<p class="broken" data-property-error=${error.property}>${violationText(error)}</p>`,
+  ];
+}
+
 /** @param {Store} store @param {Commands} commands @param {Editor | null} editor */
 export function checkSection(store, commands, editor) {
   const state = store.state();
@@ -204,16 +218,9 @@ export function checkSection(store, commands, editor) {
   // The steps stay while the reader repairs the program.
   const hasSteps = report && (isCurrent || showsCounterexample(state));
   const isRun = !editor || state.program.text === programOf(state);
-  const violation = isRun ? store.run()?.report.violation : null;
   return html`<section class="program-check" aria-label=${t('check-start')}>
     ${form(store, commands, editor)}
     <div class="check-result" role="status">${status(state.check, isCurrent)}</div>
     ${hasSteps ? counterexample(report, state, commands) : nothing}
-    ${
-      violation
-        ? html`<p class="broken" data-violation=${violation.property}>
-        ${t('check-run-violates', { property: propertyName(violation) })}
-        ${violationText(violation)}</p>`
-        : nothing
-    }</section>`;
+    ${isRun ? findingsInRun(store) : nothing}</section>`;
 }

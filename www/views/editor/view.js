@@ -14,7 +14,7 @@ import { tools } from './tools.js';
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
-/** The functions that the checker calls. */
+/** The functions that are properties. */
 const PROPERTY = /^(invariant|eventually)_/;
 
 /** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
@@ -51,11 +51,14 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     update();
   }
 
-  /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
+  /** Marks the lines that ran, and the one with an error. While somebody writes, the marks move
    * with the text. @param {State} state */
   function markLines(state) {
     if (!editor || state.program.text !== programOf(state)) return;
-    const fault = locationOf(store.run()?.report.output?.fault?.error)?.line ?? null;
+    const report = store.run()?.report;
+    const error = (report?.output?.fault ?? report?.property_error)?.error;
+    // The properties of an assignment are another text.
+    const fault = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
     const now = { ran: state.programCall?.lines ?? [], fault };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);

@@ -122,7 +122,7 @@ export const generals = {
       return { a, r };
     });
     const plan =
-      isOver || index.verdict(state.t, 'agreement').status === 'held'
+      isOver || index.verdict(state.t, 'agreement').verdict === 'held'
         ? valueLabel(trace.header, orderNumber(report.plan), t('inspector-generals.no-plan'))
         : t('inspector-not-yet');
     return {

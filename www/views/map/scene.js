@@ -1,8 +1,10 @@
 // What the map shows of each cell: in the picture, as a sentence, and as a row of the exported
 // table.
 
+import { titleOfProperty } from '../../i18n/core.js';
 import { capitalize, formatShortPercent, has, t } from '../../i18n/index.js';
-import { cellsOf, runState, VERDICTS } from '../../store/map.js';
+import { cellsOf, runState } from '../../store/map.js';
+import { sentences } from '../../ui/events.js';
 import { labelOf } from '../../ui/fields.js';
 import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';
@@ -18,11 +20,18 @@ export function planShown({ map: { plan }, preview }) {
   return plan && preview?.valid?.algorithm === plan.algorithm ? plan : null;
 }
 
-/** @param {MapState} map @param {Plan} plan @returns {string} what is shown */
-export function shownOf({ show, cells }, { algorithm }) {
-  if (show !== null && [...VERDICTS, ...measuresOf(cells)].includes(show)) return show;
+/** @param {State} state @returns {string[]} the names of the properties of the run on the page */
+export const propertiesOf = ({ preview }) =>
+  preview?.valid?.properties.map(({ name }) => name) ?? [];
+
+/** @param {State} state @returns {string} the property or the measure that is shown */
+export function shownOf(state) {
+  const offered = [...propertiesOf(state), ...measuresOf(state.map.cells)];
   // The usual traitors of OM(m) all say retreat. That can break validity, but not agreement.
-  return algorithm === 'om' ? 'valid' : 'agreed';
+  const usual = state.preview?.valid?.capabilities.relays ? 'validity' : 'agreement';
+  return (
+    [state.map.show ?? usual, usual].find((name) => offered.includes(name)) ?? offered[0] ?? ''
+  );
 }
 
 /** @param {MapState['cells']} cells @returns {string[]} the measures that any cell has */
@@ -30,15 +39,15 @@ export function measuresOf(cells) {
   return [...new Set(cells.flatMap(({ outcome }) => Object.keys(outcome?.distributions ?? {})))];
 }
 
-/** @param {MapState} map @param {Plan} plan @returns {CellState[]} */
-export function statesOf(map, plan) {
-  const show = shownOf(map, plan);
-  return map.cells.map((cell) => runState(cell, show));
+/** @param {State} state @returns {CellState[]} */
+export function statesOf(state) {
+  const show = shownOf(state);
+  return state.map.cells.map((cell) => runState(cell, show));
 }
 
 /** @param {string} show @returns {string} what the sentences call it */
 export const subjectName = (show) =>
-  VERDICTS.includes(show) ? t(`map-verdict.${show}`) : capitalize(measureName(show));
+  capitalize(has(`map-measure.${show}`) ? measureName(show) : titleOfProperty(show));
 
 /** @param {string} name */
 export const measureName = (name) => t(`map-measure.${name}`);
@@ -69,7 +78,7 @@ export function sceneOf(state, width, touch) {
   const { map, preview } = state;
   if (!plan || !preview?.valid || map.cells.length === 0 || width < 60) return null;
   const { capabilities } = preview.valid;
-  const states = statesOf(map, plan);
+  const states = statesOf(state);
   const bounds = map.cells.map(({ outcome }) => outcome?.bound ?? null);
   const legend = legendOf(states, state).filter(
     ({ sign }) => sign !== 'bound' || new Set(bounds).size > 1,
@@ -100,8 +109,8 @@ export function sceneOf(state, width, touch) {
 export function cellDescriptions(state) {
   const plan = planShown(state);
   if (!plan) return [];
-  const [settings, what] = [cellsOf(plan), subjectName(shownOf(state.map, plan))];
-  return statesOf(state.map, plan).map(
+  const [settings, what] = [cellsOf(plan), subjectName(shownOf(state))];
+  return statesOf(state).map(
     (cell, index) => `${settingsText(settings[index])}. ${cellSentence(cell, what)}`,
   );
 }
@@ -120,11 +129,12 @@ export function cellLabel({ kind, share, mean }) {
 }
 
 /** @param {CellState} cell @param {string} what the property or the measure */
-export function cellSentence({ kind, runs, share, mean }, what) {
-  return t(`map-cell.${kind}`, {
+export function cellSentence({ kind, runs, share, open, mean }, what) {
+  const text = t(`map-cell.${kind}`, {
     what,
     runs,
     mean: formatCompact(mean ?? 0),
     ...(share && { ...share, ...formatShare(share) }),
   });
+  return sentences(text, open > 0 && t('map-open', { open }));
 }

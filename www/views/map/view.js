@@ -12,7 +12,6 @@ import {
   SEEDS_MAX,
   valuesFor,
   variable,
-  VERDICTS,
 } from '../../store/map.js';
 import { labelOf } from '../../ui/fields.js';
 import * as icons from '../../ui/icons.js';
@@ -26,6 +25,7 @@ import {
   measureName,
   measuresOf,
   planShown,
+  propertiesOf,
   sceneOf,
   shownOf,
   statesOf,
@@ -51,7 +51,7 @@ function handlers(store, commands) {
       choose(index);
       const state = store.state();
       const plan = planShown(state);
-      const shows = plan && statesOf(state.map, plan)[index]?.shows;
+      const shows = plan && statesOf(state)[index]?.shows;
       if (shows) showRun(store, commands, shows);
     },
   };
@@ -93,15 +93,15 @@ function formError({ across, down, seeds }) {
 /** @typedef {(alter: (request: MapRequest) => Partial<MapRequest>) => void} EditRequest
  *   changes the newest request, because two fields may change within one frame */
 
-/** @param {State} state @param {Plan} plan @param {(change: Partial<MapState>) => void} set */
-function shown(state, plan, set) {
-  const show = shownOf(state.map, plan);
+/** @param {State} state @param {(change: Partial<MapState>) => void} set */
+function shown(state, set) {
+  const show = shownOf(state);
   const one = (/** @type {string} */ value, /** @type {string} */ name) =>
     html`<option value=${value} .selected=${value === show}>${name}</option>`;
   const measures = measuresOf(state.map.cells);
   return html`<label class="map-field">${t('map-show')}<select class="field" data-show
       @change=${(/** @type {Event} */ event) => set({ show: inputValue(event) })}>
-    ${VERDICTS.map((name) => one(name, t(`map-verdict.${name}`)))}
+    ${propertiesOf(state).map((name) => one(name, subjectName(name)))}
     ${
       measures.length > 0
         ? html`<optgroup label=${t('map-measures')}>${measures.map((name) =>
@@ -180,7 +180,7 @@ export function tools(state, store, { drawMap }) {
           : '');
   return html`<h2 class="map-title">${t('map-title')}</h2>
     <p class="small quiet">${t('map-intro')}</p>
-    <div class="map-row">${plan ? shown(state, plan, set) : nothing}</div>
+    <div class="map-row">${plan ? shown(state, set) : nothing}</div>
     <details class="more map-settings"><summary>${t('map-settings')}</summary>
       <div class="map-axes">${axis(state, algorithm, 'across', edit)}${axis(
         state,
@@ -354,10 +354,10 @@ function histogram(outcome, store, commands) {
 export function card(store, commands) {
   const state = store.state();
   const plan = planShown(state);
-  const cell = plan && statesOf(state.map, plan)[state.map.selectedCell];
+  const cell = plan && statesOf(state)[state.map.selectedCell];
   if (!plan || !cell) return nothing;
   const { outcome } = state.map.cells[state.map.selectedCell];
-  const what = subjectName(shownOf(state.map, plan));
+  const what = subjectName(shownOf(state));
   return html`<section class="map-card" aria-label=${settingsText(
     cellsOf(plan)[state.map.selectedCell],
   )}>

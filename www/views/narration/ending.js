@@ -1,69 +1,75 @@
-// How a run ended and why, in a few sentences. The verdicts are those of the core.
+// How a run ended and why, in a few sentences. Verdicts and their reasons are those of the core.
 
-import { libraryTitle, violationText } from '../../i18n/core.js';
+import { libraryTitle, titleOfProperty, violationText } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
-import { confirmedAt, countItems, headsAt, heldAt, settling } from '../../trace/network-counts.js';
-import { isCustom } from '../../trace/run.js';
+import { countItems, headsAt, heldAt, settledBy, settling } from '../../trace/network-counts.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
-import { countsText, markedOrders, markedValue } from '../../ui/values.js';
+import { markedOrders, markedValue } from '../../ui/values.js';
 import { failureText } from '../../ui/notices.js';
 import { isReplicatedLog } from '../stage/cards/logs.js';
+import { reasonText } from '../verdicts.js';
 import { logText } from './states.js';
 
-/** @import { Verdict } from '../../pkg/types.js' */
 /** @import { Network } from '../../trace/network.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { VoteHistory } from '../../trace/votes.js' */
 
 /** @param {Run} run @param {boolean} [compareRules] whether generals mention the other rule */
 export function endingOf(run, compareRules = true) {
-  const { verdict, violation } = run.report;
-  const { network, votes } = run.index;
-  if (!verdict) return failureText(run);
-  if (network) return networkEnding(run, network);
-  if (isReplicatedLog(run.trace))
-    return violation ? violationText(violation) : logText(run, run.trace.header.ticks);
-  if (isCustom(run.trace)) return violation ? violationText(violation) : t('narration-over');
-  if (votes) return voteEnding(run, votes, verdict);
-  if (run.trace.header.capabilities.relays) return generalsEnding(run, verdict, compareRules);
-  return twoGeneralsEnding(run, verdict);
-}
-
-/** @param {Run} run @param {Verdict} verdict */
-function twoGeneralsEnding({ trace: { header }, report }, { agreement, validity }) {
-  if (agreement === 'undecided') return t('ending-generals.capped');
-  if (agreement === 'violated') return t('ending-generals.split');
-  const value = markedValue(
-    header,
-    report.decisions.find((_, id) => !header.bad.includes(id)) ?? null,
+  const { trace, index, report } = run;
+  const error = failureText(run) || (report.property_error && violationText(report.property_error));
+  if (error) return sentences(violationsText(run), error);
+  const open = Object.keys(report.verdict).filter((name) => report.verdict[name] === 'open');
+  const text = sentences(
+    !index.network &&
+      (isReplicatedLog(trace) ? logText(run, trace.header.ticks) : agreementText(run)),
+    violationsText(run),
+    index.network && networkText(run, index.network),
+    open.length > 0 && t('ending-open', { properties: open.map(titleOfProperty).join(', ') }),
+    trace.header.capabilities.relays && generalsText(run, compareRules),
   );
-  return t(validity === 'violated' ? 'ending-generals.no-receipt' : 'ending-generals.both', {
-    value,
-  });
+  return text || t('narration-over');
 }
 
-/** @param {Run} run @param {Verdict} verdict @param {boolean} compareRules */
-function generalsEnding(run, { agreement, validity, termination }, compareRules) {
+/** All violated properties, and the reason of the first. The badges have all reasons.
+ * @param {Run} run */
+function violationsText({ trace: { header }, report: { violations } }) {
+  const [first] = violations;
+  if (!first) return '';
+  const properties = violations.map(({ property }) => titleOfProperty(property)).join(', ');
+  // That the algorithm has stopped goes without saying here.
+  const end = first.end?.code === 'stop' ? null : first.end;
+  return sentences(t('ending-violated', { properties }), reasonText(header, { ...first, end }));
+}
+
+/** The common value, if the verdicts say that there is one. @param {Run} run */
+function agreementText({ trace: { header }, index: { votes }, report }) {
+  const { termination, convergence = termination, agreement = convergence } = report.verdict;
+  const decision = report.decisions.find(
+    (one, node) => one !== null && !header.bad.includes(node) && node !== header.commander,
+  );
+  if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
+  const value = markedValue(header, valueName(header, header.values.indexOf(decision)));
+  // Only in OM(m) does validity mean obedience.
+  const validity = header.capabilities.relays ? report.verdict.validity : 'other';
+  if (!votes) return validity === 'violated' ? '' : t('ending-generals', { value, validity });
+  const { rounds, measures } = report;
+  return sentences(
+    t('ending-votes', { value, rounds, hasRounds: votes.hasRounds }),
+    measures.lost_rounds > 0 && t('ending-votes.lost', { rounds: measures.lost_rounds }),
+  );
+}
+
+/** Why the generals of OM(m) decide as they do. @param {Run} run @param {boolean} compareRules */
+function generalsText(run, compareRules) {
   const { header } = run.trace;
-  const { decisions, plan = null, order = null } = run.report;
-  const loyal = [...decisions.keys()].filter(
+  const loyal = [...run.report.decisions.keys()].filter(
     (node) => !header.bad.includes(node) && node !== header.commander,
   );
   if (loyal.length === 0) return t('ending-generals.nobody');
-  if (termination === 'capped') return t('ending-generals.capped');
-  const obedience =
-    validity === 'violated' ? 'disobeyed' : validity === 'vacuous' ? 'traitor' : 'obeyed';
-  return sentences(
-    t(`ending-generals.${agreement === 'held' ? obedience : 'split'}`, {
-      count: loyal.length,
-      node: nodeNamesOf(header).name(loyal[0]),
-      value: markedValue(header, plan),
-      order: markedValue(header, order),
-    }),
-    receivedText(run, loyal) || (compareRules && otherRuleText(run, loyal[0])),
-  );
+  if (run.report.verdict.termination !== 'held') return '';
+  return receivedText(run, loyal) || (compareRules && otherRuleText(run, loyal[0]));
 }
 
 /**
@@ -101,69 +107,6 @@ function otherRuleText({ trace: { header }, report }, loyal) {
   return t('ending-other-rule', { flat, m: report.m, agreed: plan !== null, value });
 }
 
-/** @param {Run} run @param {VoteHistory} votes @param {Verdict} verdict */
-function voteEnding(run, votes, { agreement, validity }) {
-  const { header } = run.trace;
-  const { rounds, measures } = run.report;
-  const decisions = votes.deciders.map((node) =>
-    header.values.indexOf(run.report.decisions[node] ?? ''),
-  );
-  if (decisions.length === 0) return t('ending-votes.nobody');
-  const value = markedValue(header, valueName(header, decisions[0]));
-  return sentences(
-    agreement === 'held' && t('ending-votes.agreed', { value, rounds, hasRounds: votes.hasRounds }),
-    agreement === 'held' && validityText(run, votes, validity),
-    agreement === 'violated' && t('ending-votes.split', { counts: countsText(header, decisions) }),
-    agreement === 'undecided' && undecidedText(run, votes),
-    measures.lost_rounds > 0 && t('ending-votes.lost', { rounds: measures.lost_rounds }),
-    measures.wrong_stops > 0 && t('ending-votes.stopped', { n: measures.wrong_stops }),
-  );
-}
-
-/** @param {Run} run @param {VoteHistory} votes */
-function undecidedText({ trace: { header }, report }, { loyal, deciders, held }) {
-  const values = loyal.map((node) => held(header.ticks, node));
-  const counts = countsText(header, values);
-  const { stuck_period: period, stuck_since: since } = report.measures;
-  if (period !== undefined) return t('ending-votes.stuck', { period, since, counts });
-  if (header.capabilities.observer)
-    return t('ending-votes.capped', { rounds: report.rounds, counts });
-  const n = deciders.length;
-  const count = deciders.filter((node) => report.decisions[node] === null).length;
-  return t('ending-votes.undecided', { count: count === n ? 'all' : count, n, counts });
-}
-
-/** @param {Run} run of a vote @returns {string} majority, unanimous, sender, commit or any */
-export function validityKindOf({ trace: { header } }) {
-  if (!header.capabilities.editable)
-    return header.capabilities.valid === 'unanimous' ? 'unanimous' : 'majority';
-  const kind = header.settings.promise ?? 'unanimous';
-  return kind === 'order' ? 'sender' : kind;
-}
-
-/** The inputs on which validity depends. @param {Run} run @param {VoteHistory} votes */
-export function inputsText(run, { loyal, deciders, heldAfter }) {
-  const { header } = run.trace;
-  const unknown = deciders
-    .map((node) => header.values.indexOf(run.report.decisions[node] ?? ''))
-    .find((value) => value >= header.scenario_values);
-  if (unknown && run.report.verdict?.validity === 'violated') {
-    return t('ending-inputs.unknown', { value: markedValue(header, valueName(header, unknown)) });
-  }
-  const inputs = loyal.map((node) => heldAfter(0, node));
-  return validityKindOf(run) === 'sender'
-    ? t('ending-inputs.sender', { value: markedValue(header, valueName(header, heldAfter(0, 0))) })
-    : t('ending-inputs', { counts: countsText(header, inputs) });
-}
-
-/** @param {Run} run @param {VoteHistory} votes @param {string} validity */
-function validityText(run, votes, validity) {
-  const kind = validityKindOf(run);
-  return kind === 'majority' || (kind === 'unanimous' && validity !== 'violated')
-    ? t(`ending-inputs.${kind}`, { validity })
-    : inputsText(run, votes);
-}
-
 /** How many peers have the most common chain. @param {Run} run @param {number} tick */
 export function chainsText(run, tick) {
   const heads = headsAt(run, tick);
@@ -171,35 +114,21 @@ export function chainsText(run, tick) {
 }
 
 /** @param {Run} run @param {Network} network */
-function networkEnding(run, { info, list, blocksOnly, reversals }) {
+function networkText(run, { info, list: { length: count }, blocksOnly }) {
   const { ticks } = run.trace.header;
   const gossipEnd = Math.min(ticks, info.phase ?? ticks);
   const { cells, all } = heldAt(run, gossipEnd);
-  const count = list.length;
-  const gossip =
-    !blocksOnly &&
-    t('ending-network.gossip', {
-      count,
-      share: formatPercent(cells / Math.max(all, 1)),
-      agreed: countItems(run, gossipEnd, 'convergence', 'held'),
-    });
-  if (!run.index.chain) {
-    const vote = {
-      method: libraryTitle(info.then) ?? info.then,
-      agreed: countItems(run, ticks, 'agreement', 'held'),
-      count,
-    };
-    return sentences(gossip, settling(run, ticks) && t('ending-network.vote', vote));
-  }
-  const { ledger } = run.index;
-  const ifAny = (/** @type {string} */ id, amount = 0) => amount > 0 && t(id, { count: amount });
+  const share = formatPercent(cells / Math.max(all, 1));
+  const agreed = countItems(run, gossipEnd, 'convergence');
+  const settled = countItems(run, ticks, ...settledBy(run));
+  const method = libraryTitle(info.then) ?? info.then;
   return sentences(
-    gossip,
-    chainsText(run, ticks),
-    count > 0 && t('ending-network.final', { final: confirmedAt(run, ticks), count }),
-    ifAny('ending-network.reversed', reversals(ticks)),
-    ifAny('ending-network.double-spend', run.report.measures.contradictions),
-    ledger?.entries(ticks).some(({ unpaid }) => unpaid) &&
-      t('ending-network.merchant', { count: ledger.lost(ticks) }),
+    !blocksOnly && t('ending-network.gossip', { count, share, agreed }),
+    run.index.chain
+      ? sentences(
+          chainsText(run, ticks),
+          count > 0 && t('ending-network.final', { final: settled, count }),
+        )
+      : settling(run, ticks) && t('ending-network.vote', { method, agreed: settled, count }),
   );
 }

@@ -139,7 +139,7 @@ function introduction(state, { trace, index: { votes, network } }) {
   }
   if (!votes) return t('narration-intro.generals', { ...nodes, all: messages.length });
   const inputs = votes.loyal.map((node) => votes.heldAfter(0, node));
-  return header.capabilities.valid === 'order'
+  return header.settings.problem === 'generals'
     ? t('narration-intro.order', {
         value: markedValue(header, valueName(header, header.inputs[0])),
       })
@@ -162,7 +162,6 @@ export function rowToNarrate({ trace, index }, tick) {
   const weightOf = (/** @type {number} */ row) => {
     const kind = header.kinds[rows.kind[row]];
     if (votes && kind === 'decide' && header.bad.includes(rows.node[row])) return 0;
-    if (kind === 'decide' && isReplicatedLog(trace)) return 0;
     if (!byMessage || kind in EVENT_WEIGHTS) return EVENT_WEIGHTS[kind] ?? 0;
     const isLie = kind in LIE_WEIGHTS && index.isLie(rows.message[row]);
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;

@@ -14,7 +14,7 @@ import { defineView } from '../../ui/view.js';
 import { narrateWorlds } from '../worlds/facts.js';
 import { narrate } from './narrate.js';
 
-/** @import { Valid, Verdict } from '../../pkg/types.js' */
+/** @import { Report, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -62,7 +62,7 @@ function ownNarration(state, run, hint) {
 
 /**
  * What to change after a run of generals: what they lack if they failed, else one traitor more.
- * @param {Valid} valid @param {Verdict} verdict
+ * @param {Valid} valid @param {Report['verdict']} verdict
  * @returns {{ step: string, changes: Record<string, string | null> } | null}
  */
 export function nextStepOf({ n, m, bad, values }, { agreement, validity }) {

@@ -2,10 +2,12 @@
 // after, and whether they agree. The counts are from the rows, the verdict is that of the core.
 
 import { VERSION } from '../../trace/items.js';
+import { settledBy } from '../../trace/network-counts.js';
 import { settlementOf } from '../../trace/settlement.js';
 
 /** @import { Item } from '../../trace/items.js' */
 /** @import { Run } from '../../trace/run.js' */
+/** @import { Judged } from '../../trace/timeline.js' */
 
 /** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest peers */
 /**
@@ -13,7 +15,7 @@ import { settlementOf } from '../../trace/settlement.js';
  * @property {Item} item
  * @property {Counts} before  what they held when the settlement began
  * @property {Counts} after   what they have decided at t; `none` counts those without a result
- * @property {'agreed' | 'split' | 'open'} state  open: some peers have no result yet
+ * @property {'agreed' | 'split' | 'undecided' | 'open'} state  undecided: some never get a result
  * @property {number | null} value  the version that they agree on
  * @property {'nobody' | 'most' | 'few' | null} held  how many held that version before
  */
@@ -46,14 +48,22 @@ function shareOf(before, value) {
   return others.length === 0 ? 'most' : 'few';
 }
 
+/** @param {Judged[]} judged the verdicts on an item @returns {ItemResult['state']} */
+function stateOf(judged) {
+  const reason = judged.find(({ violation }) => violation)?.violation?.reason;
+  if (reason) return reason === 'undecided' ? 'undecided' : 'split';
+  return judged.every(({ verdict }) => verdict === 'held') ? 'agreed' : 'open';
+}
+
 /** @param {Run} run @param {number} t @param {Item} item @returns {ItemResult} */
 function resultOf(run, t, item) {
   const { items, network, verdict } = run.index;
   const loyal = network?.loyal ?? [];
   const settlement = settlementOf(run);
+  const judged = settledBy(run).map((name) => verdict(t, name, item.id));
   // During a vote, the version that a peer holds is no decision yet.
   const isFinal =
-    verdict(t, 'termination', item.id).status === 'reached' ||
+    judged.at(-1)?.verdict === 'held' ||
     run.trace.header.network?.decisionsInReport ||
     !settlement?.contested(item.position);
   const values = loyal.map(
@@ -66,8 +76,7 @@ function resultOf(run, t, item) {
     loyal.map((node) => items?.held(settlingFrom(run), node, item.position)?.value ?? null),
   );
   const after = count(values);
-  const { status } = verdict(t, 'agreement', item.id);
-  const state = status === 'held' ? 'agreed' : status === 'violated' ? 'split' : 'open';
+  const state = stateOf(judged);
   const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
   return { item, before, after, state, value, held };
@@ -76,11 +85,11 @@ function resultOf(run, t, item) {
 /**
  * @param {Run} run @param {number} t
  * @returns {ItemResult[]}  for every item made before the settlement began; if that has no fixed
- *   moment, up to t. None if the trace has no verdicts
+ *   moment, up to t. None if the program fails
  */
 export function itemResults(run, t) {
   const { items } = run.index;
-  if (!items || !settlementOf(run) || run.trace.header.verdicts.length === 0) return [];
+  if (!items || !settlementOf(run) || run.report.output?.fault) return [];
   const begin = settlingFrom(run);
   if (t < (run.trace.header.network?.phase ?? 0)) return [];
   return items.list

@@ -448,11 +448,12 @@ function twoStores(state, store, run) {
   };
 }
 
-/** @param {ItemResult} verdict @param {boolean} over whether the run is @returns {string} */
-export function verdictSentence({ item, state, value, held, after }, over) {
+/** @param {ItemResult} verdict @returns {string} */
+export function verdictSentence({ item, state, value, held, after }) {
   const loyal = after.a + after.b + after.tampered + after.none;
   if (state === 'split') return t('table-split', { counts: versionCounts(after) });
-  if (state === 'open') return t(over ? 'table-end-open' : 'table-open', { left: after.none });
+  if (state === 'undecided') return t('table-end-open', { left: after.none });
+  if (state === 'open') return t('table-open', { left: after.none });
   return t('table-agreed', {
     version: versionMarkup(versionLetter(value)),
     count: loyal,
@@ -465,11 +466,10 @@ export function verdictSentence({ item, state, value, held, after }, over) {
 function verdicts({ t: tick, names, selection }, run) {
   const found = itemResults(run, tick);
   if (found.length === 0) return null;
-  const over = tick >= run.trace.header.ticks;
   const agreed = found.filter(({ state }) => state === 'agreed');
   const good = agreed.filter(({ value, item }) => value === item.record);
-  const open = over ? 0 : found.filter(({ state }) => state === 'open').length;
-  const sign = { agreed: '✓', split: '✗', open: over ? '✗' : '…' };
+  const open = found.filter(({ state }) => state === 'open').length;
+  const sign = { agreed: '✓', split: '✗', undecided: '✗', open: '…' };
   return html`<section class="part" data-verdicts><h3>${t('table-verdicts')}</h3>
     <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${t('table-verdicts')}>
@@ -483,10 +483,7 @@ function verdicts({ t: tick, names, selection }, run) {
         one.item,
       )}</button></th>
       <td>${coloredText(versionCounts(one.before))}</td>
-      <td class="verdict-words"><span class="verdict-${
-        one.state === 'open' && over ? 'split' : one.state
-      }" aria-hidden="true">${sign[one.state]}</span> ${coloredText(
-        verdictSentence(one, over),
-      )}</td></tr>`,
+      <td class="verdict-words"><span class="verdict-${one.state}"
+        aria-hidden="true">${sign[one.state]}</span> ${coloredText(verdictSentence(one))}</td></tr>`,
     )}</tbody></table></div></section>`;
 }

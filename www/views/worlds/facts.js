@@ -1,23 +1,25 @@
 // What is true of runs side by side: which of them break a property, and who cannot tell two apart.
 
+import { titleOfProperty } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { absent } from '../../trace/decode.js';
 import { literalOf, valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 
-/** @import { Capabilities } from '../../pkg/types.js' */
+/** @import { Header, Valid } from '../../pkg/types.js' */
 /** @import { LessonState } from '../../store/lesson-state.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /** Whether a run is drawn as a commander and two lieutenants, each of which may be a group.
- * @param {{ n: number, capabilities: Capabilities }} run its header or its preview
- * @param {number} groupSize */
-export const isTriangle = ({ n, capabilities }, groupSize) =>
-  n === 3 * groupSize && (capabilities.commander || capabilities.valid === 'order');
+ * @param {Header | Valid} run its header or its preview @param {number} groupSize */
+export function isTriangle(run, groupSize) {
+  const { problem } = 'settings' in run ? run.settings : run.values;
+  return run.n === 3 * groupSize && (run.capabilities.commander || problem === 'generals');
+}
 
-/** @param {Run} run @param {number} tick @returns {string | null} the property that is broken */
-export const violationIn = ({ index }, tick) =>
-  ['agreement', 'validity'].find((name) => index.verdict(tick, name).status === 'violated') ?? null;
+/** @param {Run} run @param {number} tick @returns {string | null} the first violated property */
+export const violationIn = ({ trace, index }, tick) =>
+  trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
 /** All that a node receives in a run: the values by round, phase and path. A literal stands for
  * itself, because it may have another name in another run.
@@ -53,8 +55,8 @@ export function hasSameInbox(here, there, node, tick) {
  * @param {LessonState} lesson @param {number} tick @param {boolean} hasEnded */
 export function narrateWorlds({ runs, attempts, guess }, tick, hasEnded) {
   const broken = runs.map((run, i) => {
-    const property = violationIn(run, tick);
-    return property !== null && t(`worlds-broken.${property}`, { world: i + 1 });
+    const name = violationIn(run, tick);
+    return name !== null && t('worlds-violated', { world: i + 1, property: titleOfProperty(name) });
   });
   const moment = t(hasEnded ? 'worlds-end' : 'worlds-moment');
   return {

@@ -3,14 +3,16 @@
 // the votes of the followed general or a table of votes under it.
 
 import { html, nothing } from 'lit';
-import { t } from '../../i18n/index.js';
+import { titleOfProperty } from '../../i18n/core.js';
+import { has, t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { coloredText } from '../../ui/values.js';
 import { defineView, paintCanvas } from '../../ui/view.js';
 import { decisionText, valueChip } from '../inbox.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
 import { hasRoundTable, sceneOf } from '../stage/scene.js';
-import { verdicts } from '../verdicts.js';
+import { definitionText, reasonText, verdicts } from '../verdicts.js';
 import { voteTable } from '../vote-tables.js';
 import { hasSameInbox, isTriangle, violationIn } from './facts.js';
 import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
@@ -40,18 +42,23 @@ function worldsOf({ lesson, t: now }) {
 /** @param {ShownWorld[]} worlds */
 const haveInboxes = (worlds) => worlds.every((one) => one.triangle);
 
-/** One verdict: validity if a loyal commander gives an order, and else agreement.
+/** One verdict: a violation, or validity if a loyal commander gives an order, or else the first.
  * @param {ShownWorld} world */
 function mainVerdict({ run, tick, triangle }) {
-  const { bad, commander, capabilities } = run.trace.header;
-  const isGenerals = triangle || commander !== null;
-  const isOrdered = (triangle || capabilities.relays) && !bad.includes(0);
-  const property = violationIn(run, tick) ?? (isOrdered ? 'validity' : 'agreement');
-  const { status } = run.index.verdict(tick, property);
-  if (status !== 'held' && status !== 'violated') return nothing;
-  return html`<p class="world-${status}">${icons.verdict[status]}
-    <span><b>${t(`worlds-${property}`, { status })}</b>
-    <span class="world-long">${t(`worlds-${property}.${isGenerals ? 'reason' : 'nodes'}`, { status })}</span></span></p>`;
+  const { header } = run.trace;
+  const isOrdered = (triangle || header.capabilities.relays) && !header.bad.includes(0);
+  const name = violationIn(run, tick) ?? (isOrdered ? 'validity' : header.properties[0]?.name);
+  const property = header.properties.find((one) => one.name === name);
+  const { verdict, violation } = run.index.verdict(tick, name);
+  if (!property || (verdict !== 'held' && !violation)) return nothing;
+  const own = `worlds-generals.${name}`;
+  const why =
+    (triangle || header.commander !== null) && has(own)
+      ? t(own, { verdict })
+      : coloredText(violation ? reasonText(header, violation) : definitionText(property));
+  return html`<p class="world-${verdict}">${icons.verdict[verdict]}
+    <span><b>${t('worlds-verdict', { name, property: titleOfProperty(name), verdict })}</b>
+    <span class="world-long">${why}</span></span></p>`;
 }
 
 /** @param {ShownWorld} world @param {number} node a lieutenant, or a group that acts as one */

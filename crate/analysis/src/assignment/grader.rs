@@ -2,7 +2,7 @@
 //! same on the page and in the command, on every machine.
 
 use super::AssignmentCase;
-use crate::check::{CheckReport, Checker, Shrinker};
+use crate::check::{CheckReport, CheckResult, Checker, Shrinker};
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
 
@@ -18,6 +18,8 @@ pub enum GradeResult {
     Passed,
     /// One does.
     Violated,
+    /// A property has an error in a run. Either side may have caused it.
+    PropertyError,
     /// The runs have used up the budget.
     TooSlow,
     /// The program cannot be read, or uses what the model forbids.
@@ -37,7 +39,7 @@ pub struct Grade {
     /// How many steps they took.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub steps: u64,
-    /// The result of the checker with its counterexample, if a property is violated.
+    /// The result of the checker with its counterexample, if a run has failed.
     pub report: Option<CheckReport>,
     /// Why the program is refused.
     pub errors: Vec<InputError>,
@@ -116,7 +118,11 @@ impl Grader {
             (Ok(checker), Some(shrinker)) => match checker.report(self.runs, Some(shrinker.case()))
             {
                 Ok(report) => {
-                    Grade { result: GradeResult::Violated, report: Some(report), ..tried(vec![]) }
+                    let result = match report.result {
+                        CheckResult::PropertyError => GradeResult::PropertyError,
+                        _ => GradeResult::Violated,
+                    };
+                    Grade { result, report: Some(report), ..tried(vec![]) }
                 }
                 Err(errors) => tried(errors),
             },

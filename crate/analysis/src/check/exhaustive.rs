@@ -14,7 +14,7 @@ mod transitions;
 use super::{CheckReport, CheckResult, Checker, Shrinker};
 use alphabet::{Alphabet, LIES_MAX};
 use bivouac_protocols::program::steps::{Refusal, Steps};
-use bivouac_protocols::protocol::violation::PropertyKind;
+use bivouac_protocols::protocol::monitor::Kind;
 use bivouac_scenario::InputError;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::network::Messengers;
@@ -157,10 +157,8 @@ pub struct ExhaustiveReport {
     pub variable: Option<String>,
     /// Whether there is a property of termination, and it was not judged.
     pub is_safety_only: bool,
-    /// The kinds of property that were judged.
-    pub properties: Vec<PropertyKind>,
-    /// The names of the program's own properties that were judged.
-    pub own_properties: Vec<String>,
+    /// The names of the properties that were judged, and `error`.
+    pub properties: Vec<String>,
     /// The values of which the inputs were chosen, as Python writes them.
     pub values: Vec<String>,
     /// The bound on rounds, if it has ended a run.
@@ -233,8 +231,8 @@ impl Exhaustive {
         let (base, model) = (&self.checker.base, self.checker.model());
         let refused = [
             (model.faults == FaultKind::Restart, "faults=restart"),
-            (model.signatures, "signatures=on"),
-            (model.problem == Some(ProblemKind::Log), "problem=log"),
+            (base.settings.word("signatures") == Some("on"), "signatures=on"),
+            (self.checker.problem() == Some(ProblemKind::Log), "problem=log"),
             (base.network.messengers == Some(Messengers::Own), "messengers=own"),
         ];
         if !self.checker.is_program() {
@@ -280,8 +278,7 @@ impl Exhaustive {
         }
         let mut all = vec![Vec::new()];
         for node in 0..base.n {
-            let is_lieutenant =
-                self.checker.model().problem == Some(ProblemKind::Generals) && node > 0;
+            let is_lieutenant = self.checker.problem() == Some(ProblemKind::Generals) && node > 0;
             let count = if is_lieutenant || byzantine.contains(&node) { 1 } else { base.values };
             let next = |start: &Vec<Value>| -> Vec<Vec<Value>> {
                 let values =
@@ -353,7 +350,11 @@ impl Exhaustive {
         }
         transitions.work = 0;
         system.judges_termination &= self.found.is_none() && self.unconfirmed[1] < UNCONFIRMED_MAX;
-        if let Some(path) = system.search(transitions)? {
+        let path = system.search(transitions);
+        if transitions.steps.keeps_history {
+            return Err(Reason::Uses { name: "global" }.into());
+        }
+        if let Some(path) = path? {
             let byzantine = &system.faults.byzantine;
             let found = replay::confirm(
                 &self.checker,
@@ -403,7 +404,11 @@ impl Exhaustive {
         };
         let faults = self.passes[index].0.clone();
         let inputs = self.all_inputs(&faults.byzantine)?;
-        let bounds = (self.checker.model().clone(), self.options, self.rounds(steps));
+        // In an election it also matters who has which input.
+        let merges_inputs =
+            self.options.merges_inputs && self.checker.problem() != Some(ProblemKind::Election);
+        let options = Options { merges_inputs, ..self.options };
+        let bounds = (self.checker.model().clone(), options, self.rounds(steps));
         let system =
             self.transitions.as_mut().map(|it| System::new(it, bounds, faults, alphabet, inputs));
         self.pass = (index, system);
@@ -468,26 +473,18 @@ impl Exhaustive {
     /// Says what holds, and within which bounds.
     fn describe(&self, transitions: &Transitions, own: &mut ExhaustiveReport) {
         let (steps, model) = (&transitions.steps, self.checker.model());
-        let [invariants, eventually] = steps.own_properties();
-        let has_decisions = model.problem != Some(ProblemKind::Custom);
-        let has_goal = has_decisions || !eventually.is_empty();
+        let properties = self.checker.base.properties();
+        let has_goal = properties.iter().any(|it| it.kind == Kind::Eventually);
         let obstacles = [
             (model.lossy, "unjudged_lossy"),
             (self.cuts.timers || self.cuts.rounds, "unjudged_cut"),
             (has_goal && !model.lossy && transitions.may_be_endless(), "unjudged_endless"),
         ];
         let obstacle = obstacles.into_iter().find(|it| it.0).map(|(_, code)| code);
-        let properties = [
-            (has_decisions, PropertyKind::Agreement),
-            (has_decisions, PropertyKind::Validity),
-            (true, PropertyKind::Integrity),
-            (true, PropertyKind::Error),
-            (has_decisions && obstacle.is_none(), PropertyKind::Termination),
-        ];
-        own.properties = properties.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        let judged =
+            properties.into_iter().filter(|it| it.kind == Kind::Always || obstacle.is_none());
+        own.properties = judged.map(|it| it.name.into()).chain(["error".into()]).collect();
         own.is_safety_only = has_goal && obstacle.is_some();
-        own.own_properties = invariants;
-        own.own_properties.extend(eventually.into_iter().filter(|_| obstacle.is_none()));
         own.values = steps.values().iter().map(ToString::to_string).collect();
         own.rounds = self.cuts.rounds.then(|| self.rounds(steps));
         own.timers = self.cuts.timers.then_some(self.options.timers);

@@ -4,8 +4,10 @@ use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
 use super::{Case, Checker, swarm};
 use bivouac_interpreter::Problem;
+use bivouac_protocols::program::grace;
+use bivouac_protocols::protocol::monitor::Name;
 use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::{PropertyKind, Violation};
+use bivouac_protocols::protocol::violation::{Reason, Violation};
 use bivouac_scenario::{Allowed, InputError, ParamValue};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -21,6 +23,8 @@ const CHANCE_RUNS: u32 = 20;
 pub enum CheckResult {
     /// A run violates a property.
     Violated,
+    /// A property in Python has an error in a run. That is no verdict on the program.
+    PropertyError,
     /// None of the runs does. That is no proof.
     NotFound,
     /// No run within the bounds of an exhaustive search does.
@@ -42,8 +46,9 @@ pub struct ModelReport {
     pub channels: Option<&'static str>,
     pub signatures: Option<&'static str>,
     pub problem: Option<&'static str>,
-    /// The properties of a built-in algorithm.
-    pub properties: Vec<&'static str>,
+    /// The names of the properties of its runs.
+    #[cfg_attr(feature = "types", ts(type = "Array<string>"))]
+    pub properties: Vec<Name>,
     pub deadline: Option<Tick>,
     /// The most rounds, if the algorithm has them.
     pub rounds: Option<u64>,
@@ -59,8 +64,8 @@ pub struct ModelReport {
 pub struct CheckReport {
     /// Whether a property is violated.
     pub result: CheckResult,
-    /// Which kind.
-    pub property: Option<PropertyKind>,
+    /// The name of that property; `error` for an error of the program.
+    pub property: Option<String>,
     /// How many runs were tried.
     pub runs: u32,
     /// The fault model.
@@ -100,15 +105,19 @@ impl Checker {
         let Some(case) = found else { return Ok(nothing) };
         let run = Run::of(self.scenario(case)?, Record::Everything).map_err(|error| vec![error])?;
         let run = run.finish();
-        let violation = run.report().violation.expect("a counterexample replays from its text");
-        if let Some(fault) = &violation.fault
-            && let Allowed::Fault { problem: Problem::NeedsModel { .. }, .. } = fault.error.allowed
+        let violation = run.judgement().failure().cloned();
+        let violation = violation.expect("a counterexample replays from its text");
+        if let Some(error) = &violation.error
+            && let Allowed::Fault { problem: Problem::NeedsModel { .. }, .. } = error.allowed
         {
-            return Err(vec![fault.error.clone()]);
+            return Err(vec![error.clone()]);
         }
         Ok(CheckReport {
-            result: CheckResult::Violated,
-            property: Some(violation.property),
+            result: match violation.reason {
+                Reason::PropertyError => CheckResult::PropertyError,
+                _ => CheckResult::Violated,
+            },
+            property: Some(violation.property.to_string()),
             faults: self.entries(case),
             scenario: Some(run.scenario().text()),
             story: story(&run, case, &violation),
@@ -128,7 +137,7 @@ impl Checker {
 
     fn model_report(&self, uses_chance: bool) -> ModelReport {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
-        let own = base.protocol.properties(base).iter().filter(|_| !is_program);
+        let deadline = self.program().and_then(|program| program.deadline);
         let inputs = base.settings.get("inputs").filter(|_| base.settings.has("inputs"));
         let inputs = inputs.map(|value| match value {
             ParamValue::Text(literals) => literals,
@@ -144,10 +153,10 @@ impl Checker {
             channels: base.settings.word("channels"),
             signatures: base.settings.word("signatures"),
             problem: base.settings.word("problem"),
-            properties: own.map(|(verdict, _, name)| name.unwrap_or(verdict)).collect(),
-            deadline: is_program.then_some(model.deadline),
+            properties: base.properties().into_iter().map(|it| it.name).collect(),
+            deadline,
             rounds: base.settings.int("rounds").filter(|_| !is_program || self.scale.has_rounds),
-            grace: is_program.then(|| model.grace()),
+            grace: deadline.map(grace),
             uses_chance,
         }
     }

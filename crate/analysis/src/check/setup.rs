@@ -1,18 +1,18 @@
 //! Reads what is to be checked, and measures how long the algorithm takes.
 
 use super::{Case, Checker, swarm};
-use bivouac_protocols::program::ProgramConfig;
+use bivouac_protocols::program::{End, ProgramConfig, USUAL_DELAYS};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::scenario::scenario;
-use bivouac_protocols::protocol::violation::PropertyKind;
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
-use bivouac_scenario::model::with_first_line;
+use bivouac_scenario::model::{Model, with_first_line};
 use bivouac_scenario::schedule::TICKS_MAX;
 use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
+use std::sync::Arc;
 
 /// The keys that set faults.
 const FAULT_KEYS: [&str; 10] =
@@ -83,9 +83,36 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     }
 }
 
+/// Sets what the runs of a program need beside faults: a deadline, and the client of a log.
+fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Errors> {
+    let program: &ProgramConfig = given.config();
+    if program.end == End::Agreed {
+        return refuse(settings, "end", Allowed::Nothing);
+    }
+    if settings.word("timing") == Some("async")
+        && (program.has_rounds() || program.detects_silence())
+    {
+        return refuse(settings, "timing", Allowed::Synchronous);
+    }
+    settings.forget("timeout");
+    settings.forget("requests");
+    if settings.word("problem") == Some("log") {
+        settings.put("requests", ParamValue::Word("on"));
+    }
+    if program.signatures.is_none() {
+        settings.put("signatures", ParamValue::Word("off"));
+    }
+    let deadline = program.deadline.unwrap_or(USUAL_DELAYS * given.network.delay);
+    settings.put("deadline", ParamValue::Int(deadline));
+    Ok(())
+}
+
 /// The scenario without faults, in which all is fixed that must not differ between runs.
 fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
+    if given.capabilities().editable {
+        prepare_program(&mut settings, given)?;
+    }
     let random_count = settings.word("t").map(|_| "t");
     if let Some(key) = FAULT_KEYS.into_iter().find(|key| settings.has(key)).or(random_count) {
         return refuse(&settings, key, Allowed::Unchosen);
@@ -94,8 +121,11 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
         return refuse(&settings, "then", Allowed::Nothing);
     }
     let is_election = settings.word("problem") == Some("election") && given.domain.is_none();
-    let defaults = given.protocol.default_model(given).iter().chain(&[("order", "random")]);
-    let defaults = defaults.map(|&(key, word)| (key, ParamValue::Word(word)));
+    let usual = ["faults", "timing"].into_iter().filter_map(|key| {
+        let param = given.settings.params().find(|param| param.key == key)?;
+        Some((key, param.kind.read(key, &given.derived(key)?).ok()?))
+    });
+    let defaults = usual.chain([("order", ParamValue::Word("random"))]);
     let inputs = is_election.then(|| ("inputs", ParamValue::Text("shuffled".into())));
     let graph = (given.graph != Graph::Complete).then_some(ParamValue::Int(given.topo_seed));
     for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("topo_seed", seed))) {
@@ -136,14 +166,18 @@ impl Checker {
             return Err(vec![error]);
         }
         let (scale, vocabulary, steps) = Default::default();
-        let mut checker = Self { base, strategies, scale, vocabulary, steps };
+        let Some(model) = Model::of(&base.settings).map(Arc::new) else {
+            return refuse(&base.settings, "faults", Allowed::Model);
+        };
+        let mut checker = Self { base, model, strategies, scale, vocabulary, steps };
         let first = checker.sample(0, None);
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
         }
         let sets_deadline = checker.is_program() && !given.settings.has("deadline");
         if sets_deadline {
-            let generous = checker.model().deadline.max(400 * first.engine().longest_timer());
+            let usual = USUAL_DELAYS * checker.base.network.delay;
+            let generous = usual.max(400 * first.engine().longest_timer());
             checker.set_deadline(generous)?;
         }
         checker.scale = checker.measure(first.engine().announces_rounds());
@@ -168,7 +202,10 @@ impl Checker {
         let schedule = Vec::from_iter(crashed.map(|it| ScheduleEntry::At(0, Action::Crash(it))));
         let case = Case { schedule, ..swarm::without_faults(self, run) };
         let mut run = self.start(&case, self.is_program().then(|| self.vocabulary.listener())).0;
-        while !(run.advance(1) || (self.is_program() && run.terminated().is_some())) {}
+        while !(run.advance(1)
+            || run.has_failed()
+            || (self.is_program() && run.terminated().is_some()))
+        {}
         run
     }
 
@@ -176,13 +213,12 @@ impl Checker {
         let (mut times, mut terminates) = (Vec::new(), false);
         for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
             let engine = run.engine();
-            let at_rest = engine.is_open().then(|| engine.now());
+            let at_rest = (engine.is_open() && !run.has_failed()).then(|| engine.now());
             terminates |= run.terminated().is_some();
             // One tick more lets the longest timer fire after termination, too.
             times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
             // A run that uses up its steps takes seconds. The search will report the error.
-            let violation = self.is_program().then(|| run.violation(&self.base)).flatten();
-            if violation.is_some_and(|it| it.property == PropertyKind::Error) {
+            if run.has_failed() && run.judge(&self.base).error.is_some() {
                 terminates = false;
                 break;
             }

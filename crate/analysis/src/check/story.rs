@@ -2,8 +2,9 @@
 //! are codes with parameters.
 
 use super::Case;
+use bivouac_protocols::om;
 use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::{PropertyKind, Violation};
+use bivouac_protocols::protocol::violation::{Reason, Violation};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
 use bivouac_sim::trace::{EventKind, NONE};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Tick, Value};
@@ -40,7 +41,7 @@ pub struct StoryStep {
 
 pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> Vec<StoryStep> {
     let scenario = run.scenario();
-    let order = scenario.protocol.command(scenario).map(|command| command.order);
+    let order = om::config(scenario).map(|om| om.order);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
     let step = |code, node, value| StoryStep { code, node, value, ..StoryStep::default() };
@@ -68,19 +69,19 @@ fn evidence(run: &Run, violation: &Violation) -> Vec<StoryStep> {
     let (trace, rows) = (run.trace(), run.trace().rows());
     let decisions = trace.rows_of(&[EventKind::DECIDE]).map(|(_, row)| row);
     let mut decisions = decisions.filter(|&row| rows.time.at(row) <= violation.t);
-    if violation.property == PropertyKind::Termination {
+    if violation.is_liveness() {
         // If nodes block, it matters whether another one has decided.
         let first = decisions.find(|&row| run.scenario().is_honest(rows.node[row]));
         return Vec::from_iter(first.map(|row| of_decision(run, row)));
     }
     let shows_it = |row: &usize| violation.nodes.contains(&rows.node[*row]);
-    let by_decisions = matches!(
-        violation.property,
-        PropertyKind::Agreement | PropertyKind::Validity | PropertyKind::Integrity
-    ) && violation.entries.is_empty();
+    let by_decisions = !matches!(
+        violation.reason,
+        Reason::Unrequested | Reason::LogsDiffer | Reason::Removed | Reason::Error
+    );
     let decisions: Vec<usize> =
         decisions.filter(|it| by_decisions && shows_it(it)).take(2).collect();
-    // The run of a program ends with the handler that violates the property.
+    // The counterexample of a program ends at the tick that violates the property.
     let last = trace.rows_of(&[EventKind::ARRIVE, EventKind::REQUEST]).map(|(_, row)| row).last();
     let last = last.filter(|row| {
         let is_its_node = violation.nodes.last().is_none_or(|&node| node == rows.node[*row]);

@@ -6,7 +6,7 @@ use super::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::Content;
 use bivouac_protocols::protocol::Speed;
-use bivouac_protocols::protocol::violation::SourceFactory;
+use bivouac_protocols::protocol::scenario::SourceFactory;
 use bivouac_scenario::model::{FaultKind, Model, ProblemKind};
 use bivouac_scenario::schedule::TICKS_MAX;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
@@ -70,7 +70,7 @@ pub(super) fn without_faults(checker: &Checker, run: u32) -> Case {
         vec![value; given.len()]
     } else if random.chance(20) {
         vec![random.one_of(&values); given.len()]
-    } else if checker.model().problem == Some(ProblemKind::Commit) && random.chance(50) {
+    } else if checker.problem() == Some(ProblemKind::Commit) && random.chance(50) {
         // With any other inputs there is only one valid decision.
         vec![values[0]; given.len()]
     } else {
@@ -119,7 +119,7 @@ pub(super) fn draw(checker: &Checker, run: u32) -> (Case, SourceFactory) {
             swarm.up_from.remove(&node);
             case.schedule.push(ScheduleEntry::At(0, Action::Crash(node)));
         }
-    } else if model.problem == Some(ProblemKind::Custom) && random.chance(30) {
+    } else if checker.problem() == Some(ProblemKind::Custom) && random.chance(30) {
         // A property such as "there is a leader" must also survive a crash when all is quiet.
         swarm.up_from.clear();
         let crash = |node| ScheduleEntry::At(random.below(swarm.stable), Action::Crash(node));

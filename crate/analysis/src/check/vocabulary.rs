@@ -3,7 +3,7 @@
 
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::Content;
-use bivouac_protocols::protocol::violation::SourceFactory;
+use bivouac_protocols::protocol::scenario::SourceFactory;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::{NodeId, Tick};

@@ -1,9 +1,11 @@
 //! Facts about one run, and how often they hold in many runs.
 
-use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question, properties};
+use super::expected::Answers;
+use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question};
 use crate::sweep::Grid;
+use bivouac_protocols::MEASURES;
 use bivouac_protocols::payments::formulas::formula;
-use bivouac_protocols::protocol::properties::{Agreement, Termination, Validity};
+use bivouac_protocols::protocol::monitor::Verdict;
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::run_result::RunResult;
 use bivouac_protocols::protocol::{Scenario, rounding};
@@ -13,29 +15,41 @@ use bivouac_sim::trace::Record;
 /// The most runs that one question may take.
 const RUNS_MAX: u64 = 2000;
 
-/// A fact about the run of a text: a verdict, `rounds`, `messages` or a measure.
+/// A fact about the run of a text: a property's verdict, `rounds`, `messages` or a measure.
 pub(super) fn of_run(name: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let scenario = Scenario::parse(text)?;
     if let Some(error) = refusal(&scenario, Record::Sums) {
         return Err(vec![error]);
     }
-    let found = fact_of(&scenario, name).map_err(|error| vec![error])?;
-    Ok(QuestionAnswer::new(found.ok_or_else(|| unknown(&scenario, name))?, text))
+    let result = RunResult::of(scenario).expect("the run is not refused");
+    Ok(QuestionAnswer::new(fact(&result, name).ok_or_else(|| unknown(&result, name))?, text))
 }
 
 /// `None` if the run has no such fact.
-fn fact_of(scenario: &Scenario, name: &str) -> Result<Option<String>, InputError> {
-    let status = properties::status(scenario, name)?.map(String::from);
-    Ok(status.or_else(|| fact(&RunResult::of(scenario.clone())?, name)))
+fn fact(result: &RunResult, name: &str) -> Option<String> {
+    let has_error = result.error.is_some();
+    if let Some(verdict) = result.verdict.get(name) {
+        let is_known = !has_error || verdict == Verdict::Violated;
+        return Some(if is_known { verdict.name() } else { ERROR }.into());
+    }
+    let number = match name {
+        "rounds" => Some(result.rounds.into()),
+        "messages" => Some(result.sent),
+        _ if MEASURES.iter().any(|it| it.name == name) => result.measures.get(name).copied(),
+        _ => return None,
+    };
+    if has_error { Some(ERROR.into()) } else { number.map(|it: u64| it.to_string()) }
 }
 
-/// The error that lists all that can be asked about this scenario.
-fn unknown(scenario: &Scenario, got: &str) -> Vec<InputError> {
-    let measures = RunResult::of(scenario.clone()).map(|it| it.measures).unwrap_or_default();
-    let own = properties::names(scenario).into_iter().filter(|it| !SUBJECTS.contains(&&**it));
-    let subjects = SUBJECTS.iter().copied().map(String::from);
-    let values = subjects.chain(own).chain(measures.into_keys().map(String::from)).collect();
-    vec![InputError::value("question", got, Allowed::OneOf { values })]
+/// The error that lists all that can be asked about this run.
+fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
+    let properties = result.verdict.0.iter().map(|(name, _)| &**name);
+    let names = properties.chain(SUBJECTS.iter().copied()).chain(result.measures.keys().copied());
+    vec![InputError::value(
+        "question",
+        got,
+        Allowed::OneOf { values: names.map(String::from).collect() },
+    )]
 }
 
 /// In how many of 100 runs a fact is as given: `200 runs where agreement=held`. The run that is
@@ -45,12 +59,13 @@ pub(super) fn percent(question: &str, text: &str) -> Result<QuestionAnswer, Vec<
         question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
     let mut runs = RunSet::of("percent", name, runs, text)?;
-    runs.marked = Some(expected.into());
+    let expected = Answers::of(name, &Scenario::parse(text)?).exactly(expected)?;
     // The mean of a measure is the share of the runs with 1 if it is never more than 1.
     runs.formula = runs.formula.filter(|formula| formula.name == "rosenfeld" && expected == "1");
-    let count = runs.values.iter().filter(|value| *value == expected).count();
+    let count = runs.values.iter().filter(|value| **value == expected).count();
     let percent = rounding::scaled(count as u64, runs.values.len() as u64, 100);
-    let shown = runs.values.iter().position(|value| value == expected);
+    let shown = runs.values.iter().position(|value| *value == expected);
+    runs.marked = Some(expected);
     Ok(runs.into_answer(percent, shown.unwrap_or(0)))
 }
 
@@ -72,7 +87,7 @@ pub(super) fn mean(question: &str, text: &str) -> Result<QuestionAnswer, Vec<Inp
     Ok(runs.into_answer(mean, shown.unwrap_or(0)))
 }
 
-/// Some runs and a number of each, 0 where a program failed: `rounds in 500 runs`.
+/// Some runs and a number of each, 0 where there is an error: `rounds in 500 runs`.
 fn numbers(
     statistic: &'static str,
     question: &str,
@@ -104,7 +119,7 @@ impl RunSet {
         let (seeds, values): (Vec<_>, Vec<_>) = indices
             .zip(scenarios)
             .filter_map(|(index, scenario)| {
-                Some((grid.seed(cell, index).to_string(), fact_of(&scenario?, name).ok()??))
+                Some((grid.seed(cell, index).to_string(), fact(&RunResult::of(scenario?)?, name)?))
             })
             .unzip();
         if values.is_empty() {
@@ -125,7 +140,7 @@ impl RunSet {
         self.values.iter().position(is_wanted).map(|index| self.run(index))
     }
 
-    /// The answer with the run that shows it, unless a program failed in one of the runs.
+    /// The answer with the run that shows it, unless the fact of one of the runs is `error`.
     fn into_answer(self, answer: u64, shown: usize) -> QuestionAnswer {
         if let Some(failed) = self.values.iter().position(|value| value == ERROR) {
             return QuestionAnswer::new(ERROR, &self.run(failed));
@@ -133,27 +148,4 @@ impl RunSet {
         let scenario = Some(self.run(shown));
         QuestionAnswer { answer: answer.to_string(), scenario, runs: vec![self] }
     }
-}
-
-fn fact(result: &RunResult, name: &str) -> Option<String> {
-    let Ok(verdict) = result.verdict else { return Some(ERROR.into()) };
-    Some(match name {
-        "agreement" => match verdict.agreement {
-            Agreement::Held => "held".into(),
-            Agreement::Violated => "violated".into(),
-            Agreement::Undecided => "undecided".into(),
-        },
-        "validity" => match verdict.validity {
-            Validity::Held => "held".into(),
-            Validity::Violated => "violated".into(),
-            Validity::Vacuous => "vacuous".into(),
-        },
-        "termination" => match verdict.termination {
-            Termination::Reached => "held".into(),
-            Termination::Capped => "violated".into(),
-        },
-        "rounds" => result.rounds.to_string(),
-        "messages" => result.sent.to_string(),
-        _ => result.measures.get(name)?.to_string(),
-    })
 }

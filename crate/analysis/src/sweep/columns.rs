@@ -1,7 +1,6 @@
 //! The table of a sweep as CSV. The values come from `table`.
 
 use super::grid::Grid;
-use super::sums::verdicts;
 use super::table::{Row, Share, Summary};
 use bivouac_protocols::MEASURES;
 use bivouac_protocols::protocol::rounding;
@@ -12,7 +11,7 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug)]
 pub struct Columns<'a> {
     keys: Vec<&'a str>,
-    verdicts: BTreeSet<&'a str>,
+    shares: Vec<String>,
     /// Rounds and messages.
     lengths: Vec<&'a str>,
     measures: BTreeSet<&'a str>,
@@ -21,37 +20,39 @@ pub struct Columns<'a> {
 /// How long a run took.
 const LENGTHS: [&str; 2] = ["rounds", "messages"];
 
-/// The names by which columns can be chosen.
-pub fn column_names() -> impl Iterator<Item = &'static str> {
-    let measures = MEASURES.iter().map(|measure| measure.name);
-    verdicts().chain(LENGTHS).chain(measures)
-}
-
 /// The columns of a share, by the ends of their names.
 const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
 /// The columns of a distribution, by the ends of their names.
 const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
-    /// The columns that these rows of a grid need.
+    /// Whether [`only`](Self::only) can choose columns of this grid by this name: that of a share
+    /// of one of its properties, `rounds`, `messages` or a measure.
+    pub fn has(grid: &Grid, name: &str) -> bool {
+        LENGTHS.contains(&name)
+            || MEASURES.iter().any(|measure| measure.name == name)
+            || grid.properties().flat_map(Share::names).any(|share| share == name)
+    }
+
+    /// The columns of all properties of a grid, and of the measures that these rows have.
     pub fn of(grid: &'a Grid, rows: &'a [Row]) -> Self {
         let first = grid.cells().first();
         let keys = first.map(|cell| cell.values.iter().map(|(key, _)| key.as_str()).collect());
         Self {
             keys: keys.unwrap_or_default(),
-            verdicts: rows.iter().flat_map(|row| row.verdicts.keys().map(String::as_str)).collect(),
+            shares: grid.properties().flat_map(Share::names).collect(),
             lengths: LENGTHS.to_vec(),
             measures: rows.iter().flat_map(|row| row.measures.keys().map(String::as_str)).collect(),
         }
     }
 
-    /// Only the columns with these names, see [`column_names`].
+    /// Only the columns with these names.
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
         Self {
             keys: self.keys,
-            verdicts: verdicts().filter(chosen).collect(),
+            shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: LENGTHS.into_iter().filter(chosen).collect(),
             measures: MEASURES.iter().map(|measure| measure.name).filter(chosen).collect(),
         }
@@ -62,10 +63,15 @@ impl<'a> Columns<'a> {
         &self.keys
     }
 
+    /// The names of the shares.
+    pub fn shares(&self) -> &[String] {
+        &self.shares
+    }
+
     fn names(&self) -> Vec<String> {
         let first = self.keys.iter().chain(&["runs", "refused", "errors"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
-        for name in &self.verdicts {
+        for name in &self.shares {
             names.extend(SHARE.map(|end| format!("{name}{end}")));
         }
         for name in self.lengths.iter().chain(&self.measures) {
@@ -77,7 +83,7 @@ impl<'a> Columns<'a> {
     fn fields(&self, row: &Row) -> Vec<String> {
         let mut fields: Vec<String> = self.keys.iter().map(|&key| quoted(&row.cell[key])).collect();
         fields.extend([row.runs, row.refused, row.errors].map(|count| count.to_string()));
-        for name in &self.verdicts {
+        for name in &self.shares {
             let Share { count, of, share, low, high } = row.share(name);
             fields.extend([count.to_string(), of.to_string()]);
             fields.extend([share, low, high].map(|number| real((of > 0).then_some(number))));

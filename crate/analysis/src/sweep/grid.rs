@@ -1,7 +1,8 @@
 //! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
 
 use bivouac_protocols::protocol::Scenario;
-use bivouac_scenario::{Allowed, InputError, ParamType};
+use bivouac_protocols::protocol::monitor::Name;
+use bivouac_scenario::{Allowed, InputError, ParamType, Source};
 use bivouac_sim::rng::{Purpose, draw};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -33,9 +34,16 @@ pub struct Cell {
     pub values: Vec<(String, String)>,
     /// The scenario, still without the run's own seed.
     text: String,
-    /// The scenario's seed, from which those of the runs derive. It is read when it is first
-    /// needed, because a grid may have a million cells.
-    seed: OnceLock<u64>,
+    /// It is read when it is first needed, because a grid may have a million cells.
+    known: OnceLock<Known>,
+}
+
+/// What all runs of a cell have in common.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Known {
+    /// The scenario's seed, from which those of the runs derive.
+    seed: u64,
+    properties: Vec<Name>,
 }
 
 /// A piece of work: some seeds of one cell.
@@ -123,6 +131,13 @@ impl Grid {
         pairs.filter_map(|pair| pair.strip_prefix("alg=")).collect()
     }
 
+    /// The names of the properties of its cells, each once, in the order of their lists.
+    pub fn properties(&self) -> impl Iterator<Item = &str> {
+        let mut seen = BTreeSet::new();
+        let all = self.cells.iter().flat_map(|cell| &self.known(cell).properties);
+        all.map(|name| &**name).filter(move |name| seen.insert(*name))
+    }
+
     /// All the work, in order.
     pub fn blocks(&self) -> impl Iterator<Item = Block> + '_ {
         (0..self.block_count()).map(|number| self.block(number))
@@ -150,7 +165,6 @@ impl Grid {
     ) -> impl Iterator<Item = Option<Scenario>> {
         let cell = &self.cells[cell];
         let model = self.read(cell);
-        cell.seed_as(|| model.as_ref().map(|model| model.seed));
         seeds.map(move |index| {
             let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
             again.or_else(|| Scenario::parse(&self.text(cell, index)).ok())
@@ -164,13 +178,30 @@ impl Grid {
 
     /// The seed of a cell's run with this number.
     pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
-        let seed = cell.seed_as(|| self.read(cell).map(|scenario| scenario.seed));
-        draw(seed, Purpose::SWEEP, &[index])
+        draw(self.known(cell).seed, Purpose::SWEEP, &[index])
     }
 
-    /// The scenario of a cell with its own seed, if it is valid.
+    fn known<'a>(&self, cell: &'a Cell) -> &'a Known {
+        if cell.known.get().is_none() {
+            self.read(cell);
+        }
+        cell.known.get().expect("the cell was read")
+    }
+
+    /// The scenario of a cell with its own seed, if it is valid. One that is not has properties
+    /// too, because it may be valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        Scenario::parse(&pairs(&self.scenario, &cell.values).join("&")).ok()
+        let reading = Scenario::read(&pairs(&self.scenario, &cell.values).join("&"), Source::File);
+        let is_valid = reading.errors.is_empty();
+        cell.known.get_or_init(|| {
+            let scenario = reading.scenario.as_ref();
+            let properties = scenario.map(Scenario::properties).unwrap_or_default();
+            Known {
+                seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
+                properties: properties.into_iter().map(|it| it.name).collect(),
+            }
+        });
+        reading.scenario.filter(|_| is_valid)
     }
 }
 
@@ -178,12 +209,7 @@ impl Cell {
     fn new(scenario: &str, values: Vec<(String, String)>) -> Self {
         let mut pairs = pairs(scenario, &values);
         pairs.retain(|pair| !pair.starts_with("seed="));
-        Self { values, text: pairs.join("&"), seed: OnceLock::new() }
-    }
-
-    /// Its scenario's seed. `read` is called only the first time.
-    fn seed_as(&self, read: impl FnOnce() -> Option<u64>) -> u64 {
-        *self.seed.get_or_init(|| read().unwrap_or(1))
+        Self { values, text: pairs.join("&"), known: OnceLock::new() }
     }
 
     /// The scenario of the cell, without the seeds of its runs.
@@ -334,7 +360,7 @@ mod tests {
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
             let grid = Grid::new(text, &axes, 3).expect("a grid");
-            assert!(grid.cells().iter().all(|cell| cell.seed.get().is_none()), "read in advance");
+            assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
             for (index, cell) in grid.cells().iter().enumerate() {
                 let (whole, plain) = pair_by_pair(&unpacked_text(text), &cell.values);
                 let seed = Scenario::parse(&whole).map_or(1, |scenario| scenario.seed);

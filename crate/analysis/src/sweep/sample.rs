@@ -3,14 +3,13 @@
 
 use super::grid::{Block, Grid};
 use super::results;
-use super::sums::{Histogram, Sums};
-use super::table::{self, Share};
+use super::sums::{ByVerdict, Histogram, Sums, entry, numbers};
+use super::table::{self, SHARED, Share};
 use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::properties::conditions_hold;
+use bivouac_protocols::protocol::conditions::conditions_hold;
 use bivouac_protocols::protocol::run_result::RunResult;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
 use std::ops::Range;
 
 /// The most bars of a histogram.
@@ -23,10 +22,10 @@ pub struct Sample {
     firsts: Firsts,
 }
 
-/// The number of the first run with each verdict, and with each value of a measure.
+/// The number of the first run with each verdict of a property, and with each value of a measure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Firsts {
-    verdicts: BTreeMap<String, u64>,
+    verdicts: BTreeMap<String, ByVerdict<Option<u64>>>,
     values: BTreeMap<String, BTreeMap<u64, u64>>,
 }
 
@@ -42,15 +41,15 @@ pub struct Outcome {
     /// How many runs were not possible: the scenario is not valid, or too large.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub refused: u64,
-    /// In how many of the runs the program failed. These have no verdict.
+    /// In how many of the runs the program or a property had an error.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub errors: u64,
-    /// Whether the conditions hold under which the algorithm keeps its promise; `None` where none
+    /// Whether the conditions hold under which the algorithm has its properties; `None` where none
     /// is known.
     pub bound: Option<bool>,
-    /// How many runs had each verdict.
+    /// The shares that are not 0: `NAME_held`, `NAME_violated` and `NAME_open` for each property.
     pub verdicts: BTreeMap<String, Share>,
-    /// The seed of the first run with each verdict, and with an `error`, as text.
+    /// The seed of the first run of each share, and with an `error`, as text.
     pub seeds: BTreeMap<String, String>,
     /// The distributions of the rounds, the messages and each further measure.
     pub distributions: BTreeMap<String, Distribution>,
@@ -104,8 +103,13 @@ pub fn sample(scenario: &str, seeds: Range<u64>) -> Sample {
     let grid = cell_of(scenario);
     let block = Block { cell: 0, seeds };
     let results = results(&grid, &block);
-    let runs = block.seeds.zip(&results);
-    runs.fold(Sample::default(), |sample, (index, one)| sample.with(index, one.as_ref()))
+    let mut firsts = Firsts::default();
+    for (index, result) in block.seeds.clone().zip(&results) {
+        if let Some(result) = result {
+            firsts.note(index, result);
+        }
+    }
+    Sample { sums: Sums::of(block.seeds.start, &results), firsts }
 }
 
 /// A grid of one cell. It has a seed for every number, however many runs there are.
@@ -123,26 +127,25 @@ pub fn outcome(scenario: &str, samples: &[Sample]) -> Outcome {
     let grid = cell_of(scenario);
     let cell = &grid.cells()[0];
     let seed = |index: u64| grid.seed(cell, index).to_string();
-    let share = |name: &String| (name.clone(), Share::of(name, &sums));
     let measures = sums.measures.iter().map(|(name, histogram)| (name.as_str(), histogram));
     let fixed = [("rounds", &sums.rounds), ("messages", &sums.messages)];
     let summary = |(name, histogram): (&str, &Histogram)| {
-        let firsts = firsts.values.get(name)?;
-        Some((
-            name.to_string(),
-            Distribution::of(histogram, |value| firsts.get(&value).copied(), seed),
-        ))
+        let first = |value| firsts.values.get(name)?.get(&value).copied();
+        (name.to_string(), Distribution::of(histogram, first, seed))
     };
-    let seeds = firsts.verdicts.iter().map(|(name, &first)| (name.clone(), seed(first)));
+    let of_shares = firsts.verdicts.iter().flat_map(|(property, firsts)| {
+        Share::names(property).into_iter().zip(SHARED.map(|verdict| firsts[verdict as usize]))
+    });
+    let seeds = of_shares.chain([("error".into(), sums.first_error)]);
     Outcome {
         scenario: cell.text().into(),
         runs: sums.runs,
         refused: sums.refused,
         errors: sums.errors,
         bound: bound(cell.text()),
-        verdicts: sums.verdicts.keys().map(share).collect(),
-        seeds: seeds.chain(sums.first_error.map(|first| ("error".into(), seed(first)))).collect(),
-        distributions: fixed.into_iter().chain(measures).filter_map(summary).collect(),
+        verdicts: Share::all(&sums),
+        seeds: seeds.filter_map(|(name, first)| Some((name, seed(first?)))).collect(),
+        distributions: fixed.into_iter().chain(measures).map(summary).collect(),
     }
 }
 
@@ -152,46 +155,32 @@ fn bound(text: &str) -> Option<bool> {
 }
 
 impl Sample {
-    fn with(mut self, index: u64, results: Option<&RunResult>) -> Self {
-        let mut one = Sums::default();
-        one.add(index, results);
-        self.firsts.note(index, &one);
-        self.sums.merge(&one);
-        self
-    }
-
     fn merge(&mut self, other: &Self) {
         self.sums.merge(&other.sums);
-        for (name, &first) in &other.firsts.verdicts {
-            least(self.firsts.verdicts.entry(name.clone()), first);
+        for (name, firsts) in &other.firsts.verdicts {
+            for (mine, &first) in entry(&mut self.firsts.verdicts, name).iter_mut().zip(firsts) {
+                *mine = mine.iter().copied().chain(first).min();
+            }
         }
         for (name, values) in &other.firsts.values {
-            let mine = self.firsts.values.entry(name.clone()).or_default();
+            let mine = entry(&mut self.firsts.values, name);
             for (&value, &first) in values {
-                least(mine.entry(value), first);
+                mine.entry(value).and_modify(|mine| *mine = first.min(*mine)).or_insert(first);
             }
         }
     }
 }
 
 impl Firsts {
-    fn note(&mut self, index: u64, one: &Sums) {
-        for name in one.verdicts.keys() {
-            least(self.verdicts.entry(name.clone()), index);
+    /// Notes a run. Runs come in the order of their numbers.
+    fn note(&mut self, index: u64, result: &RunResult) {
+        for (name, verdict) in &result.verdict.0 {
+            entry(&mut self.verdicts, name)[*verdict as usize].get_or_insert(index);
         }
-        let measures = one.measures.iter().map(|(name, histogram)| (name.as_str(), histogram));
-        let fixed = [("rounds", &one.rounds), ("messages", &one.messages)];
-        for (name, histogram) in fixed.into_iter().chain(measures) {
-            let firsts = self.values.entry(name.into()).or_default();
-            for &value in histogram.keys() {
-                least(firsts.entry(value), index);
-            }
+        for (name, value) in numbers(result) {
+            entry(&mut self.values, name).entry(value).or_insert(index);
         }
     }
-}
-
-fn least<K: Ord>(entry: Entry<'_, K, u64>, index: u64) {
-    entry.and_modify(|first| *first = index.min(*first)).or_insert(index);
 }
 
 impl Distribution {

@@ -1,12 +1,15 @@
 //! The sums of some runs of one cell. They are whole numbers, so they do not depend on the order.
 
-use bivouac_protocols::protocol::properties::{Agreement, Termination, Validity};
+use bivouac_protocols::protocol::monitor::Verdict;
 use bivouac_protocols::protocol::run_result::RunResult;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// How often each whole number occurred.
 pub(crate) type Histogram = BTreeMap<u64, u64>;
+
+/// Something for each verdict, in the order of [`Verdict::ALL`].
+pub(crate) type ByVerdict<T> = [T; Verdict::ALL.len()];
 
 /// The sums of some runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,47 +18,19 @@ pub struct Sums {
     pub runs: u64,
     /// How many runs were not possible: the scenario is not valid, or too large.
     pub refused: u64,
-    /// In how many of the runs the program failed. These have no verdicts and no measures.
+    /// In how many of the runs the program or a property had an error. These have verdicts, but no
+    /// rounds, messages or measures.
     pub errors: u64,
     /// The number of the first of them.
     pub first_error: Option<u64>,
-    /// How many runs had each verdict, by name.
-    pub verdicts: BTreeMap<String, u64>,
-    /// The rounds of those that terminated.
+    /// For each property, how many runs had each verdict.
+    pub verdicts: BTreeMap<String, ByVerdict<u64>>,
+    /// The rounds of those in which no eventually-property is violated or open.
     pub rounds: Histogram,
     /// The messages sent.
     pub messages: Histogram,
     /// Each measure of those that have it.
     pub measures: BTreeMap<String, Histogram>,
-}
-
-/// The names of the verdicts on agreement and validity: for the run, and for generals by each rule.
-const OF_ALL: [&str; 6] =
-    ["agreed", "disagreed", "undecided", "valid", "invalid", "agreed_but_wrong"];
-const OF_FLAT: [&str; 6] = [
-    "flat_agreed",
-    "flat_disagreed",
-    "flat_undecided",
-    "flat_valid",
-    "flat_invalid",
-    "flat_agreed_but_wrong",
-];
-const OF_RECURSIVE: [&str; 6] = [
-    "recursive_agreed",
-    "recursive_disagreed",
-    "recursive_undecided",
-    "recursive_valid",
-    "recursive_invalid",
-    "recursive_agreed_but_wrong",
-];
-
-const OF_THE_END: [&str; 2] = ["terminated", "capped"];
-const OF_PLANS: [&str; 3] = ["plan_attack", "plan_retreat", "plan_none"];
-
-/// The names of all verdicts.
-pub fn verdicts() -> impl Iterator<Item = &'static str> {
-    let by_rule = [OF_ALL, OF_FLAT, OF_RECURSIVE].into_iter().flatten();
-    by_rule.chain(OF_THE_END).chain(OF_PLANS)
 }
 
 impl Sums {
@@ -69,60 +44,27 @@ impl Sums {
     }
 
     /// Adds the run with this number; `None` stands for one that was not possible.
-    pub(super) fn add(&mut self, index: u64, results: Option<&RunResult>) {
-        let Some(results) = results else {
+    fn add(&mut self, index: u64, result: Option<&RunResult>) {
+        let Some(result) = result else {
             self.refused += 1;
             return;
         };
         self.runs += 1;
-        let Ok(verdict) = results.verdict else {
+        for (name, verdict) in &result.verdict.0 {
+            entry(&mut self.verdicts, name)[*verdict as usize] += 1;
+        }
+        if result.error.is_some() {
             self.errors += 1;
             self.first_error.get_or_insert(index);
-            return;
-        };
-        self.judge(OF_ALL, (verdict.agreement, verdict.validity));
-        let all_decided = verdict.termination == Termination::Reached;
-        let [terminated, capped] = OF_THE_END;
-        self.count(if all_decided { terminated } else { capped });
-        if let Some(generals) = &results.generals {
-            self.judge(OF_FLAT, generals.flat);
-            self.judge(OF_RECURSIVE, generals.recursive);
-            let [attack, retreat, none] = OF_PLANS;
-            self.count(match generals.plan {
-                Some("a") => attack,
-                Some(_) => retreat,
-                None => none,
-            });
         }
-        if all_decided {
-            *self.rounds.entry(results.rounds.into()).or_default() += 1;
-        }
-        *self.messages.entry(results.sent).or_default() += 1;
-        for (&name, &value) in &results.measures {
-            let histogram = entry(&mut self.measures, name);
+        for (name, value) in numbers(result) {
+            let histogram = match name {
+                "rounds" => &mut self.rounds,
+                "messages" => &mut self.messages,
+                _ => entry(&mut self.measures, name),
+            };
             *histogram.entry(value).or_default() += 1;
         }
-    }
-
-    fn judge(&mut self, of: [&str; 6], (agreement, validity): (Agreement, Validity)) {
-        let [agreed, disagreed, undecided, valid, invalid, but_wrong] = of;
-        self.count(match agreement {
-            Agreement::Held => agreed,
-            Agreement::Violated => disagreed,
-            Agreement::Undecided => undecided,
-        });
-        match validity {
-            Validity::Held => self.count(valid),
-            Validity::Violated => self.count(invalid),
-            Validity::Vacuous => {}
-        }
-        if agreement == Agreement::Held && validity == Validity::Violated {
-            self.count(but_wrong);
-        }
-    }
-
-    fn count(&mut self, verdict: &str) {
-        *entry(&mut self.verdicts, verdict) += 1;
     }
 
     /// Adds the sums of other runs.
@@ -131,26 +73,38 @@ impl Sums {
         self.refused += other.refused;
         self.errors += other.errors;
         self.first_error = self.first_error.into_iter().chain(other.first_error).min();
-        add_all(&mut self.verdicts, &other.verdicts);
+        for (name, counts) in &other.verdicts {
+            for (sum, count) in entry(&mut self.verdicts, name).iter_mut().zip(counts) {
+                *sum += count;
+            }
+        }
         add_all(&mut self.rounds, &other.rounds);
         add_all(&mut self.messages, &other.messages);
         for (name, histogram) in &other.measures {
-            add_all(self.measures.entry(name.clone()).or_default(), histogram);
+            add_all(entry(&mut self.measures, name), histogram);
         }
     }
 }
 
+/// The numbers of a run that distributions count: its rounds, its messages and its measures.
+pub(super) fn numbers(result: &RunResult) -> impl Iterator<Item = (&'static str, u64)> {
+    let rounds = result.terminated.then_some(("rounds", result.rounds.into()));
+    let measures = result.measures.iter().map(|(&name, &value)| (name, value));
+    let all = rounds.into_iter().chain([("messages", result.sent)]).chain(measures);
+    all.filter(move |_| result.error.is_none())
+}
+
 /// The entry with this name. The name is copied only if the entry is new, because few names are
 /// used very often.
-fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
+pub(super) fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
     if !map.contains_key(name) {
         map.insert(name.into(), V::default());
     }
     map.get_mut(name).expect("it was inserted above")
 }
 
-fn add_all<K: Clone + Ord>(sums: &mut BTreeMap<K, u64>, others: &BTreeMap<K, u64>) {
-    for (key, count) in others {
-        *sums.entry(key.clone()).or_default() += count;
+fn add_all(sums: &mut Histogram, others: &Histogram) {
+    for (&value, count) in others {
+        *sums.entry(value).or_default() += count;
     }
 }

@@ -2,6 +2,7 @@
 
 use super::grid::Grid;
 use super::sums::{Histogram, Sums};
+use bivouac_protocols::protocol::monitor::Verdict;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -16,11 +17,11 @@ pub struct Row {
     pub runs: u64,
     /// How many runs were not possible.
     pub refused: u64,
-    /// In how many of the runs the program failed.
+    /// In how many of the runs the program or a property had an error.
     pub errors: u64,
-    /// How many runs had each verdict.
+    /// The shares that are not 0, by their names; see [`Share::names`].
     pub verdicts: BTreeMap<String, Share>,
-    /// The rounds of those that terminated.
+    /// The rounds of those in which no eventually-property is violated or open.
     pub rounds: Summary,
     /// The messages sent.
     pub messages: Summary,
@@ -28,14 +29,15 @@ pub struct Row {
     pub measures: BTreeMap<String, Summary>,
 }
 
-/// A share of the runs that could be judged, with its Wilson interval at 95 % (Wilson 1927).
+/// The runs in which a property has one verdict, as a share of those in which it is not vacuous,
+/// with its Wilson interval at 95 % (Wilson 1927).
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Share {
     /// How many.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub count: u64,
-    /// How many runs could be judged.
+    /// In how many runs the property is not vacuous.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub of: u64,
     /// Which share of them.
@@ -69,11 +71,16 @@ pub struct Summary {
 /// The 97.5 % point of the normal distribution.
 const Z: f64 = 1.959_963_984_540_054;
 
+/// The verdicts that have a share.
+pub(super) const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
+
 impl Row {
-    /// How many runs had a verdict, of those that could be judged.
-    pub fn share(&self, verdict: &str) -> Share {
+    /// The share with this name, also if it is 0.
+    pub fn share(&self, name: &str) -> Share {
+        let property = name.rsplit_once('_').map_or(name, |(property, _)| property);
         let count = |name: &str| self.verdicts.get(name).map_or(0, |share| share.count);
-        Share::with_interval(count(verdict), judged(verdict, self.runs - self.errors, count))
+        let of = Share::names(property).iter().map(|name| count(name)).sum();
+        Share::with_interval(count(name), of)
     }
 
     /// The distribution of the rounds, the messages or a measure; `None` for a measure that no run
@@ -88,10 +95,19 @@ impl Row {
 }
 
 impl Share {
-    /// The share of a verdict; 0 if no run has it.
-    pub(super) fn of(verdict: &str, sums: &Sums) -> Self {
-        let count = |name: &str| sums.verdicts.get(name).copied().unwrap_or(0);
-        Self::with_interval(count(verdict), judged(verdict, sums.runs - sums.errors, count))
+    /// The names of a property's shares: `NAME_held`, `NAME_violated` and `NAME_open`.
+    pub fn names(property: &str) -> [String; 3] {
+        SHARED.map(|verdict| format!("{property}_{}", verdict.name()))
+    }
+
+    /// The shares that are not 0, by name.
+    pub(super) fn all(sums: &Sums) -> BTreeMap<String, Self> {
+        let shares = sums.verdicts.iter().flat_map(|(property, counts)| {
+            let counts = SHARED.map(|verdict| counts[verdict as usize]);
+            let shares = counts.map(|count| Self::with_interval(count, counts.iter().sum()));
+            Self::names(property).into_iter().zip(shares)
+        });
+        shares.filter(|(_, share)| share.count > 0).collect()
     }
 
     fn with_interval(count: u64, of: u64) -> Self {
@@ -103,13 +119,6 @@ impl Share {
         let high = if count == of { 1.0 } else { (middle + reach) / whole };
         Self { count, of, share, low, high }
     }
-}
-
-/// How many runs could be judged. Where validity is vacuous, a run has no verdict on it.
-fn judged(verdict: &str, runs: u64, count: impl Fn(&str) -> u64) -> u64 {
-    let ends = ["agreed_but_wrong", "invalid", "valid"];
-    let Some(rule) = ends.iter().find_map(|end| verdict.strip_suffix(end)) else { return runs };
-    count(&format!("{rule}valid")) + count(&format!("{rule}invalid"))
 }
 
 impl Summary {
@@ -148,11 +157,7 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             runs: sum.runs,
             refused: sum.refused,
             errors: sum.errors,
-            verdicts: sum
-                .verdicts
-                .keys()
-                .map(|name| (name.clone(), Share::of(name, sum)))
-                .collect(),
+            verdicts: Share::all(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
             measures: sum

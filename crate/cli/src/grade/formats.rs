@@ -2,6 +2,7 @@
 //! least one submission, and all have the same cases.
 
 use super::{GradedCase, Submission, english};
+use bivouac::assignment::GradeResult;
 use bivouac::sweep::quoted;
 use serde_json::{Value, json};
 use std::io::{Result, Write};
@@ -21,14 +22,20 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
         writeln!(out, "Case {} (points: {})", case.title(), case.case.points)?;
     }
     let width = submissions.iter().map(|it| it.file.chars().count()).fold(4, usize::max);
+    let has_error = submissions.iter().flat_map(|it| &it.cases).any(GradedCase::has_error);
+    let cell_width = if has_error { "ERROR" } else { "FAIL" }.len();
     let mut row = |file: &str, cells: Vec<String>, points: &str| {
         write!(out, "{file:width$}")?;
-        cells.iter().try_for_each(|cell| write!(out, " {cell:>4}"))?;
+        cells.iter().try_for_each(|cell| write!(out, " {cell:>cell_width$}"))?;
         writeln!(out, " {points:>9}")
     };
     row("file", cases.iter().map(|it| it.number.to_string()).collect(), "points")?;
     for submission in submissions {
-        let cell = |it: &GradedCase| if it.has_passed() { "ok" } else { "FAIL" }.to_owned();
+        let cell = |it: &GradedCase| match it.grade.result {
+            GradeResult::Passed => "ok".into(),
+            GradeResult::PropertyError => "ERROR".into(),
+            _ => "FAIL".into(),
+        };
         let points = format!("{}/{}", submission.points(), submission.max_points());
         row(&submission.file, submission.cases.iter().map(cell).collect(), &points)?;
     }
@@ -60,7 +67,7 @@ pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()
             "max_points": it.case.points,
             "runs": it.grade.runs,
             "steps": it.grade.steps,
-            "property": report.map(|report| report.property),
+            "property": report.map(|report| &report.property),
             "scenario": report.map(|report| &report.scenario),
             "text": it.feedback,
         })

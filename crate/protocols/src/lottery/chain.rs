@@ -112,11 +112,6 @@ impl Chain {
         (self.height + 1 >= height + deep).then_some(version)
     }
 
-    /// The block of the chain that counts at a height.
-    pub(crate) fn at(&self, height: u32) -> Option<BlockId> {
-        self.back(self.head).find(|block| block.height == height).map(|block| block.id)
-    }
-
     /// The blocks from `id` back to the first, without it.
     pub(crate) fn back(&self, id: BlockId) -> impl Iterator<Item = &Rc<Block>> {
         std::iter::successors(self.block(id), |block| self.block(block.parent))

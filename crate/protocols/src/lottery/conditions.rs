@@ -2,7 +2,7 @@
 
 use super::params::{Leader, LotteryConfig, Mining};
 use crate::protocol::Scenario;
-use crate::protocol::properties::Condition;
+use crate::protocol::conditions::Condition;
 use bivouac_scenario::Notice;
 use bivouac_sim::NodeId;
 use bivouac_sim::network::latency;

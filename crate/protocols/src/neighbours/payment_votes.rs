@@ -2,7 +2,7 @@
 
 use super::params::configure_for_payments;
 use super::voter::{observer, voters};
-use crate::protocol::properties::Condition;
+use crate::protocol::conditions::Condition;
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{
     Config, ContestedPayment, ContestedPayments, Decision, Participants, PaymentVotes, Scenario,

@@ -2,15 +2,15 @@
 
 use super::evaluation::Evaluation;
 use super::params::{Stop, VotingConfig};
+use super::properties::judge_evaluation;
 use super::vote_counts::VoteCounts;
-use crate::protocol::properties::deciders;
-use crate::protocol::report::{Measure, Measures, Verdict, measure};
+use crate::protocol::report::{Measure, Measures, measure};
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{ProtocolReport, Scenario};
 use bivouac_sim::engine::{Engine, Observation};
 use bivouac_sim::{Round, Value};
 
-pub(super) const MEASURES: &[Measure] = &[
+pub(crate) const MEASURES: &[Measure] = &[
     measure("lost_rounds", "rounds"),
     measure("stuck_period", "rounds"),
     measure("stuck_since", "rounds"),
@@ -24,20 +24,15 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
     let decisions = decisions(scenario, observation, &held, decided);
     let measures = measures(scenario, observation, &held, decided);
     let rounds = observation.reached.unwrap_or(observation.rounds);
-    ProtocolReport { measures, ..ProtocolReport::of_decisions(scenario, decisions, rounds) }
+    ProtocolReport { measures, ..ProtocolReport::of_decisions(decisions, rounds) }
 }
 
 /// The result of a vote that was evaluated without an engine.
 pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
     let Evaluation { observation, held, decided, sent } = vote;
-    let decisions = decisions(scenario, observation, held, decided);
-    RunResult {
-        verdict: Ok(Verdict::of(scenario, &decisions)),
-        generals: None,
-        rounds: observation.reached.unwrap_or(observation.rounds),
-        sent: *sent,
-        measures: measures(scenario, observation, held, decided),
-    }
+    let rounds = observation.reached.unwrap_or(observation.rounds);
+    let measures = measures(scenario, observation, held, decided);
+    RunResult::new(judge_evaluation(scenario, vote), rounds, *sent, measures)
 }
 
 /// What each node decided. If only an observer knows when the vote is over, this is what each peer
@@ -82,8 +77,8 @@ fn wrong_stops(
     held: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> u64 {
-    let held = deciders(scenario).filter_map(|node| held[node as usize]);
+    let held = scenario.correct_nodes().filter_map(|node| held[node as usize]);
     let common = VoteCounts::of(held).leaders();
-    let decided = deciders(scenario).filter_map(|node| decided[node as usize]);
+    let decided = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
     decided.filter(|(value, _)| !common.contains(value)).count() as u64
 }

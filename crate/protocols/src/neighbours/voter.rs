@@ -141,7 +141,7 @@ fn constant_lies(scenario: &Scenario) -> bool {
 }
 
 /// Whether each round follows from the one before.
-fn repeats(scenario: &Scenario, voting: &VotingConfig) -> bool {
+pub(super) fn repeats(scenario: &Scenario, voting: &VotingConfig) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     constant && scenario.network.loss_pm == 0 && voting.tie != NeighbourTie::Random
 }

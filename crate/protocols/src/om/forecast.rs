@@ -4,15 +4,56 @@
 use super::COMMANDER;
 use super::evaluation::{self, Evaluator};
 use super::params::{OmConfig, Tie};
-use crate::protocol::analyses::{Forecast, HeardCounts, LoyalDecisions};
-use crate::protocol::report::{Answer, names};
+use super::properties::answer;
+use crate::protocol::Scenario;
+use crate::protocol::monitor::Verdict;
+use crate::protocol::report::{Answer, Named};
 use crate::protocol::scenario::Strategy;
-use crate::protocol::{Scenario, properties};
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::{NodeId, Value};
+use serde::Serialize;
 
 /// The most paths that are evaluated while somebody types.
 const PATHS_MAX: u128 = 1 << 18;
+
+/// How a run will end, by a formula.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Forecast {
+    /// The reports that reach each node.
+    pub heard: Vec<HeardCounts>,
+    /// The decisions if every report counts as a vote.
+    pub flat: Answer,
+    /// The decisions of OM(m).
+    pub recursive: Answer,
+}
+
+/// The reports that reach a node.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct HeardCounts {
+    /// Reports of attack, as text.
+    pub a: String,
+    /// Reports of retreat, as text.
+    pub r: String,
+    /// The decision if every report counts as a vote.
+    pub decision: Named,
+}
+
+/// What the loyal decide, however many messages the run would have.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct LoyalDecisions {
+    /// The decision of each node; `None` for the commander and for traitors.
+    pub decisions: Vec<Named>,
+    /// Whether they agree.
+    pub agreement: Verdict,
+    /// Whether they obey a loyal commander.
+    pub validity: Verdict,
+    /// How many paths had to be evaluated.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub paths: u64,
+}
 
 /// What one general receives and decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +70,8 @@ struct GeneralForecast {
 
 /// How a run will end if all traitors always send the same value, or the truth. `None` for other
 /// runs, and for counts beyond 128 bits.
-pub(super) fn forecast(scenario: &Scenario) -> Option<Forecast> {
+pub fn forecast(scenario: &Scenario) -> Option<Forecast> {
+    super::config(scenario)?;
     let network = &scenario.network;
     let changed = !scenario.adversary_config.script.is_empty() || !scenario.schedule.is_empty();
     if changed || network.loss_pm > 0 || network.timeout.is_some() {
@@ -50,7 +92,7 @@ pub(super) fn forecast(scenario: &Scenario) -> Option<Forecast> {
         decision: general.flat.map(|value| scenario.alphabet().name(value)),
     });
     let answer = |rule: fn(&GeneralForecast) -> Option<Value>| {
-        Answer::of(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
+        answer(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
     };
     Some(Forecast {
         heard: heard.collect(),
@@ -100,29 +142,26 @@ fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
     }
 }
 
-/// What the loyal decide; `None` if too many paths would have to be evaluated.
-pub(super) fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
-    let paths = Evaluator::new(scenario)?.cost();
-    let decisions = evaluation::decisions(scenario, PATHS_MAX)?;
-    Some(LoyalDecisions {
-        agreement: properties::agreement(scenario, &decisions),
-        validity: properties::validity(scenario, &decisions),
-        decisions: names(scenario, &decisions),
-        paths: paths as u64,
-    })
+/// What the loyal decide; `None` for other algorithms, and if too many paths would have to be
+/// evaluated.
+pub fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
+    super::config(scenario)?;
+    let paths = Evaluator::new(scenario)?.cost() as u64;
+    let Answer { decisions, agreement, validity } =
+        answer(scenario, &evaluation::decisions(scenario, PATHS_MAX)?);
+    Some(LoyalDecisions { decisions, agreement, validity, paths })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::properties::Agreement;
 
     #[test]
     fn the_decisions_of_the_loyal_need_few_paths() {
         let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a";
         let loyal_decisions =
             loyal_decisions(&Scenario::parse(text).expect("a valid text")).expect("few paths");
-        assert_eq!(loyal_decisions.agreement, Agreement::Held);
+        assert_eq!(loyal_decisions.agreement, Verdict::Held);
         assert_eq!(loyal_decisions.decisions.iter().flatten().count(), 13);
         assert!(loyal_decisions.paths < 2_000, "{}", loyal_decisions.paths);
     }

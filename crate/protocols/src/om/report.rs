@@ -2,17 +2,20 @@
 
 use super::COMMANDER;
 use super::evaluation::Evaluation;
-use super::params::{OmConfig, Rule};
+use super::params::OmConfig;
+use super::properties::{answer, judge_decisions};
 use super::report_tree::{Answers, answers};
-use crate::protocol::report::{Answer, Generals, Measures, Verdict};
+use crate::protocol::report::{Generals, Measures};
 use crate::protocol::run_result::RunResult;
-use crate::protocol::{ProtocolReport, Scenario, properties};
+use crate::protocol::{ProtocolReport, Scenario};
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 
 /// The report on a finished run.
-pub(super) fn report(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
+pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+    let trace = engine.trace();
     let mut report = ProtocolReport::of_trace(scenario, trace);
     let heard = &trace.tally().heard;
     let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
@@ -34,36 +37,29 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
         let mut values: Vec<_> =
             answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
         values[COMMANDER as usize] = None;
-        Answer::of(scenario, &values)
+        answer(scenario, &values)
     };
     Generals {
         m: om.m,
         order: name(om.order),
-        plan: properties::plan(scenario, decisions).map(name),
+        plan: plan(scenario, decisions).map(name),
         flat: answer(|answers| answers.flat.answer),
         recursive: answer(|answers| answers.recursive.answer),
         votes: answers.iter().map(|of| [of.recursive.retreat, of.recursive.attack]).collect(),
     }
 }
 
+/// The value of all loyal lieutenants that decided, if it is the same one.
+fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
+    let mut values = scenario.correct_nodes().filter_map(|node| decisions[node as usize]);
+    let first = values.next()?;
+    values.all(|value| value == first).then_some(first)
+}
+
 /// The result of a run that was evaluated without an engine.
 pub(super) fn result(scenario: &Scenario, evaluation: &Evaluation) -> RunResult {
-    let by = |rule| {
-        let decisions = evaluation.by(rule);
-        (properties::agreement(scenario, decisions), properties::validity(scenario, decisions))
-    };
-    let decisions = evaluation.by(scenario.config::<OmConfig>().rule);
+    let judgement = judge_decisions(scenario, evaluation.by(scenario.config::<OmConfig>().rule));
     let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
-    let plan = properties::plan(scenario, decisions);
-    RunResult {
-        verdict: Ok(Verdict::of(scenario, decisions)),
-        generals: Some(crate::protocol::run_result::Generals {
-            flat: by(Rule::Flat),
-            recursive: by(Rule::Recursive),
-            plan: plan.map(|value| scenario.alphabet().name(value)),
-        }),
-        rounds: evaluation.rounds,
-        sent: evaluation.sent,
-        measures: measures(heard(ATTACK), heard(RETREAT)),
-    }
+    let measures = measures(heard(ATTACK), heard(RETREAT));
+    RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
 }

@@ -4,10 +4,97 @@
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::{OmConfig, Tie};
 use crate::protocol::Scenario;
-use crate::protocol::analyses::{Count, Level, Reply, ReportTree, Tally};
+use crate::protocol::report::Named;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
+use serde::Serialize;
+
+/// What a node would decide at a moment, by both rules.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Reply {
+    /// The moment.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub t: Tick,
+    /// The node.
+    pub node: NodeId,
+    /// How many reports it can receive in all.
+    pub expected: u32,
+    /// Every report counts as a vote.
+    pub flat: Tally,
+    /// OM(m): the votes of the last majority.
+    pub recursive: Tally,
+}
+
+/// Votes and their majority.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Tally {
+    /// Votes for attack.
+    pub a: u32,
+    /// Votes for retreat.
+    pub r: u32,
+    /// The answer; `None` without votes.
+    pub answer: Named,
+}
+
+/// The reports that a lieutenant has at a moment, and their majorities. Each level is a set of
+/// columns with one entry for each path.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ReportTree {
+    /// The moment.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub t: Tick,
+    /// The lieutenant.
+    pub node: NodeId,
+    /// The count in which every report is a vote.
+    pub flat: Count,
+    /// The levels; the first is the commander's order. None for the commander.
+    pub levels: Vec<Level>,
+}
+
+/// Votes and their majority.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Count {
+    /// Votes for attack.
+    pub attack: u32,
+    /// Votes for retreat.
+    pub retreat: u32,
+    /// `a`, `r`, or `-` without a vote.
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub answer: char,
+}
+
+/// The paths of one length, with one entry for each in every column.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Level {
+    /// How many paths of the next level continue each path of this one; 0 on the last level.
+    pub relays: u32,
+    /// The sender: the last node of the path.
+    pub from: Vec<NodeId>,
+    /// The report: `a`, `r`, `s` for silence that was noticed, `-` for nothing yet.
+    pub heard: String,
+    /// The message that brought it, if there is one.
+    pub message: Vec<Option<u32>>,
+    /// Votes for attack: the report itself and the majorities of the paths that continue it.
+    pub attack: Vec<u32>,
+    /// Votes for retreat.
+    pub retreat: Vec<u32>,
+    /// Their majority: `a`, `r`, or `-` without a vote.
+    pub answer: String,
+    /// `1` where no report of the path or its continuations is missing.
+    pub complete: String,
+    /// `1` where the decision would change if this majority were the other value.
+    pub pivotal: String,
+    /// `1` where the decision would change if this report alone were the other value.
+    pub alone: String,
+    /// `1` where the flat count would change if this report were the other value.
+    pub flat: String,
+}
 
 /// The decisions of one general.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,21 +118,23 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answer
     answers.collect()
 }
 
-/// The decisions of one general at tick `t`, with their votes.
-pub(super) fn reply(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> Reply {
+/// The decisions of one general at tick `t`, with their votes. `None` if the run has no such
+/// general.
+pub fn reply(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> Option<Reply> {
+    super::config(scenario).filter(|_| node < scenario.n)?;
     let tree = tree_at(scenario, trace, t, node);
     let tally = |votes: Votes| Tally {
         a: votes.attack,
         r: votes.retreat,
         answer: votes.answer.map(|value| scenario.alphabet().name(value)),
     };
-    Reply {
+    Some(Reply {
         t,
         node,
         expected: tree.expected(),
         flat: tally(tree.count(scenario.config::<OmConfig>().tie)),
         recursive: tally(tree.resolve()),
-    }
+    })
 }
 
 /// The reports that one general has at tick `t`.
@@ -74,10 +163,14 @@ fn for_each_report(trace: &Trace, t: Tick, mut record: impl FnMut(NodeId, &[u16]
     }
 }
 
-/// The tree of one general at tick `t`.
-pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> ReportTree {
-    let om: &OmConfig = scenario.config();
-    let tie = om.tie;
+/// The tree of one general at tick `t`. `None` if the run has no such general.
+pub fn report_tree(
+    scenario: &Scenario,
+    trace: &Trace,
+    t: Tick,
+    node: NodeId,
+) -> Option<ReportTree> {
+    let tie = super::config(scenario).filter(|_| node < scenario.n)?.tie;
     let tree = tree_at(scenario, trace, t, node);
     let votes = tree.resolved_levels();
     let messages = messages(&tree, trace, (t, node));
@@ -105,7 +198,7 @@ pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: Nod
     });
     let Votes { attack, retreat, answer } = tree.count(tie);
     let flat = Count { attack, retreat, answer: letter(answer) };
-    ReportTree { t, node, flat, levels: levels.collect() }
+    Some(ReportTree { t, node, flat, levels: levels.collect() })
 }
 
 fn letter(value: Option<Value>) -> char {
@@ -246,7 +339,7 @@ mod tests {
             let (scenario, trace) = (run.scenario(), run.trace());
             for t in [trace.ticks() / 3, trace.ticks()] {
                 for node in 1..scenario.n {
-                    check(scenario, trace, &report_tree(scenario, trace, t, node));
+                    check(scenario, trace, &report_tree(scenario, trace, t, node).unwrap());
                 }
             }
         }
@@ -276,7 +369,7 @@ mod tests {
     #[test]
     fn a_path_is_complete_when_no_report_that_continues_it_is_missing() {
         let run = finished("v=1&alg=om&n=5&m=2&t=1");
-        let at = |t| report_tree(run.scenario(), run.trace(), t, 2);
+        let at = |t| report_tree(run.scenario(), run.trace(), t, 2).unwrap();
         assert!(at(0).levels.iter().all(|level| !level.complete.contains('1')));
         let end = at(run.trace().ticks());
         assert!(end.levels.iter().all(|level| !level.complete.contains('0')));

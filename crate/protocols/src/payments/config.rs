@@ -61,7 +61,7 @@ pub(super) fn params() -> Vec<Param> {
     let can_follow = PROTOCOLS.iter().filter(|it| it.payment_votes().is_some());
     let mut names: Vec<&str> = can_follow.map(|it| it.name()).collect();
     names.insert(0, "none");
-    names.push(Lottery.name());
+    names.push(Lottery.algorithm().name);
     let mut params = [PAYMENTS, PARAMS, lottery::PARAMS, ANY_GRAPH, PEER_NETWORK].concat();
     params.extend(OF_VOTES.iter().map(|&(param, names)| param.needs(vec![("then", names)].leak())));
     let names: &[&str] = names.leak();
@@ -77,7 +77,7 @@ pub(super) fn params() -> Vec<Param> {
 /// What follows gossip. Keys that need something else are refused.
 fn then(reader: &mut ParamReader, participants: &Participants) -> Option<Then> {
     let then = reader.optional_word("then")?;
-    let lottery = Lottery.name();
+    let lottery = Lottery.algorithm().name;
     if then != lottery {
         let needs = [format!("alg={lottery}"), format!("then={lottery}")];
         for param in lottery::PARAMS {

@@ -4,10 +4,11 @@
 //! When gossip is over, all peers are online and no message gets lost any more.
 
 use super::config::{PaymentsConfig, Then};
-use super::{monitor, report};
+use super::{properties, report};
 use crate::gossip::{self};
 use crate::ledger::{self, ItemId};
 use crate::lottery::{LotteryConfig, Miner, Peer, SharedLottery};
+use crate::protocol::monitor::Judgement;
 use crate::protocol::report::Output;
 use crate::protocol::scenario::AdversaryConfig;
 use crate::protocol::{
@@ -17,7 +18,7 @@ use crate::protocol::{
 use bivouac_sim::adversary::Script;
 use bivouac_sim::engine::{Engine, Nodes, World};
 use bivouac_sim::omissions::Omissions;
-use bivouac_sim::trace::{NONE, Record, Trace, VerdictLog};
+use bivouac_sim::trace::{NONE, Record, Trace};
 use bivouac_sim::{Round, TAMPERED};
 
 /// A run of gossip, and of what follows it.
@@ -212,11 +213,8 @@ impl ProtocolRun for NetworkRun {
         then.is_none_or(|then| self.follow(&then))
     }
 
-    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
-        if self.output().is_some_and(|output| output.fault.is_some()) {
-            return VerdictLog::default();
-        }
-        monitor::verdicts(scenario, self)
+    fn judge(&self, scenario: &Scenario) -> Judgement {
+        properties::judge(scenario, self)
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {

@@ -3,11 +3,12 @@
 use super::node::{Fields, ProgramMessage, QUEUED_BYTES, place_value};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers, signers_of};
-use super::{ProgramConfig, Promise, SENDER};
+use super::{ProgramConfig, SENDER};
 use crate::protocol::Scenario;
 use crate::protocol::purposes;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
 use bivouac_scenario::ValueTable;
+use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::message_key::Step;
 use bivouac_sim::network::latency::ticks;
 use bivouac_sim::node::{Context, Effect};
@@ -54,6 +55,12 @@ pub(super) struct Outbox {
     pub(super) ending: Option<Round>,
     /// How many messages of this round each node has got.
     pub(super) sent: (Round, BTreeMap<NodeId, u8>),
+    /// Whether what it sends to others now waits for the end of the round.
+    pub(super) holds_back: bool,
+    /// These messages with their receivers. They get their steps when they leave.
+    pub(super) waiting: Vec<(NodeId, ProgramMessage)>,
+    /// Whether its messages count as signed, so that a liar can pass them on.
+    signs_messages: bool,
     pub(super) tosses: (Round, u64),
     /// How many random numbers its program has drawn.
     pub(super) draws: u64,
@@ -91,7 +98,7 @@ impl Outbox {
         progress: &Rc<RefCell<Progress>>,
     ) -> Self {
         let config: &ProgramConfig = scenario.config();
-        let generals = config.promise == Promise::Order;
+        let generals = config.problem == ProblemKind::Generals;
         let is_lieutenant = generals && me != SENDER;
         let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
         Self {
@@ -104,6 +111,9 @@ impl Outbox {
             round: 1,
             ending: None,
             sent: (0, BTreeMap::new()),
+            holds_back: false,
+            waiting: Vec::new(),
+            signs_messages: config.signatures == Some(true),
             tosses: (0, 0),
             draws: 0,
             heard: BTreeSet::new(),
@@ -124,6 +134,7 @@ impl Outbox {
     /// The node crashes before these effects. A decision that it made earlier still binds it.
     pub(super) fn crash(&mut self, unfinished: &[Effect]) {
         self.heard.clear();
+        self.waiting.clear();
         if unfinished.iter().any(|effect| matches!(effect, Effect::Decide(..))) {
             self.decided = None;
             self.progress.borrow_mut().undecided.push(self.me);
@@ -149,6 +160,23 @@ impl Outbox {
         let phase = self.sent.1.entry(to).or_default();
         *phase = phase.checked_add(1).unwrap_or(1);
         Step { round: self.round, phase: *phase, from: self.me }
+    }
+
+    /// Sends a message, or keeps it for the next round.
+    pub(super) fn send(
+        &mut self,
+        to: NodeId,
+        mut message: ProgramMessage,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        if self.holds_back && to != self.me {
+            return self.waiting.push((to, message));
+        }
+        message.step = self.step(to);
+        if self.signs_messages {
+            self.signatures.borrow_mut().record(&message);
+        }
+        cx.send(to, message);
     }
 
     /// The value that a program names.
@@ -201,7 +229,6 @@ impl Host for NodeHost<'_> {
     }
 
     fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
-        self.check_model(method)?;
         match method {
             "send" => {
                 let to = arguments.take(method, "to")?;
@@ -226,6 +253,7 @@ impl Host for NodeHost<'_> {
                 return Ok(self.toss());
             }
             "sign" => {
+                self.need_signatures("me.sign")?;
                 let value = arguments.take(method, "value")?;
                 arguments.end(method)?;
                 return self.sign(value);
@@ -296,15 +324,10 @@ impl NodeHost<'_> {
         self.shared.borrow().budget.clone()
     }
 
-    /// Refuses a method that the fault model forbids, or to `forward` a message within another one.
-    fn check_model(&self, feature: &str) -> Result<(), Problem> {
-        let needs = |feature, needs| Err(Problem::NeedsModel { feature, needs });
-        let Some(model) = &self.shared.borrow().model else { return Ok(()) };
-        match feature {
-            "silent" if model.asynchronous => needs("me.silent", "timing=sync"),
-            _ if model.signatures => Ok(()),
-            "sign" => needs("me.sign", "signatures=on"),
-            "forward" => needs("me.send(…, field=message)", "signatures=on"),
+    /// Refuses a feature if the scenario forbids signatures.
+    fn need_signatures(&self, feature: &'static str) -> Result<(), Problem> {
+        match self.shared.borrow().config.signatures {
+            Some(false) => Err(Problem::NeedsModel { feature, needs: "signatures=on" }),
             _ => Ok(()),
         }
     }
@@ -332,7 +355,7 @@ impl NodeHost<'_> {
         let (value, exact) =
             place_value(data, !signers.is_empty(), &mut fields, &self.outbox.table)?;
         if fields.iter().any(|(_, data)| data.any(&|part| matches!(part, Data::Record(..)))) {
-            self.check_model("forward")?;
+            self.need_signatures("me.send(…, field=message)")?;
         }
         let budget = self.budget();
         let fields = Fields::new(fields, receivers.len(), budget.clone())?;
@@ -344,7 +367,7 @@ impl NodeHost<'_> {
             } else {
                 budget.allocate(MESSAGE_BYTES)?;
             }
-            let step = self.outbox.step(to);
+            let step = Step { round: self.outbox.round, phase: 1, from: self.outbox.me };
             let (fields, signers) = (fields.clone(), signers.clone());
             let signatures = self.outbox.signatures.clone();
             let message = ProgramMessage {
@@ -358,10 +381,7 @@ impl NodeHost<'_> {
                 forged: false,
                 forged_field: false,
             };
-            if self.shared.borrow().model.as_ref().is_some_and(|model| model.signatures) {
-                self.outbox.signatures.borrow_mut().record(&message);
-            }
-            self.cx.send(to, message);
+            self.outbox.send(to, message, self.cx);
         }
         Ok(())
     }

@@ -8,12 +8,13 @@ use super::{End, ProgramConfig};
 use crate::ledger::{ItemId, name_of};
 use crate::neighbours::slot;
 use crate::protocol::Scenario;
-use crate::protocol::properties::deciders;
+use crate::protocol::properties::{Nodes, Role};
 use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
 use bivouac_scenario::ValueTable;
+use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::fields::{self, MessageKind};
 use bivouac_sim::message_key::{MessageKey, Step};
-use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Timer};
+use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -195,6 +196,9 @@ pub(super) struct ProgramNode {
     /// Nothing before the start, after a fault, and while it is crashed.
     pub(super) machine: Option<Machine>,
     crashed: bool,
+    has_started: bool,
+    is_byzantine: bool,
+    seed: u64,
     /// The id that the program sees. Only that of a twin differs from the true one.
     role: NodeId,
     /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
@@ -219,12 +223,17 @@ pub(super) fn nodes(
     shared: &Rc<RefCell<Shared>>,
 ) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
-    let undecided = deciders(scenario).collect();
-    let goes_on = shared.borrow().model.is_some();
+    let (config, roles) = (scenario.config::<ProgramConfig>(), Nodes::<Value>::of(scenario).roles);
+    let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != super::SENDER;
+    let (undecided, goes_on) =
+        (scenario.correct_nodes().filter(decides).collect(), config.goes_on());
     let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0, goes_on }));
-    let node = |(id, neighbours)| ProgramNode {
+    let node = |(id, neighbours): (NodeId, _)| ProgramNode {
         machine: None,
         crashed: false,
+        has_started: false,
+        is_byzantine: roles[id as usize] == Role::Byzantine,
+        seed: scenario.seed,
         role: id,
         disk: shared.borrow().config.disks.get(&id).cloned(),
         outbox: Outbox::new(
@@ -277,13 +286,14 @@ impl Node for ProgramNode {
     }
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
+        self.has_started = true;
         if self.payment.is_some() {
             self.started = cx.now;
         }
         if !self.outbox.generals {
             cx.hold(self.outbox.input, 0);
         }
-        if self.config.end == End::Agreed && self.config.program.defines("end_round") {
+        if self.config.end == End::Agreed && self.config.has_rounds() {
             cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
         }
         if !self.crashed {
@@ -292,6 +302,9 @@ impl Node for ProgramNode {
     }
 
     fn crash(&mut self, now: Tick, unfinished: &[Effect]) -> bool {
+        if !self.has_started && self.config.properties.is_some() {
+            self.publish_start();
+        }
         self.crashed = true;
         self.outbox.crash(unfinished);
         match self.machine.take().map(|machine| machine.into_field("disk")) {
@@ -399,7 +412,7 @@ impl Node for ProgramNode {
         let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
         all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
         all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
-        self.call("receive", vec![Argument::Record("message", all)], cx);
+        self.call_within_round("receive", Argument::Record("message", all), cx);
     }
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
@@ -409,7 +422,7 @@ impl Node for ProgramNode {
             return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
         }
         let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
-        self.call("wake", vec![Argument::Data(name)], cx);
+        self.call_within_round("wake", Argument::Data(name), cx);
     }
 
     /// After the last loyal node has decided, programs are not told about later rounds.
@@ -426,11 +439,17 @@ impl Node for ProgramNode {
         if let Some(machine) = &mut self.machine {
             machine.set_field("round", &now);
         }
+        // No round follows the last one, so nothing may arrive any more.
+        self.outbox.holds_back = round >= self.config.rounds && self.config.end != End::Agreed;
+        for (to, message) in std::mem::take(&mut self.outbox.waiting) {
+            self.outbox.send(to, message, cx);
+        }
         self.call("end_round", vec![Argument::Data(Data::from(u32::from(round)))], cx);
-        self.outbox.ending = None;
+        (self.outbox.ending, self.outbox.holds_back) = (None, false);
     }
 
     fn set_byzantine(&mut self, byzantine: bool) {
+        self.is_byzantine = true;
         let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
         if byzantine {
             faulty.insert(self.outbox.me)
@@ -459,11 +478,36 @@ impl ProgramNode {
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
             Ok(machine) => {
-                self.shared.borrow_mut().booted(self.outbox.me, self.machine.insert(machine));
+                self.shared.borrow_mut().publish(self.outbox.me, self.machine.insert(machine));
             }
             Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
         }
         self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
+    }
+
+    /// The node crashes before it starts. Properties still see the variables that `start` gives it.
+    /// They come from a copy that shares nothing with the run.
+    fn publish_start(&self) {
+        let Some(mut copy) = self.twin(self.role, self.outbox.input) else { return };
+        copy.outbox.table = Rc::new(RefCell::new(self.outbox.table.borrow().clone()));
+        copy.outbox.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
+        copy.start(&mut Context::new(Randomness::Seed(self.seed)));
+        if let Some(machine) = &mut copy.machine {
+            self.shared.borrow_mut().publish(self.outbox.me, machine);
+        }
+    }
+
+    /// A message makes one hop in a round. So what this handler sends to others belongs to the next.
+    /// With an observer, rounds have a fixed length instead.
+    fn call_within_round(
+        &mut self,
+        name: &str,
+        argument: Argument,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        self.outbox.holds_back = self.config.has_rounds() && self.config.end != End::Agreed;
+        self.call(name, vec![argument], cx);
+        self.outbox.holds_back = false;
     }
 
     /// The fields that `me` has at the start.
@@ -507,11 +551,10 @@ impl ProgramNode {
             let lines = machine.lines.take().unwrap_or_default();
             shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
         }
-        let is_byzantine = || self.outbox.signatures.borrow().faulty.contains(&self.outbox.me);
         match result {
             Ok(_) => shared.publish(self.outbox.me, machine),
-            // In a model, a Byzantine node may as well stop.
-            Err(_) if shared.model.is_some() && is_byzantine() => self.machine = None,
+            // A Byzantine node may as well stop.
+            Err(_) if self.is_byzantine => self.machine = None,
             Err(fault) => shared.fail(self.outbox.me, cx.now, fault),
         }
     }

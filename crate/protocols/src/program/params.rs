@@ -1,8 +1,7 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
-use super::given::GivenProperties;
-use super::properties::{EVENTUALLY, INVARIANT};
-use super::reachable::words_reached;
+use super::python::{GIVEN, Module, is_eventual};
+use super::reads::Reads;
 use crate::neighbours::ROUNDS_OF_VOTES;
 use crate::protocol::{Config, Participants};
 use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
@@ -12,8 +11,8 @@ use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
 use bivouac_scenario::params::groups::{ANY_GRAPH, SHARES};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
-use bivouac_sim::{NodeId, Round};
-use std::collections::{BTreeMap, BTreeSet};
+use bivouac_sim::{NodeId, Round, Tick};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -36,20 +35,26 @@ pub struct ProgramConfig {
     pub text: String,
     /// What was read from it.
     pub(super) program: Arc<Program>,
-    /// Its properties read only fields with these names. `None` if they may read any.
-    pub(super) property_words: Option<Arc<BTreeSet<String>>>,
     /// How many faulty nodes the program is told to tolerate.
     pub f: u32,
     /// The most rounds whose end nodes are told.
     pub rounds: Round,
-    /// Which decisions are valid.
-    pub promise: Promise,
+    /// What it must achieve.
+    pub problem: ProblemKind,
+    /// Whether what its nodes commit is judged.
+    pub(super) has_log: bool,
+    /// Whether a client repeats its requests until they are committed.
+    pub has_client: bool,
+    /// The time that it has to terminate after the network has stabilised.
+    pub deadline: Option<Tick>,
+    /// Whether the scenario allows signatures, if it says so.
+    pub signatures: Option<bool>,
     /// When the run ends.
     pub end: End,
     /// What nodes have on their disks at the start, by id.
     pub(super) disks: BTreeMap<NodeId, Data>,
-    /// The properties that count in place of the program's own.
-    pub(super) properties: Option<Arc<GivenProperties>>,
+    /// The properties in Python, if there are any.
+    pub(super) properties: Option<Arc<Module>>,
     /// The most steps of a run, in millions.
     pub(super) steps_max: u32,
     /// Which calls of the program are recorded. This does not change the run.
@@ -63,26 +68,33 @@ pub(super) const FIRST: &str = include_str!("first.py");
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
-        let key = |config: &Self| (config.f, config.rounds, config.promise, config.end);
+        let key =
+            |it: &Self| (it.f, it.rounds, it.problem, it.has_client, it.deadline, it.signatures);
         (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
-            && (&self.properties, self.steps_max) == (&other.properties, other.steps_max)
+            && (&self.properties, self.steps_max, self.end)
+                == (&other.properties, other.steps_max, other.end)
     }
 }
 
-choice! {
-    /// Which decisions are valid.
-    Promise {
-        /// The value that all loyal nodes start with, if they start with one.
-        Unanimous = "unanimous",
-        /// The value that node 0 starts with, if it is loyal.
-        Sender = "sender",
-        /// The same, but node 0 is a commander: only he has an input, and only the others have to
-        /// decide (Lamport, Shostak, Pease 1982, IC1 and IC2).
-        Order = "order",
-        /// Not the first value, if a loyal node starts with another one.
-        Commit = "commit",
-        /// Any value, also one that the program computes.
-        Any = "any",
+impl ProgramConfig {
+    /// Whether its nodes are told when a round ends.
+    pub fn has_rounds(&self) -> bool {
+        self.program.defines("end_round")
+    }
+
+    /// Whether it may ask which nodes were silent in a round.
+    pub fn detects_silence(&self) -> bool {
+        Reads::of(&self.text).field_of_node("silent")
+    }
+
+    /// Whether a function in Python must hold eventually.
+    pub(super) fn has_eventually(&self) -> bool {
+        self.properties.iter().flat_map(|it| &it.names).any(|name| is_eventual(name))
+    }
+
+    /// Whether the run goes on when all have decided.
+    pub(super) fn goes_on(&self) -> bool {
+        self.deadline.is_some() || self.has_eventually()
     }
 }
 
@@ -109,12 +121,10 @@ const PARAMS: &[Param] = &[
     param("inputs", Generals, ParamType::Literals, Nothing),
     SHARES,
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty"),
-    param("promise", Algorithm, choice(Promise::NAMES), Value("unanimous")),
-    param("end", Algorithm, choice(End::NAMES), Value("decided"))
-        .needs(&[("promise", &["unanimous", "sender", "commit", "any"])]),
+    param("end", Algorithm, choice(End::NAMES), Value("decided")),
     param("adv", Generals, choice(STRATEGIES), Value("random")),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
-        .needs(&[("promise", &["order"])]),
+        .needs(&[("problem", &["generals"])]),
     param("timeout", Network, SOME_TICKS, Nothing).unit("ticks"),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
     PROGRAM,
@@ -143,51 +153,57 @@ pub(super) fn configure(
     participants: &Participants,
     text: &str,
 ) -> Config {
-    let promise = match reader.optional_word("problem").map(ProblemKind::named) {
-        None => Promise::named(reader.word("promise")),
-        Some(ProblemKind::Consensus) => Promise::Unanimous,
-        Some(ProblemKind::Broadcast | ProblemKind::ReliableBroadcast) => Promise::Sender,
-        Some(ProblemKind::Generals) => Promise::Order,
-        Some(ProblemKind::Commit) => Promise::Commit,
-        Some(_) => Promise::Any,
-    };
-    let end = if promise == Promise::Order {
-        let others = ["promise=unanimous", "promise=sender", "promise=commit", "promise=any"];
-        reader.only_with("end", &others.map(Into::into));
+    let basic = basic(reader, participants, text, "f", "rounds");
+    let problem = problem(reader, &basic.text);
+    let end = if problem == ProblemKind::Generals {
+        if reader.has("end") {
+            reader.refuse_value(
+                "end",
+                reader.word("end"),
+                Allowed::Either { one: "end", other: "problem=generals" },
+            );
+        }
         End::Quiet
     } else {
-        reader.only_with("messengers", &["promise=order".into()]);
+        reader.only_with("messengers", &["problem=generals".into()]);
         End::named(reader.word("end"))
     };
-    let config = ProgramConfig {
-        promise,
+    let (key, properties) = match reader.text(GIVEN) {
+        Some(text) => (GIVEN, Module::given(&text)),
+        None => (KEY, Module::own(&basic.text, &basic.program)),
+    };
+    let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
+    let commits = || {
+        let reads = basic.text.contains("committed").then(|| Reads::of(&basic.text));
+        reads.is_some_and(|reads| reads.field("committed") && reads.field("log"))
+    };
+    let switch = |key| reader.optional_word(key).map(|word| word == "on");
+    Config::new(ProgramConfig {
+        problem,
+        has_log: problem == ProblemKind::Log || (problem != ProblemKind::Custom && commits()),
+        has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
+        signatures: switch("signatures"),
+        deadline: reader.optional_int("deadline"),
         end,
         disks: disks(reader, participants.n),
-        properties: GivenProperties::read(reader),
+        properties: properties.map(Arc::new),
         steps_max: reader.optional_int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
-        ..basic(reader, participants, text, "f", "rounds")
-    };
-    if reader.states_model() {
-        check_model(reader, &config);
-    }
-    Config::new(config)
+        ..basic
+    })
 }
 
-/// Refuses a fault model that cannot judge this program.
-fn check_model(reader: &mut ParamReader, config: &ProgramConfig) {
-    if config.end == End::Agreed {
-        reader.only_with("faults", &["end=decided".into()]);
-    } else if reader.has("timeout") {
-        let faults = reader.word("faults");
-        reader.refuse_value("faults", faults, Allowed::Either { one: "faults", other: "timeout" });
-    } else if reader.word("timing") == "async" && config.program.defines("end_round") {
-        // In place of a wrong program there is the first one, which the reader has not asked for.
-        if reader.errors.iter().any(|error| error.key == KEY) {
-            reader.remove("timing");
-        } else {
-            reader.refuse_value("timing", "async", Allowed::Synchronous);
+/// The problem of the scenario, or else that of the program's first line, or else consensus. With
+/// given properties, somebody else has stated what the program must do.
+fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
+    let stated = model::first_line(program).find_map(|word| word.strip_prefix("problem="));
+    match reader.optional_word("problem").or(stated.filter(|_| !reader.has(GIVEN))) {
+        Some(word) if ProblemKind::NAMES.contains(&word) => return ProblemKind::named(word),
+        Some(word) if reader.errors.iter().all(|error| error.key != "problem") => {
+            reader.refuse_value("problem", word, Allowed::one_of(ProblemKind::NAMES, word));
         }
+        _ => {}
     }
+    ProblemKind::Consensus
 }
 
 /// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
@@ -223,11 +239,14 @@ pub(super) fn basic(
     ProgramConfig {
         program,
         watched: None,
-        property_words: words_reached(&text, [INVARIANT, EVENTUALLY]).map(Arc::new),
         text,
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
         rounds: reader.int(rounds_key) as Round,
-        promise: Promise::Unanimous,
+        problem: ProblemKind::Consensus,
+        has_log: false,
+        has_client: false,
+        deadline: None,
+        signatures: None,
         end: End::Decided,
         disks: BTreeMap::new(),
         properties: None,

@@ -8,18 +8,14 @@ use bivouac_scenario::params::Fallback::Derived;
 use bivouac_scenario::params::{Group, NODES_OR_NONE, Param, param};
 use bivouac_scenario::{ParamReader, ParamValue};
 use bivouac_sim::engine::{Engine, World};
-use bivouac_sim::{NO_PROPOSAL, Tick, Value};
+use bivouac_sim::{NO_PROPOSAL, Value};
 
 /// A program that decides about payments.
 pub(super) enum Votes {
     /// The reader's.
     Own,
     /// This one of the library. It needs an input, so a peer without a version starts with `a`.
-    Library {
-        text: &'static str,
-        /// Its default for `timeout`, if it has one. Timers such as those of Raft never stop.
-        timeout: Option<Tick>,
-    },
+    Library(&'static str),
 }
 
 /// With another program, an algorithm of the library that follows gossip becomes the reader's own.
@@ -39,7 +35,7 @@ impl PaymentVotes for Votes {
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        let text = if let Self::Library { text, .. } = self { text } else { params::FIRST };
+        let text = if let Self::Library(text) = self { text } else { params::FIRST };
         Config::new(params::basic(reader, participants, text, "then_f", "then_rounds"))
     }
 
@@ -50,11 +46,7 @@ impl PaymentVotes for Votes {
 
     fn start(&self, contested: &ContestedPayments, world: World) -> Box<Engine> {
         let none = if matches!(self, Self::Own) { NO_PROPOSAL } else { Value(0) };
-        let mut engine = run::about_payments(contested, world, none);
-        if let Self::Library { timeout: Some(ticks), .. } = self {
-            engine.set_timeout(engine.now() + ticks);
-        }
-        engine
+        run::about_payments(contested, world, none)
     }
 
     fn output(&self, engine: &Engine) -> Option<crate::protocol::report::Output> {

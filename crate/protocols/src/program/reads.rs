@@ -60,6 +60,10 @@ impl<'a> Reads<'a> {
         self.uses(field).next().is_some()
     }
 
+    pub(super) fn field_of_node(&self, field: &str) -> bool {
+        self.uses(field).any(|word| word.owner == Some("me"))
+    }
+
     pub(super) fn field_of_message(&self, field: &str) -> bool {
         self.uses(field).any(|word| word.owner != Some("me"))
     }

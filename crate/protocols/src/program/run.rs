@@ -1,24 +1,23 @@
 //! A run of a program, and the lines that it prints.
 
+use super::log::Committed;
 use super::node::{ProgramNode, nodes};
 use super::params::{End, KEY, ProgramConfig};
-use super::properties::{self, NodeState, Properties};
+use super::properties::NodeState;
+use super::supervisor::{Handle, Judge};
 use super::watch::Recorder;
 use crate::neighbours::slot;
+use crate::protocol::monitor::Judgement;
 use crate::protocol::report::{Output, Printed, RunFault};
-use crate::protocol::violation::Violation;
-use crate::protocol::{
-    ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario, monitor,
-};
+use crate::protocol::{ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario};
 use bivouac_interpreter::{Budget, Error, Machine, Problem};
-use bivouac_scenario::model::Model;
+use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
-use bivouac_sim::engine::{Engine, Instance, Monitor, Nodes, World};
-use bivouac_sim::trace::{Record, VerdictLog};
+use bivouac_sim::engine::{Engine, Instance, Nodes, World};
+use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick, Value};
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// The most lines of output that are kept. One more line, `…`, stands for the rest.
 const PRINTED_MAX: usize = 1_000;
@@ -41,13 +40,14 @@ pub(super) struct Shared {
     /// Whether a node has tossed a coin or drawn a random number.
     pub(super) uses_chance: bool,
     pub(super) recorder: Recorder,
-    pub(super) model: Option<Arc<Model>>,
-    /// What properties read of each node; empty without a model.
+    /// What properties read of each node; empty if they are not judged.
     pub(super) states: Vec<NodeState>,
-    /// Whether one of them has changed since the invariants were checked.
+    /// Whether one of them has changed since the monitor saw them.
     pub(super) has_changed: bool,
-    /// The program before its first handler, if it has properties of its own.
-    pub(super) pristine: Option<Machine>,
+    /// The budget of the properties in Python, and of the copies for them.
+    pub(super) judging: Budget,
+    /// Whether those are still called.
+    pub(super) copies_fields: bool,
 }
 
 impl Shared {
@@ -60,10 +60,7 @@ impl Shared {
         let letters = || ValueTable::letters(scenario.values);
         let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
         let shared = Self::new(scenario.config(), values);
-        if scenario.model.is_some() {
-            shared.borrow_mut().model.clone_from(&scenario.model);
-            shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
-        }
+        shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
         shared
     }
 
@@ -74,44 +71,34 @@ impl Shared {
     ) -> Rc<RefCell<Self>> {
         Rc::new(RefCell::new(Self {
             output: Output::default(),
+            judging: budget.sibling(),
             budget,
             timers_set: 0,
             uses_chance: false,
             recorder: Recorder::new(config.watched),
             config,
             values,
-            model: None,
             states: Vec::new(),
             has_changed: false,
-            pristine: None,
+            copies_fields: true,
         }))
-    }
-
-    /// A node has run the program from top to bottom.
-    pub(super) fn booted(&mut self, node: NodeId, machine: &mut Machine) {
-        if self.model.is_some()
-            && self.pristine.is_none()
-            && self.config.properties.is_none()
-            && properties::has_own(&self.config.program)
-        {
-            self.pristine = Some(machine.copy(Budget::default()));
-        }
-        self.publish(node, machine);
     }
 
     /// Copies what properties read of a node.
     pub(super) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
-        if let Some(state) = self.states.get_mut(node as usize) {
-            let words = self.config.property_words.as_ref();
-            let is_read = |name: &str| words.is_none_or(|it| it.contains(name));
-            let fields = match &self.config.properties {
-                Some(given) => Some(machine.snapshot(|name| given.mentions(name))),
-                None => self.pristine.as_ref().map(|_| machine.snapshot(is_read)),
-            };
-            let old = std::mem::replace(state, NodeState::of(machine, fields));
-            // An assignment's properties keep a history, so they see every step.
-            self.has_changed |= old != *state || self.config.properties.is_some();
-        }
+        let Some(state) = self.states.get_mut(node as usize) else { return };
+        let module = self.config.properties.as_ref().filter(|_| self.copies_fields);
+        let new = NodeState {
+            committed: if self.config.has_log {
+                Committed::of(machine)
+            } else {
+                Committed::default()
+            },
+            fields: module.map(|module| module.fields(machine, &self.judging)),
+        };
+        // If the copies have used up the budget, the next call of a property says so.
+        self.has_changed |= new != *state || (module.is_some() && self.judging.spend(0).is_err());
+        *state = new;
     }
 
     pub(super) fn fault(&self) -> Option<&RunFault> {
@@ -148,7 +135,7 @@ fn instance(scenario: &Scenario) -> Instance {
     let (config, instance) = (scenario.config::<ProgramConfig>(), scenario.instance());
     if config.end == End::Agreed {
         instance.with_observer(scenario.observer(slot(scenario), config.rounds))
-    } else if config.program.defines("end_round") {
+    } else if config.has_rounds() {
         instance.with_rounds(config.rounds)
     } else {
         instance
@@ -185,19 +172,22 @@ pub(super) fn output(engine: &Engine) -> Output {
 /// A run of a program.
 pub(super) struct ProgramRun {
     engine: Box<Engine<Nodes<ProgramNode>>>,
+    judge: Rc<RefCell<Judge>>,
+    is_over: bool,
 }
 
 impl ProgramRun {
     pub(super) fn begin(scenario: &Scenario, record: Record) -> Self {
         let config: &ProgramConfig = scenario.config();
         let shared = Shared::of_run(scenario);
-        let monitor = Properties::new(scenario, &shared).map(|it| Box::new(it) as Box<dyn Monitor>);
-        let nodes = nodes(scenario, None, &shared);
-        let mut engine = scenario.monitored_engine(instance(scenario), nodes, record, monitor);
-        if config.end == End::Decided && scenario.model.is_none() {
+        let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
+        let (nodes, handle) = (nodes(scenario, None, &shared), Box::new(Handle(judge.clone())));
+        let mut engine =
+            scenario.supervised_engine(instance(scenario), nodes, record, Some(handle));
+        if config.end == End::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
         }
-        Self { engine }
+        Self { engine, judge, is_over: false }
     }
 }
 
@@ -208,7 +198,11 @@ impl ProtocolRun for ProgramRun {
 
     fn advance(&mut self, budget: u32) -> bool {
         let engine: &mut Engine = &mut *self.engine;
-        engine.advance(budget)
+        if !self.is_over && engine.advance(budget) {
+            self.is_over = true;
+            self.judge.borrow_mut().finish(engine);
+        }
+        self.is_over
     }
 
     fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
@@ -216,12 +210,16 @@ impl ProtocolRun for ProgramRun {
         node.shared.borrow().values.borrow().names()
     }
 
-    fn violation(&self, _scenario: &Scenario) -> Option<Violation> {
-        self.engine().monitor::<Properties>()?.violation_with_states(self.engine())
+    fn judge(&self, _scenario: &Scenario) -> Judgement {
+        self.judge.borrow().judgement()
+    }
+
+    fn has_failed(&self) -> bool {
+        self.judge.borrow().has_failed()
     }
 
     fn terminated(&self) -> Option<Tick> {
-        self.engine().monitor::<Properties>()?.terminated
+        self.judge.borrow().terminated
     }
 
     fn uses_chance(&self) -> bool {
@@ -233,13 +231,6 @@ impl ProtocolRun for ProgramRun {
         node.shared.borrow().budget.total_steps()
     }
 
-    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
-        if output(self.engine()).fault.is_some() {
-            return VerdictLog::default();
-        }
-        monitor::verdicts(scenario, self.engine().trace())
-    }
-
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
         let engine = self.engine();
         let output = output(engine);
@@ -249,7 +240,7 @@ impl ProtocolRun for ProgramRun {
             Some(round) => {
                 let held = engine.held(0).into_iter().zip(&engine.trace().tally().decided);
                 let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
-                ProtocolReport::of_decisions(scenario, decisions.collect(), round)
+                ProtocolReport::of_decisions(decisions.collect(), round)
             }
             None => ProtocolReport::of_trace(scenario, engine.trace()),
         };

@@ -2,14 +2,18 @@
 //! same handlers as the engine does. States of nodes and messages are known by their numbers.
 
 use super::node::{ProgramMessage, ProgramNode, nodes};
-use super::properties::{self, EVENTUALLY, INVARIANT, NodeState, Properties};
+use super::properties::{self, NodeState};
+use super::python::{self, Module, is_eventual};
 use super::reads::Reads;
 use super::run::Shared;
+use super::supervisor::GRACE_ROUNDS;
 use super::table::Table;
 use super::{ProgramConfig, write_fields};
 use crate::protocol::Scenario;
+use crate::protocol::monitor::{Kind, Monitor, Verdict};
+use crate::protocol::properties::Role;
+use crate::protocol::violation::End;
 use bivouac_interpreter::{Budget, Data, Distinctions, Machine};
-use bivouac_sim::engine::Faults;
 use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::node::{Context, Effect, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
@@ -125,6 +129,8 @@ struct Rest {
     timers: Vec<Timer>,
     /// The messages to itself that it has not received yet.
     own: VecDeque<u32>,
+    /// The messages that leave at the end of the round.
+    waiting: Vec<(NodeId, ProgramMessage)>,
 }
 
 /// What is kept of every state. Its machine can be computed again from the step that first led to it.
@@ -179,6 +185,11 @@ pub struct Steps {
     pub sent: BTreeSet<u32>,
     /// Whether a node has tossed a coin.
     pub has_tossed: bool,
+    /// What is shown to the properties, and the global variables of those in Python at first.
+    moment: properties::State,
+    globals: Option<Vec<u8>>,
+    /// Whether those have changed them. The search keeps no history, so it does not apply then.
+    pub keeps_history: bool,
 }
 
 /// Appends bytes that differ for different data.
@@ -194,10 +205,6 @@ fn encode(data: &Data, out: &mut Vec<u8>) {
             }
             out.push(0xff);
         }
-        Data::Record("node", fields) => {
-            out.push(5);
-            encode_fields(fields, out);
-        }
         other => out.extend([6].into_iter().chain(format!("{other:?}").bytes()).chain([0xff])),
     }
 }
@@ -211,7 +218,7 @@ fn encode_fields(fields: &[(String, Data)], out: &mut Vec<u8>) {
 }
 
 impl Steps {
-    /// The nodes of a program's scenario, which must have a model. If `is_exact`, states also differ
+    /// The nodes of a program's scenario. If `is_exact`, states also differ
     /// in what the program does not seem to read. `cache_bytes` are for copies of nodes.
     ///
     /// # Errors
@@ -224,11 +231,18 @@ impl Steps {
         let config: &ProgramConfig = scenario.config();
         let reads = Reads::of(&config.text);
         let refused = reads.clock().or(reads.reflection());
-        if let Some(name) = refused.or(config.properties.as_ref().map(|_| "properties")) {
+        if let Some(name) = refused.or(config
+            .properties
+            .as_deref()
+            .is_some_and(Module::is_given)
+            .then_some(python::GIVEN))
+        {
             return Err(name);
         }
         let shared = Shared::of_run(scenario);
         shared.borrow_mut().recorder.wants_lines = true;
+        let moment = properties::State::new(scenario, &shared);
+        let globals = moment.python.as_ref().and_then(|it| it.borrow_mut().globals());
         let (mut timers, mut keys, mut field_keys) = <(Table<_>, Table<_>, Table<_>)>::default();
         field_keys.number(&[]);
         let unborn = |node: NodeId| {
@@ -245,7 +259,7 @@ impl Steps {
                 phases: is_exact || reads.field("phase"),
                 silence: reads.field("silent"),
                 stamps: ["round", "phase"].iter().any(|name| reads.field_of_message(name)),
-                has_properties: properties::has_own(&config.program),
+                has_properties: config.properties.is_some(),
                 dead_fields: if is_exact { Vec::new() } else { reads.dead_fields() },
             },
             nodes: nodes(scenario, None, &shared),
@@ -266,6 +280,9 @@ impl Steps {
             lines: vec![false; config.text.lines().count() + 2],
             sent: BTreeSet::new(),
             has_tossed: false,
+            moment,
+            globals,
+            keeps_history: false,
         })
     }
 
@@ -274,19 +291,15 @@ impl Steps {
         self.visible.has_properties
     }
 
-    /// The names of these properties: those of safety, and those of termination.
-    pub fn own_properties(&self) -> [Vec<String>; 2] {
-        let program = &self.scenario.config::<ProgramConfig>().program;
-        [INVARIANT, EVENTUALLY].map(|prefix| {
-            let names = program.function_names().filter_map(|name| name.strip_prefix(prefix));
-            names.map(Into::into).collect()
-        })
+    /// Whether the program has a handler for timers.
+    pub fn has_timers(&self) -> bool {
+        self.scenario.capabilities().timers
     }
 
     /// How many rounds the engine ends at most.
     pub fn rounds(&self) -> Round {
         let config: &ProgramConfig = self.scenario.config();
-        if config.program.defines("end_round") { config.rounds } else { 0 }
+        if config.has_rounds() { config.rounds } else { 0 }
     }
 
     /// Whether the program seems to read the round or the phase of a message.
@@ -441,13 +454,18 @@ impl Steps {
         origin: (Local, Trigger, u32),
     ) -> Result<Local, Refusal> {
         let (node, key) = (self.summaries[origin.0 as usize].node, &mut self.key);
-        let Rest { round, decided, sent, heard, timers, own } = &state.rest;
+        let Rest { round, decided, sent, heard, timers, own, waiting } = &state.rest;
         let timers = self.timers.number(timers);
         key.clear();
         key.extend([node as u8, decided.unwrap_or(NO_PROPOSAL).0]);
         key.extend(round.to_le_bytes().into_iter().chain(timers.to_le_bytes()));
         if !(sent.1.is_empty() && heard.is_empty() && own.is_empty()) {
             key.extend(format!("#{sent:?}{heard:?}{own:?}").bytes());
+        }
+        for (to, message) in waiting {
+            key.extend([0xfd, *to as u8]);
+            encode(&message.data(), key);
+            encode_fields(&message.fields.named, key);
         }
         let (has_own, machine) = (!own.is_empty(), state.machine.as_mut());
         let machine = machine.expect("a node that has not failed has a machine");
@@ -483,6 +501,7 @@ impl Steps {
         if let Some(machine) = &mut state.machine {
             machine.charge(budget.clone());
         }
+        self.shared.borrow_mut().judging = Budget::default();
         self.shared.borrow_mut().budget = budget;
         self.context.set((0, Randomness::Seed(seed.into())));
         self.exchange(id, state);
@@ -535,6 +554,7 @@ impl Steps {
         std::mem::swap(&mut node.outbox.decided, &mut rest.decided);
         std::mem::swap(&mut node.outbox.sent, &mut rest.sent);
         std::mem::swap(&mut node.outbox.heard, &mut rest.heard);
+        std::mem::swap(&mut node.outbox.waiting, &mut rest.waiting);
     }
 
     /// Runs one handler.
@@ -662,12 +682,12 @@ impl Steps {
             shared.publish(id, machine);
         }
         let state = &shared.states[id as usize];
-        if state.has_log() {
+        if !state.committed.entries.is_empty() {
             return Err(Refusal::Uses("me.committed"));
         }
         let Some(fields) = &state.fields else { return Ok(0) };
         self.key.clear();
-        encode(fields, &mut self.key);
+        encode_fields(fields, &mut self.key);
         let (number, is_new) = self.field_keys.insert(&self.key);
         if is_new {
             self.fields.push(state.clone());
@@ -675,8 +695,8 @@ impl Steps {
         Ok(number)
     }
 
-    /// Applies the properties of the engine to nodes with these inputs and views. `is_disturbed`
-    /// says whether messages may have been lost.
+    /// Applies the properties of the run to nodes with these inputs and views. `is_disturbed` says
+    /// whether the network may have failed.
     pub fn judge(
         &mut self,
         inputs: &[Value],
@@ -684,22 +704,42 @@ impl Steps {
         is_disturbed: bool,
         views: &[View],
     ) -> Judgement {
-        let mut shared = self.shared.borrow_mut();
-        shared.states =
-            views.iter().map(|view| self.fields[view.fields as usize].clone()).collect();
-        (shared.budget, shared.has_changed) = (Budget::default(), true);
-        drop(shared);
-        let crashed = (0..).zip(views).filter(|(_, view)| view.crashed).map(|(node, _)| node);
-        let faults = Faults::assumed(byzantine.to_vec(), crashed, is_disturbed);
-        inputs.clone_into(&mut self.scenario.inputs);
-        let properties = Properties::new(&self.scenario, &self.shared);
-        properties.map(|it| it.judge(&Moment { faults, views })).unwrap_or_default()
+        let moment = &mut self.moment;
+        for (id, view) in views.iter().enumerate() {
+            self.shared.borrow_mut().states[id].clone_from(&self.fields[view.fields as usize]);
+            (moment.decisions.values[id], moment.crashed[id]) = (view.decision, view.crashed);
+            moment.decisions.roles[id] = match view.crashed {
+                _ if byzantine.contains(&(id as NodeId)) => Role::Byzantine,
+                true => Role::Crashed,
+                false => Role::Correct,
+            };
+        }
+        moment.is_disturbed =
+            is_disturbed || !byzantine.is_empty() || moment.crashed.contains(&true);
+        inputs.clone_into(&mut moment.inputs);
+        // Each state is judged as if the run ended there.
+        let mut monitor = Monitor::new(properties::properties(&self.scenario));
+        monitor.observe(0, moment, Some(End::Rest));
+        let mut failed = None;
+        if let Some(python) = &mut moment.python {
+            failed = python.get_mut().error.take().map(|error| is_eventual(&error.property));
+            self.keeps_history |= failed.is_none()
+                && python.get_mut().globals().is_none_or(|now| Some(now) != self.globals);
+        }
+        let is_violated = |kind| monitor.verdicts(kind).any(|it| it == Verdict::Violated);
+        let may_end = !self.scenario.config::<ProgramConfig>().has_eventually();
+        let is_done = may_end && monitor.verdicts(Kind::Eventually).eq([Verdict::Held]);
+        Judgement {
+            is_safe: !is_violated(Kind::Always) && failed != Some(false),
+            is_waiting: is_violated(Kind::Eventually) || failed == Some(true),
+            rounds_left: is_done.then_some(GRACE_ROUNDS),
+        }
     }
 
     /// The lines that no handler has run, without those of properties and of `show`.
     pub fn unused_lines(&self) -> Vec<u32> {
         let program = &self.scenario.config::<ProgramConfig>().program;
-        let is_other = |name: &str| [INVARIANT, EVENTUALLY].iter().any(|it| name.starts_with(it));
+        let is_other = |name: &str| python::WORDS.iter().any(|it| name.starts_with(it));
         let lines = program.lines_of_functions(|name| name != "show" && !is_other(name));
         lines.into_iter().filter(|&line| self.lines.get(line as usize) == Some(&false)).collect()
     }
@@ -729,24 +769,4 @@ fn made_up(letter: &Letter, node: &ProgramNode) -> Option<ProgramMessage> {
     let value = ("value".into(), letter.value.clone());
     let fields = write_fields(letter.fields.iter().cloned().chain([value]).collect());
     node.forge(MessageKey::Step(letter.step), NO_PROPOSAL, &fields)
-}
-
-/// The nodes of a run that no engine runs.
-struct Moment<'a> {
-    faults: Faults,
-    views: &'a [View],
-}
-
-impl properties::Observed for Moment<'_> {
-    fn faults(&self) -> &Faults {
-        &self.faults
-    }
-
-    fn now(&self) -> Tick {
-        0
-    }
-
-    fn decision(&self, node: NodeId) -> Option<Value> {
-        self.views[node as usize].decision
-    }
 }

@@ -2,11 +2,39 @@
 
 use super::ProgramConfig;
 use super::node::ProgramNode;
-use crate::protocol::analyses::{ProgramCall, Variable};
+use crate::payments::map_votes;
 use crate::protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
+use serde::Serialize;
 use std::cell::Ref;
+
+/// What a node's program did in its last calls up to a moment: those of one tick.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ProgramCall {
+    /// The node.
+    pub node: NodeId,
+    /// When they were.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub t: Tick,
+    /// The lines that ran, in order.
+    pub lines: Vec<u32>,
+    /// The node's variables after that.
+    pub variables: Vec<Variable>,
+}
+
+/// A variable of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Variable {
+    /// Its name.
+    pub name: String,
+    /// Its value, as Python writes it.
+    pub value: String,
+    /// Whether the call changed it.
+    pub changed: bool,
+}
 
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
@@ -66,10 +94,11 @@ impl Recorder {
 /// The same run, with these calls recorded. `None` if no program runs, alone or after gossip.
 fn begin(scenario: &Scenario, watched: Watched) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
-    scenario.config = scenario.protocol.map_config(&scenario.config, &|config| {
+    let watch = |config: &Config| {
         let program = config.get::<ProgramConfig>()?;
         Some(Config::new(ProgramConfig { watched: Some(watched), ..program.clone() }))
-    })?;
+    };
+    scenario.config = watch(&scenario.config).or_else(|| map_votes(&scenario.config, watch))?;
     Some(scenario.protocol.start(&scenario, Record::Sums))
 }
 
@@ -80,8 +109,8 @@ fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
 }
 
 /// The last call of a node's program up to tick `t`, merged with its earlier calls at that tick. If
-/// no node is given, all nodes count.
-pub(super) fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
+/// no node is given, all nodes count. `None` if there was no call, or the run has no program.
+pub fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
     let mut run = begin(scenario, Watched { node, until: t })?;
     while run.engine().now() <= t && !run.advance(64) {}
     recorder(&*run)?.call.clone()

@@ -1,6 +1,6 @@
 //! What a protocol declares about itself as data, for the editor and for the views.
 
-use super::Analyses;
+use super::report::Measure;
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Round;
 use bivouac_sim::trace::EventKind;
@@ -25,9 +25,15 @@ pub struct Algorithm {
     pub speed: Speed,
     /// Its steps. An event belongs to the first one that fits it.
     pub steps: &'static [AlgorithmStep],
-    /// The analyses that not every algorithm has.
+    /// Its English title, if it is an algorithm of the library.
     #[serde(skip)]
-    pub(crate) analyses: Analyses,
+    pub title: Option<&'static str>,
+    /// The kinds of event that its nodes report, with their names.
+    #[serde(skip)]
+    pub(crate) event_kinds: &'static [(EventKind, &'static str)],
+    /// What its reports may measure beside rounds and messages.
+    #[serde(skip)]
+    pub(crate) measures: &'static [Measure],
 }
 
 /// What kind of run a scenario makes.
@@ -60,23 +66,6 @@ pub struct Capabilities {
     pub timers: bool,
     /// The nodes' program takes requests of clients.
     pub requests: bool,
-    /// Which decisions are valid.
-    pub valid: ValidDecision,
-}
-
-/// Which decisions are valid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum ValidDecision {
-    /// The order of a loyal commander.
-    Order,
-    /// A value that was among the most common ones of the loyal at the start.
-    MostCommon,
-    /// The value that all start with, if they start with one.
-    Unanimous,
-    /// For each payment, a version that a loyal peer held.
-    HeldVersion,
 }
 
 /// How long a run takes, compared with other algorithms.
@@ -153,7 +142,6 @@ impl Capabilities {
         proposals: false,
         timers: false,
         requests: false,
-        valid: ValidDecision::MostCommon,
     };
 }
 

@@ -99,19 +99,20 @@ impl Cost {
     /// The nearest values that would run, with their cost, where this is too much.
     pub fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let refused = self.band() == Band::Refuse;
-        if refused { scenario.protocol.cheaper(scenario) } else { Vec::new() }
+        if refused { smaller_values(scenario) } else { Vec::new() }
     }
 }
 
-/// The keys on which the cost of an estimated run depends most.
-const COSTLY_KEYS: [&str; 6] = ["ttl", "block_ttl", "fanout", "blocks", "until", "n"];
+/// The keys on which the cost of a run depends most.
+const COSTLY_KEYS: [&str; 7] = ["m", "ttl", "block_ttl", "fanout", "blocks", "until", "n"];
 
 /// The greatest value of each key that would be small enough, all other keys as they are.
-pub(crate) fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
+fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {
         // Values from `fits` up to `most` are not examined yet; a smaller value never costs more.
-        let (mut fits, mut most) = (0, scenario.number(key)?);
+        let given = scenario.number(key).or_else(|| scenario.derived(key)?.parse().ok());
+        let (mut fits, mut most) = (0, given?);
         while fits + 1 < most {
             let middle = u64::midpoint(fits, most);
             let refused = cost(key, middle).is_some_and(|cost| cost.band() == Band::Refuse);

@@ -1,160 +1,335 @@
-//! Applies the definitions that give the report's verdicts to each moment of a recorded run.
-//!
-//! It reads the rows when the run is over, because only then is it known which nodes are correct: a
-//! node may become Byzantine later, and a crashed one may restart.
+//! The one judge of a run. A [`Monitor`] has the list of its properties, is shown each state, and
+//! notes each change of a verdict. It knows no protocol, and it cannot change the run.
 
-use super::Scenario;
-use super::properties::{self, Agreement, Termination, Validity};
-use super::report::Verdict;
-use bivouac_sim::trace::{EventKind, Status, Trace, VerdictLog};
-use bivouac_sim::{NO_PROPOSAL, NodeId, SubjectId, Tick, Value};
+use super::violation::{End, Violation};
+use bivouac_sim::{SubjectId, Tick};
+use serde::{Serialize, Serializer};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::fmt;
 
-/// From this tick on, this node has this value.
-pub(crate) type Change<T> = (Tick, NodeId, Option<T>);
+/// The name of a property. One in Python has the name of its function.
+pub type Name = Cow<'static, str>;
 
-/// What the correct nodes have at a moment.
-pub(crate) struct Snapshot<'a, T> {
-    pub(crate) t: Tick,
-    /// Whether the run is over.
-    pub(crate) is_final: bool,
-    /// By id, up to the last correct node.
-    pub values: Vec<Option<T>>,
-    correct: &'a [NodeId],
-    counts: Vec<(Option<T>, usize)>,
+/// What is known about a property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Verdict {
+    /// It holds.
+    Held,
+    /// It does not. This verdict never changes again.
+    Violated,
+    /// It demands nothing of this run.
+    Vacuous,
+    /// It is not known yet. A run that ends at a mere limit, or with an error, leaves it so.
+    Open,
 }
 
-impl<T: Copy + PartialEq> Snapshot<'_, T> {
-    /// The different values of the correct nodes.
-    pub(crate) fn distinct(&self) -> impl Iterator<Item = Option<T>> + Clone + '_ {
-        self.counts.iter().map(|&(value, _)| value)
+impl Verdict {
+    /// All verdicts.
+    pub const ALL: [Self; 4] = [Self::Held, Self::Violated, Self::Vacuous, Self::Open];
+
+    /// Its word in reports.
+    pub fn name(self) -> &'static str {
+        ["held", "violated", "vacuous", "open"][self as usize]
+    }
+}
+
+/// When a property must hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "PropertyKind"))]
+pub enum Kind {
+    /// At each moment: safety.
+    Always,
+    /// At the [`End`] of the run: liveness.
+    Eventually,
+}
+
+/// A property without its predicate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PropertyInfo {
+    /// No other property of the run has it.
+    pub name: Name,
+    /// When it must hold.
+    pub kind: Kind,
+    /// The code of the sentence that defines it, because problems differ in what is valid. It is
+    /// `python` for a function in Python.
+    pub definition: &'static str,
+}
+
+/// What a predicate says about one state.
+pub(crate) enum Outcome {
+    Held,
+    Vacuous,
+    Open,
+    /// The monitor fills in the property, the tick and the end.
+    Fails(Box<Violation>),
+}
+
+impl From<Violation> for Outcome {
+    fn from(violation: Violation) -> Self {
+        Self::Fails(Box::new(violation))
+    }
+}
+
+/// It gets a state, and whether the run has come to its [`End`].
+type Predicate<S> = Box<dyn Fn(&S, bool) -> Outcome>;
+
+/// A property of runs whose states have the type `S`.
+pub(crate) struct Property<S> {
+    info: PropertyInfo,
+    predicate: Predicate<S>,
+}
+
+impl<S> Property<S> {
+    pub(crate) fn always(
+        name: impl Into<Name>,
+        definition: &'static str,
+        predicate: impl Fn(&S, bool) -> Outcome + 'static,
+    ) -> Self {
+        let info = PropertyInfo { name: name.into(), kind: Kind::Always, definition };
+        Self { info, predicate: Box::new(predicate) }
     }
 
-    /// The correct nodes whose value passes a test.
-    pub(crate) fn nodes_with(&self, test: impl Fn(Option<T>) -> bool) -> Vec<NodeId> {
-        let passed: Vec<_> = self.distinct().filter(|&value| test(value)).collect();
-        let nodes = self.correct.iter().copied();
-        nodes.filter(|&node| passed.contains(&self.values[node as usize])).collect()
+    pub(crate) fn eventually(
+        name: impl Into<Name>,
+        definition: &'static str,
+        predicate: impl Fn(&S, bool) -> Outcome + 'static,
+    ) -> Self {
+        let info = PropertyInfo { name: name.into(), kind: Kind::Eventually, definition };
+        Self { info, predicate: Box::new(predicate) }
+    }
+}
+
+/// These properties without their predicates.
+pub(crate) fn listed<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
+    properties.into_iter().map(|property| property.info).collect()
+}
+
+/// A verdict changes. Before its first event a property is open.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct VerdictEvent {
+    /// The verdict counts all events up to this tick.
+    pub t: Tick,
+    /// The name of the property.
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub property: Name,
+    /// The payment that it is about; `None` for the whole run.
+    pub subject: Option<SubjectId>,
+    /// The new verdict.
+    pub verdict: Verdict,
+    /// The nodes and the reason, if it is `violated`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub violation: Option<Box<Violation>>,
+}
+
+/// The verdict on each property of a run, in the order of its list. As JSON it is an object.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Verdicts(pub Vec<(Name, Verdict)>);
+
+impl Verdicts {
+    /// `None` if the run has no such property.
+    pub fn get(&self, name: &str) -> Option<Verdict> {
+        self.0.iter().find(|(known, _)| known == name).map(|&(_, verdict)| verdict)
+    }
+}
+
+impl std::ops::Index<&str> for Verdicts {
+    type Output = Verdict;
+
+    fn index(&self, name: &str) -> &Verdict {
+        let found = self.0.iter().find(|(known, _)| known == name);
+        &found.unwrap_or_else(|| panic!("{name} is not among {self:?}")).1
+    }
+}
+
+impl Serialize for Verdicts {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.collect_map(self.0.iter().map(|(name, verdict)| (name, verdict)))
+    }
+}
+
+/// All that the monitor has found in a run.
+#[derive(Clone, Debug, Default)]
+pub struct Judgement {
+    /// The last verdicts.
+    pub verdicts: Verdicts,
+    /// Each change of a verdict, by time. A property has at most one for each subject and tick.
+    pub events: Vec<VerdictEvent>,
+    /// The last verdicts on each payment.
+    pub subjects: BTreeMap<SubjectId, Verdicts>,
+    /// Whether all has happened that must happen eventually.
+    pub terminated: bool,
+    /// The error of the program or, if it has none, of a property in Python.
+    pub error: Option<Violation>,
+}
+
+impl Judgement {
+    /// The violations of the run's properties, the earliest first.
+    pub fn violations(&self) -> impl Iterator<Item = &Violation> {
+        let of_run = self.events.iter().filter(|event| event.subject.is_none());
+        of_run.filter_map(|event| event.violation.as_deref())
     }
 
-    /// The first correct node with a value, and the first whose value has another `key`.
-    pub(crate) fn differing<K: PartialEq>(&self, key: impl Fn(T) -> K) -> Vec<NodeId> {
-        let keyed = |&node: &NodeId| Some((node, key(self.values[node as usize]?)));
-        let mut nodes = self.correct.iter().filter_map(keyed);
-        let Some((one, first)) = nodes.next() else { return Vec::new() };
-        nodes.find(|(_, other)| *other != first).map_or(Vec::new(), |(two, _)| vec![one, two])
+    /// What a checker reports: a violation of safety, or else an error, or else one of liveness.
+    pub fn failure(&self) -> Option<&Violation> {
+        let of_safety = self.violations().find(|it| !it.is_liveness());
+        of_safety.or(self.error.as_ref()).or_else(|| self.violations().next())
     }
 
-    /// Returns whether the set of different values has changed.
-    fn set(&mut self, node: NodeId, value: Option<T>) -> bool {
-        let old = std::mem::replace(&mut self.values[node as usize], value);
-        let before = self.counts.len();
-        match self.counts.iter_mut().find(|entry| entry.0 == value) {
-            Some(entry) => entry.1 += 1,
-            None => self.counts.push((value, 1)),
+    /// Adds the judgement on further properties of the same run.
+    pub(crate) fn and(mut self, other: Self) -> Self {
+        self.verdicts.0.extend(other.verdicts.0);
+        self.terminated &= other.terminated;
+        self.events.extend(other.events);
+        self.events.sort_by_key(|event| event.t);
+        self
+    }
+
+    /// Adds the judgements on some subjects. They are no verdicts on the run.
+    pub(crate) fn with_subjects(mut self, parts: Vec<(SubjectId, Self)>) -> Self {
+        for (id, part) in parts {
+            let about = |event| VerdictEvent { subject: Some(id), ..event };
+            self.events.extend(part.events.into_iter().map(about));
+            self.subjects.entry(id).or_default().0.extend(part.verdicts.0);
         }
-        let is_new = self.counts.len() > before;
-        self.counts.retain_mut(|entry| {
-            entry.1 -= usize::from(entry.0 == old);
-            entry.1 > 0
-        });
-        is_new || self.counts.len() < before
+        self.events.sort_by_key(|event| event.t);
+        self
     }
-}
 
-/// Applies changes by time, and calls `check` at the start, at the end, and whenever the set of
-/// different values changes. No verdict depends on more. `correct` is ascending.
-pub(crate) fn replay<T: Copy + PartialEq>(
-    correct: &[NodeId],
-    (start, end): (Tick, Tick),
-    mut changes: Vec<Change<T>>,
-    mut check: impl FnMut(&Snapshot<T>),
-) {
-    let values = vec![None; correct.last().map_or(0, |&last| last as usize + 1)];
-    let counts = if correct.is_empty() { Vec::new() } else { vec![(None, correct.len())] };
-    let mut now = Snapshot { t: start, is_final: false, values, correct, counts };
-    check(&now);
-    changes.sort_by_key(|change| change.0);
-    for (t, node, value) in changes {
-        if correct.binary_search(&node).is_ok() && now.set(node, value) {
-            now.t = t.max(start);
-            check(&now);
+    /// The judgement on a run whose properties must hold for each subject. One is violated if it is
+    /// for any, else open if it is for any, and vacuous only if it is for all.
+    pub(crate) fn of_all(properties: Vec<PropertyInfo>, parts: Vec<(SubjectId, Self)>) -> Self {
+        const WORST_FIRST: [Verdict; 3] = [Verdict::Violated, Verdict::Open, Verdict::Held];
+        let terminated = parts.iter().all(|(_, part)| part.terminated);
+        let open = properties.into_iter().map(|it| (it.name, Verdict::Open));
+        let mut all = Self { verdicts: Verdicts(open.collect()), terminated, ..Self::default() };
+        for index in 0..all.verdicts.0.len() {
+            let name = all.verdicts.0[index].0.clone();
+            let numbered = parts.iter().enumerate();
+            let events =
+                numbered.flat_map(|(part, it)| it.1.events.iter().map(move |it| (part, it)));
+            let mut events: Vec<_> = events.filter(|(_, event)| event.property == name).collect();
+            events.sort_by_key(|(_, event)| event.t);
+            let (mut current, mut counts) = (vec![Verdict::Open; parts.len()], [0; 4]);
+            counts[Verdict::Open as usize] = parts.len();
+            if parts.is_empty() {
+                all.note(0, index, Verdict::Vacuous, None);
+            }
+            for (part, event) in events {
+                counts[std::mem::replace(&mut current[part], event.verdict) as usize] -= 1;
+                counts[event.verdict as usize] += 1;
+                let worst = WORST_FIRST.into_iter().find(|&it| counts[it as usize] > 0);
+                all.note(
+                    event.t,
+                    index,
+                    worst.unwrap_or(Verdict::Vacuous),
+                    event.violation.clone(),
+                );
+            }
+        }
+        all.with_subjects(parts)
+    }
+
+    /// The program has failed. What was violated before that counts, and all else is unknown.
+    pub(crate) fn abandon(&mut self, error: Violation) {
+        let t = self.events.last().map_or(error.t, |last| last.t.max(error.t));
+        for index in 0..self.verdicts.0.len() {
+            if self.verdicts.0[index].1 != Verdict::Violated {
+                self.note(t, index, Verdict::Open, None);
+            }
+        }
+        for (&subject, verdicts) in &mut self.subjects {
+            let is_known =
+                |(_, it): &&mut (Name, Verdict)| matches!(it, Verdict::Held | Verdict::Vacuous);
+            for (property, verdict) in verdicts.0.iter_mut().filter(is_known) {
+                *verdict = Verdict::Open;
+                let (property, subject) = (property.clone(), Some(subject));
+                self.events.push(VerdictEvent {
+                    t,
+                    property,
+                    subject,
+                    verdict: *verdict,
+                    violation: None,
+                });
+            }
+        }
+        (self.error, self.terminated) = (Some(error), false);
+    }
+
+    /// Notes the verdict on the property with this index, in place of an earlier one at that tick.
+    fn note(&mut self, t: Tick, index: usize, verdict: Verdict, violation: Option<Box<Violation>>) {
+        let (property, current) = &mut self.verdicts.0[index];
+        let mut before = std::mem::replace(current, verdict);
+        if before == verdict {
+            return;
+        }
+        let is_own = |event: &VerdictEvent| event.property == *property && event.subject.is_none();
+        if let Some(last) = self.events.iter().rposition(is_own)
+            && self.events[last].t == t
+        {
+            self.events.remove(last);
+            before =
+                self.events.iter().rfind(|it| is_own(it)).map_or(Verdict::Open, |it| it.verdict);
+        }
+        if before != verdict {
+            let property = property.clone();
+            self.events.push(VerdictEvent { t, property, subject: None, verdict, violation });
         }
     }
-    check(&Snapshot { t: end, is_final: true, ..now });
 }
 
-/// Agreement, validity and termination by name. While decisions can still come, they may be
-/// invalid, and termination has not failed.
-pub(crate) fn statuses(verdict: Verdict, is_final: bool) -> [(&'static str, Status); 3] {
-    let termination = match verdict.termination {
-        Termination::Reached => Status::Reached,
-        Termination::Capped if is_final => Status::Capped,
-        Termination::Capped => Status::Undecided,
-    };
-    let agreement = match verdict.agreement {
-        Agreement::Held => Status::Held,
-        Agreement::Violated => Status::Violated,
-        Agreement::Undecided => Status::Undecided,
-    };
-    let validity = match verdict.validity {
-        Validity::Violated => Status::Violated,
-        _ if termination == Status::Undecided => Status::Undecided,
-        Validity::Held => Status::Held,
-        Validity::Vacuous => Status::Vacuous,
-    };
-    [("agreement", agreement), ("validity", validity), ("termination", termination)]
+/// Judges the states of one run, in the order of time.
+pub(crate) struct Monitor<S> {
+    properties: Vec<Property<S>>,
+    pub(crate) judgement: Judgement,
 }
 
-/// Notes and returns the verdict of `judge` on the decisions at a moment.
-pub(crate) fn check_decisions(
-    log: &mut VerdictLog,
-    subject: Option<SubjectId>,
-    now: &Snapshot<Value>,
-    judge: impl Fn(&[Option<Value>]) -> Verdict,
-) -> Verdict {
-    let verdict = judge(&now.values);
-    let if_all_decide = |value| judge(&vec![value; now.values.len()]).validity;
-    let [agreement, mut validity, termination] = statuses(verdict, now.is_final);
-    // If even a unanimous decision is neither valid nor invalid, no decision to come will be valid.
-    if validity.1 != Status::Violated && if_all_decide(Some(Value(0))) == Validity::Vacuous {
-        validity.1 = Status::Vacuous;
+impl<S> Monitor<S> {
+    pub(crate) fn new(properties: Vec<Property<S>>) -> Self {
+        let open = properties.iter().map(|it| (it.info.name.clone(), Verdict::Open));
+        let judgement = Judgement { verdicts: Verdicts(open.collect()), ..Judgement::default() };
+        Self { properties, judgement }
     }
-    let invalid = || now.nodes_with(|value| if_all_decide(value) == Validity::Violated);
-    log.note(now.t, (agreement.0, subject), agreement.1, || now.differing(|value| value));
-    log.note(now.t, (validity.0, subject), validity.1, invalid);
-    log.note(now.t, (termination.0, subject), termination.1, || now.nodes_with(|it| it.is_none()));
-    verdict
-}
 
-/// The verdicts along a run in which nodes decide one value.
-pub fn verdicts(scenario: &Scenario, trace: &Trace) -> VerdictLog {
-    let correct: Vec<NodeId> = properties::deciders(scenario).collect();
-    let mut log = VerdictLog::default();
-    replay(&correct, (0, trace.ticks()), decisions(scenario, trace), |now| {
-        check_decisions(&mut log, None, now, |decisions| Verdict::of(scenario, decisions));
-    });
-    log
-}
-
-/// The decisions in a trace. Once an observer has seen all nodes agree, the value of a node that
-/// has not decided counts as its decision.
-fn decisions(scenario: &Scenario, trace: &Trace) -> Vec<Change<Value>> {
-    let rows = trace.rows();
-    let agreed =
-        trace.rows_of(&[EventKind::UNANIMOUS]).next().filter(|_| scenario.capabilities().observer);
-    let agreed = agreed.map(|(_, row)| rows.time.at(row));
-    let mut decided_at = vec![Tick::MAX; scenario.nodes() as usize];
-    let change = |(_, row): (EventKind, usize)| {
-        let value = Some(Value(rows.value[row])).filter(|&value| value != NO_PROPOSAL);
-        (rows.time.at(row), rows.node[row], value)
-    };
-    let mut changes: Vec<_> = trace.rows_of(&[EventKind::DECIDE]).map(change).collect();
-    let Some(agreed) = agreed else { return changes };
-    for &(t, node, _) in changes.iter().rev() {
-        decided_at[node as usize] = t;
+    /// Judges the state at a tick. The last state comes with the end of the run, unless a mere
+    /// limit has stopped it.
+    pub(crate) fn observe(&mut self, t: Tick, state: &S, end: Option<End>) {
+        for (index, Property { info, predicate }) in self.properties.iter().enumerate() {
+            if self.judgement.verdicts.0[index].1 == Verdict::Violated {
+                continue;
+            }
+            let (verdict, violation) = match predicate(state, end.is_some()) {
+                Outcome::Held => (Verdict::Held, None),
+                Outcome::Vacuous => (Verdict::Vacuous, None),
+                Outcome::Fails(mut violation) if info.kind == Kind::Always || end.is_some() => {
+                    (violation.property, violation.t) = (info.name.clone(), t);
+                    violation.end = end.filter(|_| info.kind == Kind::Eventually);
+                    (Verdict::Violated, Some(violation))
+                }
+                Outcome::Fails(_) | Outcome::Open => (Verdict::Open, None),
+            };
+            self.judgement.note(t, index, verdict, violation);
+        }
+        let is_met = |verdict| matches!(verdict, Verdict::Held | Verdict::Vacuous);
+        let terminated = self.verdicts(Kind::Eventually).all(is_met);
+        self.judgement.terminated = terminated;
     }
-    let held = trace.rows_of(&[EventKind::HOLD]).map(change);
-    let held = held.map(|(t, node, value)| (t.max(agreed), node, value));
-    changes.extend(held.filter(|&(t, node, _)| t < decided_at[node as usize]));
-    changes
+
+    /// The verdicts so far on the properties of one kind.
+    pub(crate) fn verdicts(&self, kind: Kind) -> impl Iterator<Item = Verdict> {
+        let all = self.properties.iter().zip(&self.judgement.verdicts.0);
+        all.filter(move |(property, _)| property.info.kind == kind).map(|(_, it)| it.1)
+    }
+}
+
+impl<S> fmt::Debug for Monitor<S> {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        self.judgement.fmt(f)
+    }
 }

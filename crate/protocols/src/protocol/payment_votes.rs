@@ -1,7 +1,7 @@
 //! How a protocol can decide about payments: gossip may end with peers that hold different versions
 //! of a payment, and then a vote has to decide on one.
 
-use super::properties::Condition;
+use super::conditions::Condition;
 use super::report::Output;
 use super::{Config, Participants, Scenario};
 use crate::ledger::ItemId;

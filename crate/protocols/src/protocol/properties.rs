@@ -1,153 +1,296 @@
-//! Agreement, validity and termination, judged by what the loyal participants decided.
+//! What the properties of all algorithms share: which nodes count, the predicates on their values,
+//! and the replay that shows a monitor each state of a finished run.
 
 use super::Scenario;
-use bivouac_sim::{NodeId, Value};
-use serde::Serialize;
+use super::monitor::{Judgement, Monitor, Outcome, Property};
+use super::scenario::Strategy;
+use super::violation::{End, Reason, Violation};
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Tick, Value};
 
-/// Whether all loyal participants decided on the same value (Lamport's IC1).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum Agreement {
-    /// They did.
-    Held,
-    /// Two of them differ.
-    Violated,
-    /// None differ, but some have no value.
-    Undecided,
+/// How a node has failed so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// Not at all.
+    Correct,
+    /// It has crashed, and runs again. It has to terminate.
+    Restarted,
+    /// It has crashed, or is faulty and will only crash. Its input and its decision count.
+    Crashed,
+    /// It may lie, so nothing of it counts.
+    Byzantine,
 }
 
-/// Whether the decision is valid. Each protocol has its own rule: generals have to obey a loyal
-/// commander (Lamport's IC2); a vote has to end with a value that was among the most common ones of
-/// the loyal at the start; random agreement has to keep a value that all start with.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum Validity {
-    /// It is.
-    Held,
-    /// It is not.
-    Violated,
-    /// The rule says nothing here: the commander is a traitor, the loyal do not agree on a value,
-    /// or they started with different ones.
-    Vacuous,
+/// The nodes at one moment, without clients, each with the value that a property is about.
+#[derive(Clone, Debug)]
+pub(crate) struct Nodes<T> {
+    pub(crate) roles: Vec<Role>,
+    pub(crate) values: Vec<Option<T>>,
+    /// Whether node 0 is a commander, who decides nothing.
+    pub(crate) has_commander: bool,
 }
 
-/// Whether all decided.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum Termination {
-    /// Every loyal participant decided.
-    Reached,
-    /// A limit ended the run before that.
-    Capped,
-}
+/// Gives a value its name, for a violation.
+pub(crate) type Names<'a> = &'a dyn Fn(Value) -> String;
 
-/// The loyal participants that have to decide.
-pub fn deciders(scenario: &Scenario) -> impl Iterator<Item = NodeId> + '_ {
-    (0..scenario.n).filter(move |&node| {
-        scenario.is_honest(node) && scenario.protocol.must_decide(scenario, node)
-    })
-}
-
-fn decided<'a>(
-    scenario: &'a Scenario,
-    decisions: &'a [Option<Value>],
-) -> impl Iterator<Item = Option<Value>> + 'a {
-    deciders(scenario).map(|node| decisions[node as usize])
-}
-
-/// IC1: all loyal participants decide on the same value.
-pub fn agreement(scenario: &Scenario, decisions: &[Option<Value>]) -> Agreement {
-    let mut values = decided(scenario, decisions).flatten();
-    let first = values.next();
-    if values.any(|value| Some(value) != first) {
-        Agreement::Violated
-    } else if decided(scenario, decisions).any(|value| value.is_none()) {
-        Agreement::Undecided
-    } else {
-        Agreement::Held
-    }
-}
-
-/// Whether the decision of the loyal is valid. Each protocol says what that means.
-pub fn validity(scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
-    scenario.protocol.validity(scenario, decisions)
-}
-
-/// Validity where only some values are allowed.
-pub(crate) fn decided_among(
-    scenario: &Scenario,
-    decisions: &[Option<Value>],
-    allowed: &[Value],
-) -> Validity {
-    let all = decided(scenario, decisions).flatten().all(|value| allowed.contains(&value));
-    if all { Validity::Held } else { Validity::Violated }
-}
-
-/// Validity where a value that all of `inputs` have must be decided. Vacuous if they differ.
-pub(crate) fn keeps_unanimous_input(
-    scenario: &Scenario,
-    decisions: &[Option<Value>],
-    mut inputs: impl Iterator<Item = Value>,
-) -> Validity {
-    match inputs.next() {
-        Some(first) if inputs.all(|input| input == first) => {
-            decided_among(scenario, decisions, &[first])
+impl<T: Copy + PartialEq> Nodes<T> {
+    /// The nodes before the start. None has a value.
+    pub(crate) fn of(scenario: &Scenario) -> Self {
+        let only_crash = scenario.adversary_config.strategy == Strategy::Crash;
+        let mut roles = vec![Role::Correct; scenario.n as usize];
+        for &node in &scenario.faulty {
+            roles[node as usize] = if only_crash { Role::Crashed } else { Role::Byzantine };
         }
-        _ => Validity::Vacuous,
+        Self { values: vec![None; roles.len()], roles, has_commander: false }
+    }
+
+    /// The same nodes with these values. Those of clients are left out.
+    pub(crate) fn with(mut self, values: impl IntoIterator<Item = Option<T>>) -> Self {
+        self.values.iter_mut().zip(values).for_each(|(own, value)| *own = value);
+        self
+    }
+
+    fn those(&self, counts: impl Fn(Role) -> bool) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        let all = (0..).zip(self.roles.iter().zip(&self.values)).skip(self.has_commander.into());
+        all.filter(move |(_, (role, _))| counts(**role)).map(|(node, (_, value))| (node, *value))
+    }
+
+    /// The nodes that are not Byzantine.
+    pub(crate) fn honest(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        self.those(|role| role != Role::Byzantine)
+    }
+
+    /// The nodes that have to terminate.
+    pub(crate) fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        self.those(|role| matches!(role, Role::Correct | Role::Restarted))
+    }
+
+    /// The different values of the correct nodes, each with the first node that has it.
+    pub(crate) fn distinct(&self) -> Vec<(NodeId, Option<T>)> {
+        let mut found: Vec<(NodeId, Option<T>)> = Vec::new();
+        for (node, value) in self.correct() {
+            if found.iter().all(|(_, other)| *other != value) {
+                found.push((node, value));
+            }
+        }
+        found
+    }
+
+    /// Every correct node has a value; for decisions, that is termination.
+    pub(crate) fn all_have_one(&self, otherwise: Reason) -> Outcome {
+        let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
+        match waiting.collect::<Vec<_>>() {
+            waiting if !waiting.is_empty() => Violation::new(otherwise, waiting, Vec::new()).into(),
+            _ if self.correct().next().is_none() => Outcome::Vacuous,
+            _ => Outcome::Held,
+        }
+    }
+
+    /// The outcome if no value so far is wrong. It is open while more can come.
+    fn so_far(&self, is_over: bool) -> Outcome {
+        if !is_over && self.correct().any(|(_, value)| value.is_none()) {
+            Outcome::Open
+        } else if self.honest().any(|(_, value)| value.is_some()) {
+            Outcome::Held
+        } else {
+            Outcome::Vacuous
+        }
     }
 }
 
-/// Whether every loyal participant decided.
-pub fn termination(scenario: &Scenario, decisions: &[Option<Value>]) -> Termination {
-    let all = decided(scenario, decisions).all(|value| value.is_some());
-    if all { Termination::Reached } else { Termination::Capped }
+/// The first two of these nodes that have different values.
+fn differing(
+    nodes: impl Iterator<Item = (NodeId, Option<Value>)>,
+    reason: Reason,
+    name: Names,
+) -> Option<Outcome> {
+    let mut values = nodes.filter_map(|(node, value)| Some((node, value?)));
+    let (first, one) = values.next()?;
+    let (last, other) = values.find(|&(_, other)| other != one)?;
+    Some(Violation::new(reason, vec![first, last], vec![name(one), name(other)]).into())
 }
 
-/// The value of all loyal participants that decided, if it is the same one.
-pub fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
-    let mut values = decided(scenario, decisions).flatten();
-    let first = values.next()?;
-    values.all(|value| value == first).then_some(first)
-}
+impl Nodes<Value> {
+    /// No two nodes that are not Byzantine decide differently, also if one crashes later: uniform
+    /// agreement, and Lamport's IC1.
+    pub(crate) fn agreement(&self, is_over: bool, name: Names) -> Outcome {
+        differing(self.honest(), Reason::Disagreement, name).unwrap_or_else(|| self.so_far(is_over))
+    }
 
-/// One condition under which an algorithm keeps its promise: `left` must be at least `right`
-/// (Lamport 1982, Theorem 1; Ben-Or 1983; Nakamoto 2008, section 11).
-#[derive(Clone, Copy, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Condition {
-    /// `n>=3m+1`, `m>=traitors`, `n>=3f+1`, `n>=5f+1`, `n>=2f+1` or `f>=faulty`; `same_to_all`,
-    /// whether the faulty say the same to all; `honest_power>faulty_power`; `block_gap>=10*delay`,
-    /// in ticks.
-    pub name: &'static str,
-    /// The greater side.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub left: u64,
-    /// The lesser side.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub right: u64,
-    /// Whether it holds.
-    pub holds: bool,
-}
+    /// The same for the nodes that never crash. Only the end of the run shows which these are.
+    pub(crate) fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Outcome {
+        match differing(self.those(|role| role == Role::Correct), Reason::Disagreement, name) {
+            Some(_) if !is_over => Outcome::Open,
+            found => found.unwrap_or_else(|| self.so_far(is_over)),
+        }
+    }
 
-impl Condition {
-    /// The condition that `left` is at least `right`.
-    pub(crate) fn at_least(name: &'static str, left: u64, right: u64) -> Self {
-        Self { name, left, right, holds: left >= right }
+    /// The correct nodes that hold a value hold the same one.
+    pub(crate) fn convergence(&self, is_over: bool, name: Names) -> Outcome {
+        differing(self.correct(), Reason::Different, name).unwrap_or_else(|| self.so_far(is_over))
+    }
+
+    /// `objection` finds nothing wrong with the decision of any node that is not Byzantine.
+    pub(crate) fn validity(
+        &self,
+        is_over: bool,
+        objection: impl Fn(NodeId, Value) -> Option<Violation>,
+    ) -> Outcome {
+        let found = self.honest().find_map(|(node, value)| objection(node, value?));
+        found.map_or_else(|| self.so_far(is_over), Outcome::from)
+    }
+
+    /// If node 0 has not failed, its order is decided: Lamport's IC2.
+    pub(crate) fn obeys(&self, order: Value, is_over: bool, name: Names) -> Outcome {
+        if self.roles[0] != Role::Correct {
+            return Outcome::Vacuous;
+        }
+        self.decides_only(order, Reason::NotOrder, is_over, name)
+    }
+
+    /// If all these inputs are the same value, that is decided.
+    pub(crate) fn keeps_unanimous(
+        &self,
+        mut inputs: impl Iterator<Item = Value>,
+        is_over: bool,
+        name: Names,
+    ) -> Outcome {
+        match inputs.next() {
+            Some(first) if inputs.all(|other| other == first) => {
+                self.decides_only(first, Reason::NotUnanimous, is_over, name)
+            }
+            _ => Outcome::Vacuous,
+        }
+    }
+
+    fn decides_only(&self, wanted: Value, reason: Reason, is_over: bool, name: Names) -> Outcome {
+        self.validity(is_over, |node, value| {
+            let values = || vec![name(value), name(wanted)];
+            (value != wanted).then(|| Violation::new(reason, vec![node], values()))
+        })
     }
 }
 
-/// The conditions under which a scenario's protocol keeps its promise. Nodes that interventions
-/// make faulty count as faulty.
-pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
-    let scenario = &scenario.with_faulty(&scenario.made_faulty());
-    scenario.protocol.conditions(scenario)
+/// The judgement on one state that is the last of its run, as an evaluator computes it.
+pub(crate) fn judge_last<S>(
+    properties: Vec<Property<S>>,
+    state: &S,
+    end: Option<End>,
+) -> Judgement {
+    let mut monitor = Monitor::new(properties);
+    monitor.observe(0, state, end);
+    monitor.judgement
 }
 
-/// Whether all conditions hold; `None` where there are none.
-pub fn conditions_hold(scenario: &Scenario) -> Option<bool> {
-    let conditions = conditions(scenario);
-    (!conditions.is_empty()).then(|| conditions.iter().all(|condition| condition.holds))
+/// From this row of the trace on, this node has this value.
+pub(crate) type Change<T> = (usize, NodeId, Option<T>);
+
+/// The changes that the rows of one kind make, such as the decisions.
+pub(crate) fn changes(trace: &Trace, kind: EventKind) -> Vec<Change<Value>> {
+    let rows = trace.rows();
+    let change = |(_, row): (_, usize)| (row, rows.node[row], Some(Value(rows.value[row])));
+    trace.rows_of(&[kind]).map(change).collect()
+}
+
+/// A finished run of a built-in algorithm, whose states can be shown to a monitor.
+pub(crate) struct Replay<'a> {
+    trace: &'a Trace,
+    /// From this row on, this node has this role.
+    faults: Vec<(usize, NodeId, Role)>,
+    /// The last tick that counts, and the end of the run there.
+    last: (Tick, Option<End>),
+}
+
+impl<'a> Replay<'a> {
+    pub(crate) fn new(scenario: &Scenario, trace: &'a Trace, end: Option<End>) -> Self {
+        let kinds = [EventKind::CRASH, EventKind::RESTART, EventKind::CORRUPT, EventKind::RESTORE];
+        let fault = |(kind, row): (EventKind, usize)| {
+            let node = trace.rows().node[row];
+            let role = match kind {
+                EventKind::CRASH => Role::Crashed,
+                EventKind::RESTART if scenario.is_honest(node) => Role::Restarted,
+                EventKind::RESTART => return None,
+                _ => Role::Byzantine,
+            };
+            (node < scenario.n).then_some((row, node, role))
+        };
+        let faults = trace.rows_of(&kinds).filter_map(fault).collect();
+        Self { trace, faults, last: (trace.ticks(), end) }
+    }
+
+    /// The same run, as if it ended at an earlier tick.
+    pub(crate) fn until(self, last: Tick, end: Option<End>) -> Self {
+        Self { last: (last, end), ..self }
+    }
+
+    /// Judges the run in which the values of `nodes` change like this, in the order of the rows.
+    pub(crate) fn judge<T: Copy + PartialEq>(
+        &self,
+        properties: Vec<Property<Nodes<T>>>,
+        mut nodes: Nodes<T>,
+        changes: Vec<Change<T>>,
+    ) -> Judgement {
+        let (mut monitor, (last, end)) = (Monitor::new(properties), self.last);
+        let tick = |row: usize| self.trace.rows().time.at(row);
+        let mut faults = self.faults.iter().filter(|fault| tick(fault.0) <= last).peekable();
+        let mut changes = changes.into_iter().filter(|change| tick(change.0) <= last);
+        monitor.observe(0, &nodes, None);
+        let mut counts = Counts::of(&nodes);
+        loop {
+            let change = changes.next();
+            let is_earlier = |fault: &&(usize, _, _)| change.is_none_or(|it| fault.0 < it.0);
+            while let Some(&(row, node, role)) = faults.next_if(is_earlier) {
+                if nodes.roles[node as usize] != Role::Byzantine {
+                    nodes.roles[node as usize] = role;
+                    counts = Counts::of(&nodes);
+                    monitor.observe(tick(row), &nodes, None);
+                }
+            }
+            let Some((row, node, value)) = change else { break };
+            let Some(own) = nodes.values.get_mut(node as usize) else { continue };
+            let before = std::mem::replace(own, value);
+            let matters = match nodes.roles[node as usize] {
+                _ if nodes.has_commander && node == 0 => false,
+                Role::Correct | Role::Restarted => counts.replace(before, value),
+                role => role == Role::Crashed,
+            };
+            if matters {
+                monitor.observe(tick(row), &nodes, None);
+            }
+        }
+        monitor.observe(last, &nodes, end);
+        monitor.judgement
+    }
+}
+
+/// How many correct nodes have each value. No predicate depends on more than which values there are,
+/// so a replay need not look at all nodes after each change.
+struct Counts<T>(Vec<(Option<T>, usize)>);
+
+impl<T: Copy + PartialEq> Counts<T> {
+    fn of(nodes: &Nodes<T>) -> Self {
+        let mut counts = Self(Vec::new());
+        nodes.correct().for_each(|(_, value)| _ = counts.add(value));
+        counts
+    }
+
+    /// Says whether the value is new.
+    fn add(&mut self, value: Option<T>) -> bool {
+        let Some((_, count)) = self.0.iter_mut().find(|entry| entry.0 == value) else {
+            self.0.push((value, 1));
+            return true;
+        };
+        *count += 1;
+        false
+    }
+
+    /// Says whether the set of values has changed.
+    fn replace(&mut self, before: Option<T>, value: Option<T>) -> bool {
+        let (is_new, length) = (self.add(value), self.0.len());
+        self.0.retain_mut(|(other, count)| {
+            *count -= usize::from(*other == before);
+            *count > 0
+        });
+        is_new || self.0.len() < length
+    }
 }

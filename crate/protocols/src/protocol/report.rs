@@ -1,7 +1,7 @@
 //! The report on a finished run, as the command prints it and the page reads it.
 
-use super::properties::{self, Agreement, Termination, Validity};
-use super::violation::{PropertyKind, Violation};
+use super::monitor::{Verdict, Verdicts};
+use super::violation::{Reason, Violation};
 use super::{ProtocolRun, Scenario};
 use crate::ledger::ItemId;
 use bivouac_scenario::{InputError, ValueName, entry_text};
@@ -32,12 +32,18 @@ pub struct Report {
     /// The tick of the last event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub ticks: u64,
-    /// The three verdicts on the decisions; `None` if the program failed.
-    pub verdict: Option<Verdict>,
-    /// What the run violates, if the scenario states a fault model.
+    /// The verdict on each property, by name.
+    #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, Verdict>"))]
+    pub verdict: Verdicts,
+    /// Whether all has happened that must happen eventually.
+    #[serde(skip)]
+    pub(crate) terminated: bool,
+    /// How properties are violated, the earliest first.
+    pub violations: Vec<Violation>,
+    /// The error in a property in Python, if there is one. The run goes on without them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
-    pub violation: Option<Violation>,
+    pub property_error: Option<Violation>,
     /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
     /// what each node held when all loyal ones held the same.
     pub decisions: Vec<Option<ValueName>>,
@@ -94,8 +100,9 @@ pub struct InstanceReport {
     pub inputs: Vec<Named>,
     /// The version that each peer decided on.
     pub decisions: Vec<Named>,
-    /// The verdict on these decisions; `None` if the program failed.
-    pub verdict: Option<Verdict>,
+    /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
+    #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, Verdict>"))]
+    pub verdict: Verdicts,
     /// How many rounds it took; where payments are put into blocks, the height of the chain.
     pub rounds: u16,
     /// How many messages it took; with blocks, those of the whole run.
@@ -155,26 +162,13 @@ pub struct Counts {
     pub dropped: u32,
 }
 
-/// The three verdicts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Verdict {
-    /// Whether the loyal agree.
-    pub agreement: Agreement,
-    /// Whether the decision is valid: see [`Validity`].
-    pub validity: Validity,
-    /// Whether they all decided.
-    pub termination: Termination,
-}
-
 /// One node of a run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct NodeReport {
     /// Its id.
     pub id: NodeId,
-    /// Whether the verdicts count it as loyal: it was never a traitor, and is not crashed at the
-    /// end.
+    /// Whether it was never a traitor, and is not crashed at the end.
     pub loyal: bool,
     /// What it decided.
     pub decision: Option<ValueName>,
@@ -190,9 +184,9 @@ pub struct Answer {
     /// The decision of each node.
     pub decisions: Vec<Named>,
     /// Whether the loyal agree.
-    pub agreement: Agreement,
+    pub agreement: Verdict,
     /// Whether they obey a loyal commander.
-    pub validity: Validity,
+    pub validity: Verdict,
 }
 
 impl Report {
@@ -200,73 +194,39 @@ impl Report {
     pub fn fault(&self) -> Option<&RunFault> {
         self.output.as_ref()?.fault.as_ref()
     }
-
-    /// Removes all that judges the run. What nodes decided before their program failed says nothing
-    /// about the algorithm.
-    fn without_verdicts(mut self) -> Self {
-        self.verdict = None;
-        self.measures.clear();
-        for instance in &mut self.instances {
-            instance.verdict = None;
-        }
-        self
-    }
-}
-
-impl Verdict {
-    /// A model demands more: for example, agreement also of nodes that crash later.
-    fn with(mut self, violation: Option<&Violation>) -> Self {
-        match violation.filter(|it| it.name.is_none()).map(|it| it.property) {
-            Some(PropertyKind::Agreement) => self.agreement = Agreement::Violated,
-            Some(PropertyKind::Validity) => self.validity = Validity::Violated,
-            _ => {}
-        }
-        self
-    }
-
-    /// The verdict on what the nodes decided.
-    pub fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
-        Self {
-            agreement: properties::agreement(scenario, decisions),
-            validity: properties::validity(scenario, decisions),
-            termination: properties::termination(scenario, decisions),
-        }
-    }
-}
-
-impl Answer {
-    /// The answer with these decisions.
-    pub fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
-        Self {
-            decisions: names(scenario, decisions),
-            agreement: properties::agreement(scenario, decisions),
-            validity: properties::validity(scenario, decisions),
-        }
-    }
 }
 
 /// Reports on a finished run. A node that was a traitor at any time, or crashed for good, counts as
 /// faulty.
 pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
     let (trace, interventions) = (run.engine().trace(), run.engine().faults());
-    let violation = scenario.model.as_ref().and_then(|_| run.violation(scenario));
+    let mut judgement = run.judge(scenario);
     let scenario = &scenario.with_faulty(&interventions.made_faulty());
-    let ProtocolReport { decisions, rounds, verdict, mut measures, instances, generals, output } =
+    let ProtocolReport { decisions, rounds, mut measures, mut instances, generals, output } =
         run.report(scenario);
     if !scenario.schedule.is_empty() {
         let missed = interventions.outcomes().filter(|(_, outcome)| outcome.is_err());
         measures.insert("missed_interventions", missed.count() as u64);
     }
+    // What was measured before a program failed says nothing about the algorithm.
+    if judgement.error.take_if(|error| error.reason == Reason::Error).is_some() {
+        measures.clear();
+    }
+    for instance in &mut instances {
+        instance.verdict = judgement.subjects.remove(&instance.payment).unwrap_or_default();
+    }
     let nodes = nodes(scenario, trace, &decisions, &run.value_names(scenario));
-    let report = Report {
+    Report {
         scenario: scenario.text(),
         engine: crate::MAJOR_VERSION,
         digest: trace.digest(),
         messages: counts(trace),
         rounds,
         ticks: trace.ticks(),
-        verdict: Some(verdict.with(violation.as_ref())),
-        violation,
+        violations: judgement.violations().cloned().collect(),
+        verdict: judgement.verdicts,
+        terminated: judgement.terminated,
+        property_error: judgement.error,
         measures,
         instances,
         interventions: fault_reports(scenario, interventions),
@@ -274,8 +234,7 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         nodes,
         generals,
         output,
-    };
-    if report.fault().is_some() { report.without_verdicts() } else { report }
+    }
 }
 
 /// The names of some values.
@@ -343,8 +302,6 @@ pub struct ProtocolReport {
     pub(crate) decisions: Vec<Option<Value>>,
     /// How many rounds it took.
     pub rounds: Round,
-    /// Whether the decisions agree, are valid and complete.
-    pub verdict: Verdict,
     /// Further measures by name.
     pub measures: Measures,
     /// The payments that were decided about one by one.
@@ -357,13 +314,8 @@ pub struct ProtocolReport {
 
 impl ProtocolReport {
     /// The report on some decisions after this many rounds.
-    pub(crate) fn of_decisions(
-        scenario: &Scenario,
-        decisions: Vec<Option<Value>>,
-        rounds: Round,
-    ) -> Self {
+    pub(crate) fn of_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
         Self {
-            verdict: Verdict::of(scenario, &decisions),
             decisions,
             rounds,
             measures: Measures::new(),
@@ -378,15 +330,15 @@ impl ProtocolReport {
         let tally = trace.tally();
         let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
         let rounds = rounds_until_decided(scenario, &tally.decided).unwrap_or(tally.rounds);
-        Self::of_decisions(scenario, decisions.collect(), rounds)
+        Self::of_decisions(decisions.collect(), rounds)
     }
 }
 
-/// The round in which the last loyal node decided; `None` if one did not, or if there are no
-/// rounds.
+/// The round in which the last loyal node decided; `None` if one did not, as a commander, or if
+/// there are no rounds.
 fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
-    let rounds: Option<Vec<Round>> = properties::deciders(scenario).map(round).collect();
+    let rounds: Option<Vec<Round>> = scenario.correct_nodes().map(round).collect();
     rounds?.into_iter().max().filter(|&last| last > 0)
 }
 

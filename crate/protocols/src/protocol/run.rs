@@ -1,16 +1,14 @@
 //! Runs. The result does not depend on the slices in which a run advances.
 
-use super::analyses::{ProgramCall, Reply, ReportTree};
 use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
-use super::encode::{Sink, encode};
+use super::monitor::Judgement;
 use super::report::{Report, report};
-use super::violation::{self, Violation};
-use super::{Analyses, ProtocolReport, Scenario, ValidDecision, monitor};
+use super::{ProtocolReport, Scenario};
+use crate::encode::{Sink, encode};
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
-use bivouac_sim::engine::{Engine, Faults, Nodes};
-use bivouac_sim::node::Node;
-use bivouac_sim::trace::{Record, RoundSpan, Trace, VerdictEvent, VerdictLog};
-use bivouac_sim::{NodeId, Tick};
+use bivouac_sim::Tick;
+use bivouac_sim::engine::{Engine, Faults};
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use serde::Serialize;
 use std::fmt;
 
@@ -92,7 +90,7 @@ impl Run {
         self.running.value_names(&self.scenario)
     }
 
-    /// The trace as one buffer, see [`crate::protocol::encode`].
+    /// The trace as one buffer, see [`crate::encode`].
     pub fn take(&self) -> Vec<u8> {
         let mut buffer = Vec::new();
         self.take_into(&mut buffer);
@@ -106,19 +104,14 @@ impl Run {
             self.trace(),
             self.value_names(),
             self.rounds(),
-            self.verdicts(),
+            self.judgement().events,
             sink,
         );
     }
 
-    /// Each change of a verdict along a finished run, by time. There are none if the rows were not
-    /// recorded, or if a program failed.
-    pub fn verdicts(&self) -> Vec<VerdictEvent> {
-        if !self.trace().keeps_all() {
-            return Vec::new();
-        }
-        let faulty = self.running.engine().faults().made_faulty();
-        self.running.verdicts(&self.scenario.with_faulty(&faulty)).into_events()
+    /// What the monitor has found in the finished run.
+    pub fn judgement(&self) -> Judgement {
+        self.running.judge(&self.scenario)
     }
 
     /// The period of each round of a recorded run. Networks have none, nor have programs that do
@@ -131,39 +124,14 @@ impl Run {
         } else if capabilities.commander {
             trace.rounds_of_relays()
         } else {
-            trace.rounds_of_nodes(
-                !capabilities.synchronous && capabilities.valid != ValidDecision::Order,
-            )
+            let has_commander = self.scenario.derived("problem").is_some_and(|it| it == "generals");
+            trace.rounds_of_nodes(!capabilities.synchronous && !has_commander)
         }
     }
 
     /// The report on the run.
     pub fn report(&self) -> Report {
         report(&self.scenario, &*self.running)
-    }
-
-    /// What a node would decide at tick `t`, by the reports that it has then. `None` if there is no
-    /// such node, or the protocol does not offer this.
-    pub fn answers(&self, t: Tick, node: NodeId) -> Option<Reply> {
-        let answers = self.analyses(node)?.answers?;
-        Some(answers(&self.scenario, self.trace(), t, node))
-    }
-
-    /// The reports that a node has at tick `t`, and their majorities; `None` as with
-    /// [`answers`](Self::answers).
-    pub fn report_tree(&self, t: Tick, node: NodeId) -> Option<ReportTree> {
-        let report_tree = self.analyses(node)?.report_tree?;
-        Some(report_tree(&self.scenario, self.trace(), t, node))
-    }
-
-    /// What a node's program did in its last call up to tick `t`; of any node, if none is named.
-    /// `None` if there was no call, or the protocol has no program.
-    pub fn program_call(&self, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-        self.scenario.protocol.algorithm().analyses.program_call?(&self.scenario, t, node)
-    }
-
-    fn analyses(&self, node: NodeId) -> Option<Analyses> {
-        (node < self.scenario.n).then(|| self.scenario.protocol.algorithm().analyses)
     }
 }
 
@@ -192,15 +160,17 @@ pub trait ProtocolRun {
     fn engine(&self) -> &Engine;
     /// Handles at most `budget` events and says whether the run is over.
     fn advance(&mut self, budget: u32) -> bool;
+    /// What the monitor has found in the finished run; for a program, also before its end.
+    fn judge(&self, scenario: &Scenario) -> Judgement;
     /// The report on the run. The faulty of `scenario` are those of the whole run.
     fn report(&self, scenario: &Scenario) -> ProtocolReport;
     /// The names of the values so far, by number.
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
     }
-    /// What the finished run violates. `scenario` has a fault model.
-    fn violation(&self, scenario: &Scenario) -> Option<Violation> {
-        violation::by_verdicts(scenario, self)
+    /// Whether it is known before the end that the run violates safety, or has an error.
+    fn has_failed(&self) -> bool {
+        false
     }
     /// When the correct nodes of the finished run were done, if they were.
     fn terminated(&self) -> Option<Tick> {
@@ -214,25 +184,30 @@ pub trait ProtocolRun {
     fn steps(&self) -> u64 {
         0
     }
-    /// The verdicts along the run, with the same `scenario`.
-    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
-        monitor::verdicts(scenario, self.engine().trace())
-    }
 }
 
-/// Most protocols need one engine and nothing else.
-impl<N: Node + 'static> ProtocolRun for Engine<Nodes<N>> {
+/// The run of a protocol that needs one engine and nothing else.
+pub(crate) struct EngineRun {
+    pub(crate) engine: Box<Engine>,
+    pub(crate) judge: fn(&Scenario, &Engine) -> Judgement,
+    pub(crate) report: fn(&Scenario, &Engine) -> ProtocolReport,
+}
+
+impl ProtocolRun for EngineRun {
     fn engine(&self) -> &Engine {
-        self
+        &self.engine
     }
 
     fn advance(&mut self, budget: u32) -> bool {
-        let engine: &mut Engine = self;
-        engine.advance(budget)
+        self.engine.advance(budget)
+    }
+
+    fn judge(&self, scenario: &Scenario) -> Judgement {
+        (self.judge)(scenario, &self.engine)
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
-        scenario.protocol.report(scenario, self)
+        (self.report)(scenario, &self.engine)
     }
 }
 

@@ -2,8 +2,8 @@
 //! engine, it does; both results are equal.
 
 use super::Scenario;
-use super::properties::{Agreement, Validity};
-use super::report::{Measures, Report, RunFault, Verdict};
+use super::monitor::{Judgement, Verdicts};
+use super::report::{Measures, Report, RunFault};
 use super::run::{Run, refusal};
 use bivouac_sim::Round;
 use bivouac_sim::trace::Record;
@@ -11,10 +11,12 @@ use bivouac_sim::trace::Record;
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunResult {
-    /// The verdict on the decisions, or the error with which the program failed.
-    pub verdict: Result<Verdict, Box<RunFault>>,
-    /// The verdicts by both rules, where there is a commander.
-    pub generals: Option<Generals>,
+    /// The verdict on each property.
+    pub verdict: Verdicts,
+    /// Whether all has happened that must happen eventually.
+    pub terminated: bool,
+    /// The error of the program, or of a property in Python.
+    pub error: Option<Box<RunFault>>,
     /// How many rounds it took.
     pub rounds: Round,
     /// How many messages were sent.
@@ -23,18 +25,13 @@ pub struct RunResult {
     pub measures: Measures,
 }
 
-/// The verdicts on generals by both rules.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Generals {
-    /// Agreement and validity if every report counts as a vote.
-    pub flat: (Agreement, Validity),
-    /// Agreement and validity of OM(m).
-    pub recursive: (Agreement, Validity),
-    /// The decision of all loyal lieutenants, if they agree.
-    pub plan: Option<&'static str>,
-}
-
 impl RunResult {
+    /// The result of a run that an evaluator has computed.
+    pub(crate) fn new(judgement: Judgement, rounds: Round, sent: u64, measures: Measures) -> Self {
+        let Judgement { verdicts: verdict, terminated, .. } = judgement;
+        Self { verdict, terminated, error: None, rounds, sent, measures }
+    }
+
     /// The result of one run; `None` for one that costs too much.
     pub fn of(scenario: Scenario) -> Option<Self> {
         if refusal(&scenario, Record::Sums).is_some() {
@@ -47,23 +44,13 @@ impl RunResult {
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
         let mut run = Run::of(scenario, Record::SumsOnly).ok()?;
         while !run.advance(u32::MAX).done {}
-        Some(Self::reported(&run.report()))
-    }
-
-    fn reported(report: &Report) -> Self {
-        let generals = report.generals.as_ref().map(|generals| Generals {
-            flat: (generals.flat.agreement, generals.flat.validity),
-            recursive: (generals.recursive.agreement, generals.recursive.validity),
-            plan: generals.plan,
+        let report = run.report();
+        let of_property = report.property_error.as_ref().and_then(|violation| {
+            Some(RunFault { node: 0, t: violation.t, error: violation.error.clone()? })
         });
-        let fault = || report.fault().expect("only a failed run has no verdict").clone().into();
-        Self {
-            verdict: report.verdict.ok_or_else(fault),
-            generals,
-            rounds: report.rounds,
-            sent: report.messages.sent.into(),
-            measures: report.measures.clone(),
-        }
+        let error = report.fault().cloned().or(of_property).map(Box::new);
+        let Report { verdict, terminated, rounds, messages, measures, .. } = report;
+        Some(Self { verdict, terminated, error, rounds, sent: messages.sent.into(), measures })
     }
 }
 
@@ -71,7 +58,8 @@ impl RunResult {
 #[rustfmt::skip]
 const KNOWN: &[&str] = &[
     "v", "c", "req", "alg", "n", "bad", "t", "t_pm", "pick", "adv", "say", "topo", "delay",
-    "jitter_pm", "loss_pm", "seed", "at", "title", "names", "d", "rule", "tie",
+    "jitter_pm", "loss_pm", "seed", "at", "title", "names", "d", "rule", "tie", "faults", "timing",
+    "channels", "trusted", "t_max",
 ];
 
 /// Whether all keys that the scenario gives are known or among `more`, and no message gets lost.

@@ -4,17 +4,18 @@
 //! was read without an error is valid.
 
 use super::cost::{Cost, limit};
-use super::violation::SourceFactory;
+use super::monitor::PropertyInfo;
 use super::{Algorithm, Capabilities, Config, Participants, Protocol};
 use crate::{PARAMS, named};
-use bivouac_scenario::model::Model;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
     ATTACK, Allowed, Alphabet, InputError, Lie, Notice, ParamReader, ParamValue, RETREAT, Settings,
     Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
 };
 use bivouac_sim::adversary::{Adversary, Behaviour, Script};
-use bivouac_sim::engine::{Engine, Faults, Instance, Monitor, Nodes, Observer, World};
+use bivouac_sim::engine::{
+    Engine, FaultSource, Faults, Instance, Nodes, Observer, Supervisor, World,
+};
 use bivouac_sim::network::topology::{self, Graph};
 use bivouac_sim::network::{Channels, Network, NetworkConfig};
 use bivouac_sim::node::Node;
@@ -23,6 +24,7 @@ use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, VALUES_MAX, Value};
 use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::Arc;
 
 /// A valid scenario.
@@ -60,8 +62,6 @@ pub struct Scenario {
     pub seed: u64,
     /// What a reader does to the run while it goes, by row.
     pub schedule: Vec<ScheduleEntry>,
-    /// The fault model by which its run is judged, if it states one.
-    pub model: Option<Arc<Model>>,
     /// What adds entries to the schedule during the run. No text has one: a checker sets it.
     pub fault_source: Option<SourceFactory>,
     /// The moment at which the page opens the run.
@@ -75,6 +75,24 @@ pub struct Scenario {
     /// The values that its text gives.
     pub settings: Settings,
 }
+
+/// Makes the source of faults for a run.
+#[derive(Clone)]
+pub struct SourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
+
+impl fmt::Debug for SourceFactory {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str("SourceFactory")
+    }
+}
+
+impl PartialEq for SourceFactory {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Eq for SourceFactory {}
 
 /// What the faulty send.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -176,12 +194,22 @@ impl Scenario {
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
 
-    fn derived(&self, key: &str) -> Option<String> {
-        match (key, &self.graph) {
+    /// The value of a key as it follows from others. Built-in algorithms have a usual fault model,
+    /// but that of a program is never guessed.
+    pub fn derived(&self, key: &str) -> Option<String> {
+        let is_program = self.protocol.algorithm().capabilities.editable;
+        self.protocol.derived(self, key).or_else(|| match (key, &self.graph) {
             ("links", Graph::RandomEdges { links }) => Some(links.to_string()),
             ("topo_seed", _) => Some(self.topo_seed.to_string()),
-            _ => self.protocol.derived(self, key),
-        }
+            ("faults", _) if !is_program => Some("byzantine".into()),
+            ("timing", _) if !is_program => Some("sync".into()),
+            _ => None,
+        })
+    }
+
+    /// The properties of its run.
+    pub fn properties(&self) -> Vec<PropertyInfo> {
+        self.protocol.properties(self)
     }
 
     /// The keys that the text gave.
@@ -241,6 +269,11 @@ impl Scenario {
     /// Whether a node is loyal, at the start.
     pub fn is_honest(&self, node: NodeId) -> bool {
         self.faulty.binary_search(&node).is_err()
+    }
+
+    /// The participants that are not faulty.
+    pub(crate) fn correct_nodes(&self) -> impl Iterator<Item = NodeId> {
+        (0..self.n).filter(|&node| self.is_honest(node))
     }
 
     /// The same scenario with more faulty participants.
@@ -340,7 +373,7 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let network = reader.network(n);
     let network_config = reader.network_config(n, n + clients, seed);
     let client_links = reader.optional_int("ties").unwrap_or(1) as u32;
-    let model = reader.model(n).map(Arc::new);
+    reader.check_model(n);
     let names = reader.names(n + clients);
     Scenario {
         n,
@@ -359,7 +392,6 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
         topo_seed: settings.int("topo_seed").unwrap_or(seed),
         seed,
         schedule,
-        model,
         fault_source: None,
         at: settings.int("at"),
         title: settings.string("title"),
@@ -427,16 +459,16 @@ impl Scenario {
         nodes: Vec<N>,
         record: Record,
     ) -> Box<Engine<Nodes<N>>> {
-        self.monitored_engine(instance, nodes, record, None)
+        self.supervised_engine(instance, nodes, record, None)
     }
 
-    /// The same, perhaps with a monitor.
-    pub(crate) fn monitored_engine<N: Node + 'static>(
+    /// The same, perhaps with a supervisor.
+    pub(crate) fn supervised_engine<N: Node + 'static>(
         &self,
         instance: Instance,
         nodes: Vec<N>,
         record: Record,
-        monitor: Option<Box<dyn Monitor>>,
+        supervisor: Option<Box<dyn Supervisor>>,
     ) -> Box<Engine<Nodes<N>>> {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
@@ -444,7 +476,7 @@ impl Scenario {
         let faults = Faults::new(self.schedule.clone(), self.faulty.clone(), self.omissions());
         let world = World::new(self.network(), faults, trace, limit(self) as u32);
         let source = self.fault_source.as_ref().map(|factory| factory.0());
-        Engine::new(world.with_hooks(source, monitor), instance, nodes, self.network.timeout)
+        Engine::new(world.with_hooks(source, supervisor), instance, nodes, self.network.timeout)
     }
 
     /// An instance with its adversary and its seed.
@@ -471,8 +503,7 @@ impl Scenario {
 
     /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
     pub fn observer(&self, round_ticks: Tick, rounds: Round) -> Observer {
-        let honest = (0..self.n).filter(|&node| self.is_honest(node)).collect();
-        Observer::new(honest, &self.inputs, round_ticks, rounds)
+        Observer::new(self.correct_nodes().collect(), &self.inputs, round_ticks, rounds)
     }
 
     /// The neighbours of each peer and client.

@@ -1,53 +1,114 @@
-//! What a run with a fault model violates.
+//! How a property is violated, as codes with parameters. Each language has their sentences.
 
+use super::monitor::Name;
 use super::report::RunFault;
-use super::{ProtocolRun, Scenario};
-use bivouac_sim::engine::FaultSource;
-use bivouac_sim::{NodeId, Tick};
+use bivouac_scenario::InputError;
+use bivouac_sim::{NodeId, Round, Tick};
 use serde::Serialize;
-use std::fmt;
-use std::sync::Arc;
 
-/// A kind of property. All but termination are safety properties.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum PropertyKind {
-    /// No two honest nodes decide differently.
-    Agreement,
-    /// The problem allows each decision and each committed entry.
-    Validity,
-    /// No node changes its decision.
-    Integrity,
-    /// What must happen eventually happens before the deadline.
-    Termination,
-    /// Committed entries never differ or change.
-    LogAgreement,
-    /// A safety property of the algorithm's own.
-    Invariant,
-    /// No honest node has an error, and the run stays within its budget.
-    Error,
-}
-
-/// The first violation of a property in a run.
+/// The violation of a property, or an error that keeps a run from being judged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Violation {
-    /// The kind of property.
-    pub property: PropertyKind,
-    /// Its name, if it is the algorithm's own.
-    pub name: Option<String>,
+    /// The name of the property; `error` for an error of the program.
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub property: Name,
     /// When it is violated.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
     pub t: Tick,
-    /// The nodes that show it.
+    /// What is wrong.
+    pub reason: Reason,
+    /// The nodes that show it. Sentences call them `first` and `last`.
     pub nodes: Vec<NodeId>,
-    /// The entries of logs that show it, as Python writes them.
-    pub entries: Vec<String>,
-    /// The error of the program, or the `assert` in its property that has failed.
-    pub fault: Option<RunFault>,
-    /// If it is a function in Python: the nodes that it was given.
+    /// The names of values, or entries of logs. Sentences call them `one` and `other`.
+    pub values: Vec<String>,
+    /// By when it should have held, if it must hold eventually.
+    pub end: Option<End>,
+    /// The error, or the `assert` that has failed in a property in Python.
+    pub error: Option<InputError>,
+    /// The nodes as a property in Python got them.
     pub states: Vec<NodeFields>,
+}
+
+/// What is wrong, with the meaning of the nodes and values of its [`Violation`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ViolationReason"))]
+pub enum Reason {
+    /// `first` has decided `one`, and `last` has decided `other`.
+    Disagreement,
+    /// `first` has decided `one`, but node 0 is correct and has ordered `other`.
+    NotOrder,
+    /// `first` has decided `one`, but all honest nodes have started with `other`.
+    NotUnanimous,
+    /// `first` has decided `one`, which is none of `me.values`.
+    NotAValue,
+    /// `first` has decided `one`, which commits, but `last` has started with `other`.
+    Commit,
+    /// `first` has decided `one`, but all have started with `other`, and nothing has failed.
+    Abort,
+    /// `first` has decided `one`, which is no input, or is less than the input `other`.
+    NotLargest,
+    /// The correct nodes hold `one`, but `other` was more common among them at the start.
+    NotMostCommon,
+    /// `first` has decided the version `one`, which no correct node had received.
+    NotHeld,
+    /// The nodes have not decided.
+    Undecided,
+    /// `first` holds `one`, and `last` holds `other`.
+    Different,
+    /// The nodes do not have a payment.
+    Missing,
+    /// The chains of `first` and `last` differ in a confirmed block.
+    Fork,
+    /// `first` has replaced a confirmed block.
+    Reversed,
+    /// The chain of `first` has both versions of a payment.
+    BothVersions,
+    /// The merchant `first` has shipped for a payment, and its chain has the other version.
+    Merchant,
+    /// `first` commits the entry `one`, which no client has requested.
+    Unrequested,
+    /// `last` commits `other` at the index where `first` has committed `one`.
+    LogsDiffer,
+    /// `first` removes the committed entry `one`.
+    Removed,
+    /// The nodes have not committed all commands of the client.
+    Uncommitted,
+    /// A property in Python returns `False`, or fails an `assert`.
+    False,
+    /// The program has an error in `first`.
+    Error,
+    /// A property in Python has an error.
+    PropertyError,
+}
+
+/// The end of a run, at which all must hold that must hold eventually. A limit of time or of
+/// messages is no such end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(tag = "code", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "RunEnd"))]
+pub enum End {
+    /// No event is left.
+    Rest,
+    /// The values of the nodes repeat for ever.
+    Cycle {
+        /// After so many rounds; 1 for a fixed point.
+        period: Round,
+    },
+    /// The last round is over.
+    Rounds {
+        /// How many there were.
+        rounds: Round,
+        /// Whether the run uses chance. Then this is only a bound.
+        chance: bool,
+    },
+    /// The deadline has come.
+    Deadline {
+        /// Whether the run uses chance. Then this is only a bound.
+        chance: bool,
+    },
+    /// The algorithm stops by its own rule.
+    Stop,
 }
 
 /// The fields of a node at the moment when a property in Python was violated.
@@ -56,80 +117,32 @@ pub struct Violation {
 pub struct NodeFields {
     /// The node.
     pub node: NodeId,
-    /// The fields that the properties can read, as in `term=2`, then `decision` and `crashed` if it
+    /// The fields that the properties can read, as in `term=2`, with `decision` and `crashed` if it
     /// has decided or crashed. Constants such as `n` are left out, and long values are shortened.
     pub fields: Vec<String>,
 }
 
 impl Violation {
-    pub(crate) fn new(property: PropertyKind, t: Tick, nodes: Vec<NodeId>) -> Self {
-        Self {
-            property,
-            name: None,
-            t,
-            nodes,
-            entries: Vec::new(),
-            fault: None,
-            states: Vec::new(),
-        }
+    pub(crate) fn new(reason: Reason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
+        let (property, states) = (Name::default(), Vec::new());
+        Self { property, t: 0, reason, nodes, values, end: None, error: None, states }
     }
 
-    /// Whether both violate the same property.
+    /// Whether its property must hold only eventually.
+    pub fn is_liveness(&self) -> bool {
+        self.end.is_some()
+    }
+
+    /// Whether both are about the same property, and both or neither are errors in it.
     pub fn is_like(&self, other: &Self) -> bool {
-        self.property == other.property && self.name == other.name
+        let is_error = |it: &Self| it.reason == Reason::PropertyError;
+        self.property == other.property && is_error(self) == is_error(other)
     }
 }
 
-/// A property of a built-in algorithm: the name of its verdict, its kind, and its own name.
-pub type Property = (&'static str, PropertyKind, Option<&'static str>);
-
-/// The properties of most algorithms.
-pub(crate) const OF_CONSENSUS: &[Property] = &[
-    ("agreement", PropertyKind::Agreement, None),
-    ("validity", PropertyKind::Validity, None),
-    ("termination", PropertyKind::Termination, None),
-];
-
-/// The first of the protocol's properties that the verdicts of a finished run violate.
-pub(super) fn by_verdicts(
-    scenario: &Scenario,
-    run: &(impl ProtocolRun + ?Sized),
-) -> Option<Violation> {
-    let engine = run.engine();
-    if !engine.trace().keeps_all() {
-        return None;
-    }
-    let events = run.verdicts(&scenario.with_faulty(&engine.faults().made_faulty())).into_events();
-    // A limit of rounds or time may end a run too soon after its last fault to judge termination.
-    let is_stuck = engine.observation(0).is_some_and(|seen| seen.stuck.is_some());
-    let had_time = engine.is_open() || is_stuck || 2 * engine.faults().stable() <= engine.now();
-    scenario.protocol.properties(scenario).iter().find_map(|&(verdict, property, name)| {
-        let mut own = events.iter().filter(|it| it.property == verdict && it.subject.is_none());
-        let event = match property {
-            PropertyKind::Termination => {
-                own.next_back().filter(|it| it.status.is_failure() && had_time)
-            }
-            _ => own.find(|it| it.status.is_failure()),
-        }?;
-        let violation = Violation::new(property, event.t, event.nodes.clone());
-        Some(Violation { name: name.map(Into::into), ..violation })
-    })
-}
-
-/// Makes the source of faults for a run.
-#[derive(Clone)]
-pub struct SourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
-
-impl fmt::Debug for SourceFactory {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        f.write_str("SourceFactory")
+impl From<RunFault> for Violation {
+    fn from(RunFault { node, t, error }: RunFault) -> Self {
+        let violation = Self::new(Reason::Error, vec![node], Vec::new());
+        Self { property: "error".into(), t, error: Some(error), ..violation }
     }
 }
-
-impl PartialEq for SourceFactory {
-    fn eq(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl Eq for SourceFactory {}

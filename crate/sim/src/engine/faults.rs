@@ -101,19 +101,6 @@ impl Faults {
         new
     }
 
-    /// The faults at a moment of a run that no engine runs. Its crashes are for ever. If it
-    /// `is_disturbed`, there may have been other faults.
-    pub fn assumed(
-        byzantine: Vec<NodeId>,
-        crashed: impl Iterator<Item = NodeId>,
-        is_disturbed: bool,
-    ) -> Self {
-        let crash = Crash { permanent: true, while_sending: false };
-        let crashed: BTreeMap<_, _> = crashed.map(|node| (node, crash)).collect();
-        let outcomes = Vec::from_iter((is_disturbed || !crashed.is_empty()).then_some(Ok((0, 0))));
-        Self { initially_byzantine: byzantine, crashed, outcomes, ..Self::default() }
-    }
-
     /// Adds entries during the run. Requests stay last within their tick, so the order is the same
     /// if the other entries are there from the start.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
@@ -143,9 +130,14 @@ impl Faults {
         self.stable
     }
 
+    /// Whether the schedule has made a node change sides.
+    pub fn has_turned(&self, node: NodeId) -> bool {
+        self.toggled.contains_key(&node)
+    }
+
     /// Whether a node is Byzantine, or has been.
     pub fn lies(&self, node: NodeId) -> bool {
-        self.toggled.contains_key(&node) || self.initially_byzantine.binary_search(&node).is_ok()
+        self.has_turned(node) || self.initially_byzantine.binary_search(&node).is_ok()
     }
 
     /// Whether a node is Byzantine, or an entry has had an effect.

@@ -1,4 +1,4 @@
-//! What a checker adds to a run: a source of faults, and a monitor of properties.
+//! What acts in a run beside its nodes: the checker's source of faults, and a supervisor.
 //!
 //! A source acts only by adding entries to the fault schedule. So the same run happens without it,
 //! given these entries.
@@ -53,17 +53,17 @@ pub trait FaultSource: fmt::Debug {
     fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry>;
 }
 
-/// Watches a run from outside the nodes, and ends it.
-pub trait Monitor: Any + fmt::Debug {
+/// Sees each step of a run from outside the nodes. It may act as a client, and end the run.
+pub trait Supervisor: fmt::Debug {
     /// A node has run a handler, or an entry of the schedule was applied.
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>);
 }
 
-/// The source and the monitor of a run.
+/// The source and the supervisor of a run.
 #[derive(Debug, Default)]
 pub(super) struct Hooks {
     source: Option<Box<dyn FaultSource>>,
-    monitor: Option<Box<dyn Monitor>>,
+    supervisor: Option<Box<dyn Supervisor>>,
     twins: Vec<RunningTwin>,
     longest_timer: Tick,
 }
@@ -78,28 +78,22 @@ struct RunningTwin {
 }
 
 impl super::World {
-    /// The same with a source of faults, a monitor, both or none.
+    /// The same with a source of faults, a supervisor, both or none.
     #[must_use]
     pub fn with_hooks(
         mut self,
         source: Option<Box<dyn FaultSource>>,
-        monitor: Option<Box<dyn Monitor>>,
+        supervisor: Option<Box<dyn Supervisor>>,
     ) -> Self {
-        self.is_monitored = monitor.is_some();
-        if source.is_some() || monitor.is_some() {
-            self.hooks = Some(Box::new(Hooks { source, monitor, ..Hooks::default() }));
+        if source.is_some() || supervisor.is_some() {
+            self.hooks = Some(Box::new(Hooks { source, supervisor, ..Hooks::default() }));
         }
         self
     }
 }
 
-/// For monitors.
+/// For supervisors.
 impl Engine {
-    /// The monitor, if it has this type.
-    pub fn monitor<M: Monitor>(&self) -> Option<&M> {
-        (self.world.hooks.as_ref()?.monitor.as_deref()? as &dyn Any).downcast_ref()
-    }
-
     /// The longest time for which a node has set a timer, in a run with hooks.
     pub fn longest_timer(&self) -> Tick {
         self.world.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
@@ -122,12 +116,13 @@ impl Engine {
 
     /// Ends the run now.
     pub fn halt(&mut self) {
+        self.limit_rounds(0);
         self.cut();
     }
 
-    /// Ends the run before this tick, in place of any earlier time-out.
-    pub fn set_timeout(&mut self, tick: Tick) {
-        self.timeout = Some(tick);
+    /// Ends the run before this tick, in place of any earlier time-out. No round ends after it.
+    pub fn end_before(&mut self, tick: Tick) {
+        (self.timeout, self.timeout_ends_rounds) = (Some(tick), true);
     }
 
     /// Nodes are told the end of at most so many further rounds.
@@ -232,16 +227,16 @@ impl Engine {
         if let Some((source, node)) = hooks.source.as_mut().zip(node) {
             self.world.faults.insert(source.on_handler(self.world.now, node));
         }
-        if let Some(monitor) = &mut hooks.monitor {
-            monitor.observe(self, node);
+        if let Some(supervisor) = &mut hooks.supervisor {
+            supervisor.observe(self, node);
         }
         self.world.hooks = Some(hooks);
     }
 
-    /// Rounds without messages take no time. In a monitored run they wait for a restart or a
+    /// Rounds without messages take no time. In a supervised run they wait for a restart or a
     /// request, which would otherwise come after the last round.
     pub(super) fn rounds_wait(&self) -> bool {
-        self.world.is_monitored
+        self.world.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
             && self.last_round_end == Some(self.world.now)
             && (self.world.faults.awaits_recovery() || self.world.faults.awaits_request())
     }

@@ -268,11 +268,10 @@ impl Trace {
         cause: u32,
     ) -> u32 {
         let number = self.count_row(event.time);
-        if self.record == Record::SumsOnly {
-            return number;
+        if self.record != Record::SumsOnly {
+            self.digest.add(event);
         }
-        self.digest.add(event);
-        if self.record == Record::Sums {
+        if message != NONE && !self.keeps_all() {
             return number;
         }
         let rows = &mut self.rows;

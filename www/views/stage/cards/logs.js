@@ -1,11 +1,10 @@
-// What the states of a replicated log say about a run: which entries are committed, whether two
-// nodes committed different ones or led the same epoch, and what became of a client's command.
+// What the states of a replicated log say about a run: which entries are committed, and what became
+// of a client's command.
 
 import { groupBy } from '../../../trace/binary-search.js';
-import { dataText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, statesAt } from '../../../trace/node-state.js';
-import { entryOf, formatOf, isLeader } from './content.js';
+import { entryOf } from './content.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Data } from '../../../trace/fields.js' */
@@ -32,31 +31,19 @@ function* statesOf({ trace, index }, names) {
   }
 }
 
-/** A tick is Infinity if that never happens. */
-export const logHistory = memoizeWeak((/** @type {Run} */ run) => {
-  /** By index: who committed an entry first. @type {{t: number, text: string, command: string}[]} */
+const logHistory = memoizeWeak((/** @type {Run} */ run) => {
+  /** By index: the entry that was committed first. @type {{t: number, command: string}[]} */
   const commits = [];
   /** When each command first stood in a log. @type {Map<string, number>} */
   const appended = new Map();
-  /** By epoch. @type {Map<Data, number>} */
-  const leaders = new Map();
-  let [conflict, twoLeaders] = [Infinity, Infinity];
   for (const { t, state } of statesOf(run, ['log', 'committed'])) {
     itemsOf(state.log ?? []).forEach((entry, i) => {
-      const [text, { command }] = [dataText(entry), entryOf(entry)];
+      const { command } = entryOf(entry);
       if (!appended.has(command)) appended.set(command, t);
-      if (i < Number(state.committed) && (commits[i] ??= { t, text, command }).text !== text)
-        conflict = Math.min(conflict, t);
+      if (i < Number(state.committed)) commits[i] ??= { t, command };
     });
   }
-  const { epochName } = formatOf(run.trace);
-  for (const { t, node, state } of epochName ? statesOf(run, ['role', epochName]) : []) {
-    const epoch = state[epochName ?? ''];
-    if (!isLeader(state.role ?? null)) continue;
-    if ((leaders.get(epoch) ?? node) !== node) twoLeaders = Math.min(twoLeaders, t);
-    leaders.set(epoch, node);
-  }
-  return { commits, appended, conflict, twoLeaders };
+  return { commits, appended };
 });
 
 /** @param {Run} run @param {number} tick @returns {number} how many entries any node has committed */

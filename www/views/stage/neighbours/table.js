@@ -127,7 +127,7 @@ function drawColumns(pen, scene, { peers, cell, left, top }, rows, focus) {
 function endingOf({ run, trace, index, t: now }) {
   if (now < trace.header.ticks) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
-  const agrees = index.verdict(now, 'agreement').status === 'held' && !lost;
+  const agrees = index.verdict(now, 'convergence').verdict === 'held' && !lost;
   if (agrees) return { id: 'agreement', since: run.report.rounds };
   return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
 }

@@ -11,8 +11,7 @@ use super::transitions::{Transitions, is_seen};
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::steps::{Act, Letter, Steps, Trigger};
 use bivouac_protocols::program::write_fields;
-use bivouac_protocols::protocol::scenario::scenario;
-use bivouac_protocols::protocol::violation::{PropertyKind, SourceFactory};
+use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::message_key::{MessageKey, Step};
@@ -161,7 +160,7 @@ pub(super) fn confirm(
             let Some(violation) = violation.and_then(|_| checker.violation(&case)) else {
                 continue;
             };
-            let is_liveness = violation.property == PropertyKind::Termination;
+            let is_liveness = violation.is_liveness();
             let found = Confirmed { checker: checker.clone(), case, is_liveness };
             if path.is_liveness || !is_liveness {
                 return Ok(Some(found));

@@ -9,7 +9,7 @@ use super::transitions::{Label, Transitions};
 use super::{Halt, Options, Reason, SLICE};
 use bivouac_protocols::program::Table;
 use bivouac_protocols::program::steps::{Act, Judgement, Trigger, View};
-use bivouac_scenario::model::{Model, ProblemKind};
+use bivouac_scenario::model::Model;
 use bivouac_sim::{NodeId, Round, Value};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -182,15 +182,12 @@ impl System {
     /// After the start, inputs matter to the properties only by the decisions that they allow.
     fn classes(&self, transitions: &mut Transitions) -> Vec<u32> {
         let (values, mut firsts) = (transitions.steps.values().len() as u8, BTreeMap::new());
-        // In an election it also matters who has which input.
-        let merges =
-            self.options.merges_inputs && self.model.problem != Some(ProblemKind::Election);
         let class = |(index, inputs): (u32, &Vec<Value>)| {
             let allows = |value| {
                 let views = vec![View { decision: Some(Value(value)), ..View::default() }; self.n];
                 transitions.steps.judge(inputs, &self.faults.byzantine, false, &views).is_safe
             };
-            if !merges {
+            if !self.options.merges_inputs {
                 return index;
             }
             *firsts.entry((0..=values).map(allows).collect::<Vec<_>>()).or_insert(index)
@@ -246,7 +243,10 @@ impl System {
         if is_new {
             let Faults { byzantine, is_lossy, .. } = &self.faults;
             let inputs = &self.inputs[inputs as usize];
-            self.judgements.push(transitions.steps.judge(inputs, byzantine, *is_lossy, views));
+            // The search does not know whether a timer has fired because a message was late.
+            let is_disturbed =
+                *is_lossy || (self.model.asynchronous && transitions.steps.has_timers());
+            self.judgements.push(transitions.steps.judge(inputs, byzantine, is_disturbed, views));
         }
         number
     }
@@ -403,9 +403,13 @@ impl System {
                 (state.round, state.turn) = (state.round + 1, Some(0));
             }
             Step::Crash(node) => {
+                let mut view = View { crashed: true, ..self.views_of(&state)[node as usize] };
+                if state.turn.is_some() {
+                    let input = self.inputs[self.inputs_of(&state) as usize][node as usize];
+                    view.fields = transitions.fields_at_start(node, input)?;
+                }
                 state.sets[node as usize] = EMPTY;
                 self.note(node, Change::Crash);
-                let view = View { crashed: true, ..self.views_of(&state)[node as usize] };
                 if !self.show(transitions, &mut state, node, view) {
                     return Ok(None);
                 }

@@ -3,6 +3,7 @@
 use super::{Halt, Reason};
 use bivouac_protocols::program::Table;
 use bivouac_protocols::program::steps::{Act, Local, Steps, Trigger};
+use bivouac_sim::{NodeId, Value};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -68,6 +69,21 @@ impl Transitions {
 
     pub(super) fn outcome(&self, index: u32) -> (Local, Label) {
         self.outcomes[index as usize]
+    }
+
+    /// The number of the fields that properties see of a node that crashes before it starts.
+    pub(super) fn fields_at_start(&mut self, node: NodeId, input: Value) -> Result<u32, Halt> {
+        let outcomes = self.of(node, Trigger::Start(input))?;
+        let first = |index| {
+            let mut acts = self.labels[self.outcome(index).1].iter();
+            acts.find_map(|act| if let Act::Return(fields) = act { Some(*fields) } else { None })
+        };
+        let mut all = outcomes.map(first);
+        let fields = all.next().flatten();
+        if all.any(|other| other != fields) {
+            return Err(Reason::Uses { name: "me.toss" }.into());
+        }
+        Ok(fields.unwrap_or(0))
     }
 
     /// Fails if each further copy of a message seems to lead to a new state.

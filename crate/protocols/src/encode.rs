@@ -7,14 +7,14 @@
 
 mod network;
 
-use super::{Capabilities, Scenario};
-use crate::EVENT_NAMES;
+use crate::protocol::monitor::{PropertyInfo, VerdictEvent};
+use crate::protocol::{Capabilities, Scenario};
+use crate::{EVENT_NAMES, om};
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::{
     CHANGE_NAMES, Changes, EventKind, NONE, OUTCOME_NAMES, RoundSpan, Texts, Ticks, Trace,
-    VerdictEvent,
 };
 use bivouac_sim::{NodeId, Tick};
 use network::PaymentColumns;
@@ -72,7 +72,9 @@ pub struct Header {
     pub rounds: u32,
     /// The period of each round; empty if the run has no rounds.
     pub round_spans: Vec<RoundSpan>,
-    /// Each change of a verdict, by time; empty if a program failed.
+    /// The properties of the run.
+    pub properties: Vec<PropertyInfo>,
+    /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
     /// The names of the values, by number: letters, or literals of Python.
     pub values: Vec<ValueName>,
@@ -239,7 +241,6 @@ fn header(
     verdicts: Vec<VerdictEvent>,
     tables: BTreeMap<&'static str, Table>,
 ) -> Header {
-    let command = scenario.protocol.command(scenario);
     Header {
         version: VERSION,
         scenario: scenario.text(),
@@ -255,12 +256,13 @@ fn header(
         bad: faulty(scenario, trace),
         traitors: scenario.faulty.clone(),
         interventions: trace.details().to_vec(),
-        order: command.map(|command| command.order.0),
+        order: om::config(scenario).map(|om| om.order.0),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
         edges: edges(scenario),
         ticks: trace.ticks(),
         rounds: trace.tally().rounds.into(),
         round_spans,
+        properties: scenario.properties(),
         verdicts,
         values,
         scenario_values: scenario.values,

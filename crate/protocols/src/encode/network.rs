@@ -125,7 +125,7 @@ fn hash(seed: u64, payment: &Payment) -> [u8; 20] {
 /// Facts about the network between peers, if there is one.
 pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
     let network_config = scenario.network_config.as_ref()?;
-    let terms = scenario.protocol.payment_terms(scenario).unwrap_or_default();
+    let terms = crate::payments::terms(scenario);
     let places = network_config.places.as_ref();
     let part = network_config.partition.as_ref();
     let phase = trace.rows().kind.iter().position(|&kind| kind == ledger::PHASE.0);

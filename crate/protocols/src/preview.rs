@@ -1,12 +1,13 @@
 //! All that is known about a scenario before it runs: its errors and values, its cost, which
 //! conditions of the theorem hold and, if there is a formula, how it will end.
 
-use super::analyses::{Forecast, LoyalDecisions};
-use super::cost::{self, Band, MESSAGES_MAX, count_text};
-use super::properties::{Condition, conditions};
-use super::report::Named;
-use super::run::refusal;
-use super::{Capabilities, Scenario};
+use crate::om::{self, Forecast, LoyalDecisions};
+use crate::protocol::conditions::{Condition, conditions};
+use crate::protocol::cost::{self, Band, MESSAGES_MAX, count_text};
+use crate::protocol::monitor::PropertyInfo;
+use crate::protocol::report::Named;
+use crate::protocol::run::refusal;
+use crate::protocol::{Capabilities, Scenario};
 use bivouac_scenario::{InputError, Notice, Source, ValueName};
 use bivouac_sim::network::Downtime;
 use bivouac_sim::network::topology::Graph;
@@ -44,9 +45,8 @@ pub struct Valid {
     pub algorithm: &'static str,
     /// What kind of run it makes.
     pub capabilities: Capabilities,
-    /// The keys of the fault model that a check assumes unless the scenario gives them.
-    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
-    pub default_model: BTreeMap<&'static str, &'static str>,
+    /// The properties of its run.
+    pub properties: Vec<PropertyInfo>,
     /// How many participants.
     pub n: u32,
     /// How many clients beside them.
@@ -71,7 +71,7 @@ pub struct Valid {
     pub digest: Option<String>,
     /// What it costs.
     pub cost: Cost,
-    /// The conditions under which the algorithm keeps its promise.
+    /// The conditions under which a theorem guarantees its properties.
     pub conditions: Vec<Condition>,
     /// How it will end, where a formula exists.
     pub forecast: Option<Forecast>,
@@ -144,22 +144,20 @@ pub fn preview(text: &str, source: Source) -> Preview {
 fn valid(scenario: &Scenario) -> Valid {
     let name = |value: Value| scenario.alphabet().name(value);
     let value_names = scenario.value_names();
-    let command = scenario.protocol.command(scenario);
-    let analyses = scenario.protocol.algorithm().analyses;
+    let generals = om::config(scenario);
     let too_large = refusal(scenario, Record::Everything).is_some();
-    let loyal_decisions = analyses.loyal_decisions.filter(|_| too_large);
     Valid {
         scenario: scenario.text(),
         values: scenario.values_by_key(),
         given: scenario.given(),
         algorithm: scenario.algorithm_name(),
         capabilities: scenario.capabilities(),
-        default_model: scenario.protocol.default_model(scenario).iter().copied().collect(),
+        properties: scenario.properties(),
         n: scenario.n,
         clients: scenario.clients,
-        m: command.map(|command| command.depth),
+        m: generals.map(|om| om.m),
         bad: scenario.faulty.clone(),
-        order: command.map(|command| name(command.order)),
+        order: generals.map(|om| name(om.order)),
         inputs: scenario
             .inputs
             .iter()
@@ -172,8 +170,8 @@ fn valid(scenario: &Scenario) -> Valid {
         digest: scenario.expected_digest.clone(),
         cost: cost(scenario),
         conditions: conditions(scenario),
-        forecast: analyses.forecast.and_then(|forecast| forecast(scenario)),
-        loyal_decisions: loyal_decisions.and_then(|decide| decide(scenario)),
+        forecast: om::forecast(scenario),
+        loyal_decisions: too_large.then(|| om::loyal_decisions(scenario)).flatten(),
     }
 }
 

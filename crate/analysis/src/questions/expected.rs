@@ -1,0 +1,101 @@
+//! The answer that a question expects. One that its subject cannot have is refused, because the
+//! question would be answered with no for ever.
+
+use super::{ERROR, NONE};
+use bivouac_protocols::protocol::Scenario;
+use bivouac_protocols::protocol::monitor::Verdict;
+use bivouac_scenario::{Allowed, InputError};
+
+/// What follows `is`.
+pub(super) enum Expected {
+    Exactly(String),
+    AtLeast(f64),
+    AtMost(f64),
+    /// Than without the changes.
+    Less,
+}
+
+/// The answers that a subject can have, beside `error`.
+pub(super) enum Answers {
+    Words(Vec<String>),
+    /// Whole numbers from 0, perhaps with a greatest one.
+    Numbers(Option<u32>),
+    /// A program may decide whatever it computes.
+    Any,
+}
+
+impl Answers {
+    /// Those of a valid subject.
+    pub(super) fn of(subject: &str, scenario: &Scenario) -> Self {
+        let words = |words: &[&str]| Self::Words(words.iter().map(ToString::to_string).collect());
+        match subject.split(' ').next() {
+            Some("percent") => Self::Numbers(Some(100)),
+            Some("breaks") => words(&["yes", "no"]),
+            Some("holds") => words(&["yes", "no", "unknown"]),
+            Some("decision") if scenario.capabilities().editable => Self::Any,
+            Some("decision") => {
+                let values = scenario.value_names();
+                Self::Words(values.iter().map(ToString::to_string).chain([NONE.into()]).collect())
+            }
+            _ if scenario.properties().iter().any(|it| it.name == subject) => {
+                words(&Verdict::ALL.map(Verdict::name))
+            }
+            _ => Self::Numbers(None),
+        }
+    }
+
+    /// Reads what follows `is`.
+    pub(super) fn expected(&self, text: &str) -> Result<Expected, Vec<InputError>> {
+        let is_ordered = !matches!(self, Self::Words(_));
+        let bound = |text: &str| self.number(text);
+        let expected = match text.splitn(3, ' ').collect::<Vec<_>>()[..] {
+            ["less"] if is_ordered => Some(Expected::Less),
+            ["at", "least", least] => bound(least).map(Expected::AtLeast),
+            ["at", "most", most] => bound(most).map(Expected::AtMost),
+            _ => self.exactly(text).ok().map(Expected::Exactly),
+        };
+        let comparisons: &[&str] = &["at least 2.5", "at most 2.5", "less"];
+        expected.ok_or_else(|| self.refusal(text, if is_ordered { comparisons } else { &[] }))
+    }
+
+    /// Reads one answer.
+    pub(super) fn exactly(&self, text: &str) -> Result<String, Vec<InputError>> {
+        let answer = match self {
+            _ if text == ERROR => Some(text.into()),
+            Self::Any => Some(text.into()),
+            Self::Words(words) => words.iter().find(|word| *word == text).cloned(),
+            Self::Numbers(_) => {
+                self.number(text).map(|it| it.to_string()).filter(|it| !it.contains('.'))
+            }
+        };
+        answer.ok_or_else(|| self.refusal(text, &[]))
+    }
+
+    /// A number between the least answer and the greatest.
+    fn number(&self, text: &str) -> Option<f64> {
+        number(text).filter(|&number| match self {
+            Self::Words(_) => false,
+            Self::Numbers(max) => {
+                number.is_sign_positive() && max.is_none_or(|max| number <= f64::from(max))
+            }
+            Self::Any => true,
+        })
+    }
+
+    fn refusal(&self, got: &str, more: &[&str]) -> Vec<InputError> {
+        let mut values = match self {
+            Self::Words(words) => words.clone(),
+            _ => ["0", "1", "2", "…"].map(String::from).into(),
+        };
+        if let Self::Numbers(Some(max)) = self {
+            values.push(max.to_string());
+        }
+        values.extend(more.iter().map(ToString::to_string));
+        vec![InputError::value("question", got, Allowed::OneOf { values })]
+    }
+}
+
+/// An answer as a number, if it is one.
+pub(super) fn number(answer: &str) -> Option<f64> {
+    answer.parse().ok().filter(|number: &f64| number.is_finite())
+}

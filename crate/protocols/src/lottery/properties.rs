@@ -1,0 +1,138 @@
+//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is spent
+//! twice (Nakamoto 2008, sections 2 and 11).
+
+use super::{ChainRule, LotteryConfig};
+use crate::ledger::{self, Block, BlockId, ItemId};
+use crate::protocol::Scenario;
+use crate::protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
+use crate::protocol::properties::{Change, Nodes, Replay};
+use crate::protocol::violation::{Reason, Violation};
+use bivouac_sim::Value;
+use bivouac_sim::trace::Trace;
+use std::collections::BTreeMap;
+
+/// The chain of a node.
+#[derive(Clone, Copy, PartialEq)]
+struct Head {
+    /// The index of its last block.
+    block: usize,
+    /// Whether the node has replaced a confirmed block to get it.
+    reverses: bool,
+    /// How money is spent twice in it, if it is.
+    double_spend: Option<Reason>,
+}
+
+/// The height of each block and the index of its parent, in the order in which they were made.
+#[derive(Default)]
+struct Tree(Vec<(u32, Option<usize>)>);
+
+impl Tree {
+    /// A block and those before it.
+    fn back(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
+        std::iter::successors(block, |&child| self.0[child].1)
+    }
+
+    fn height(&self, block: Option<usize>) -> u32 {
+        block.map_or(0, |block| self.0[block].0)
+    }
+}
+
+/// A block is confirmed when it is `confirm` blocks deep.
+fn properties(tree: Tree, confirm: u32) -> Vec<Property<Nodes<Head>>> {
+    let none_has = |fault: fn(Head) -> Option<Reason>| {
+        move |nodes: &Nodes<Head>, _| {
+            let violation = |(node, head): (_, Option<Head>)| {
+                Some(Violation::new(fault(head?)?, vec![node], Vec::new()))
+            };
+            nodes.correct().find_map(violation).map_or(Outcome::Held, Outcome::from)
+        }
+    };
+    vec![
+        Property::eventually("same_chain", "same-chain", move |nodes, is_over| {
+            same_chain(nodes, &tree, confirm, is_over)
+        }),
+        Property::always(
+            "finality",
+            "finality",
+            none_has(|it| it.reverses.then_some(Reason::Reversed)),
+        ),
+        Property::always("no_double_spend", "no-double-spend", none_has(|it| it.double_spend)),
+    ]
+}
+
+/// Each correct node has the confirmed blocks of the longest chain. The newest block never counts,
+/// because it may be on its way when the run ends.
+fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Outcome {
+    let heads = nodes.distinct();
+    let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
+    let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
+    let height = (tree.height(longest) + 1).saturating_sub(confirm.max(2));
+    if height == 0 {
+        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+    }
+    let block = |head| tree.back(head).find(|&block| tree.0[block].0 <= height);
+    let confirmed = block(longest);
+    match heads().find(|&(_, head)| block(head) != confirmed) {
+        Some((last, _)) => Violation::new(Reason::Fork, vec![first, last], Vec::new()).into(),
+        None => Outcome::Held,
+    }
+}
+
+pub(crate) fn list() -> Vec<PropertyInfo> {
+    listed(properties(Tree::default(), 0))
+}
+
+/// The judgement on a finished run.
+pub(crate) fn judge(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    trace: &Trace,
+    replay: &Replay,
+) -> Judgement {
+    let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
+    let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
+    let tree =
+        Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
+    let has_both = with_both_versions(&blocks, &tree, lottery.rule);
+    let rows = trace.rows();
+    let mut heads: Vec<Change<Head>> = Vec::new();
+    // What the merchant has shipped for, and the height of its chain.
+    let (mut shipped, mut height) = (BTreeMap::<ItemId, Value>::new(), 0_u32);
+    for (kind, row) in trace.rows_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
+        let (node, subject) = (rows.node[row], rows.subject_id[row]);
+        if kind == ledger::SHIP {
+            shipped.insert(subject, Value(rows.value[row]));
+            continue;
+        }
+        let block = indices[&subject];
+        let replaced = if kind == ledger::REORGANISE { rows.round[row].into() } else { 0 };
+        let mut double_spend = has_both[block].then_some(Reason::BothVersions);
+        if node == lottery.shop {
+            let kept =
+                std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
+            let new = tree.back(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
+            let mut payments = new.flat_map(|block| &block.payments);
+            if payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version)) {
+                double_spend = double_spend.or(Some(Reason::Merchant));
+            }
+        }
+        let reverses = replaced >= lottery.confirm;
+        heads.push((row, node, Some(Head { block, reverses, double_spend })));
+    }
+    replay.judge(properties(tree, lottery.confirm), Nodes::of(scenario), heads)
+}
+
+/// For each block, whether its chain has two versions of a payment. With the usual rule no correct
+/// node accepts such a block.
+fn with_both_versions(blocks: &[&Block], tree: &Tree, rule: ChainRule) -> Vec<bool> {
+    let mut found = vec![false; blocks.len()];
+    for (index, block) in blocks.iter().enumerate().filter(|_| rule != ChainRule::OneVersion) {
+        let contradicts = |new: &ledger::Payment| {
+            let mut earlier = tree.back(Some(index)).flat_map(|it| &blocks[it].payments);
+            earlier.any(|old| old.id == new.id && old.version != new.version)
+        };
+        let parent = tree.0[index].1;
+        found[index] = parent.is_some_and(|it| found[it]) || block.payments.iter().any(contradicts);
+    }
+    found
+}

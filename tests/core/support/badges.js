@@ -1,0 +1,15 @@
+// Prints the last badges of runs, one line of JSON for each. The arguments are the runs: the file
+// NAME has the trace, and NAME.json the report.
+
+import { readFileSync } from 'node:fs';
+import { decode } from '../../../www/trace/decode.js';
+import { indexTrace } from '../../../www/trace/trace-index.js';
+import { badges } from '../../../www/views/verdicts.js';
+
+for (const file of process.argv.slice(2)) {
+  const trace = decode(new Uint8Array(readFileSync(file)).buffer);
+  const report = JSON.parse(readFileSync(`${file}.json`, 'utf8'));
+  const shown = badges({ trace, index: indexTrace(trace), report }, trace.header.ticks);
+  const verdicts = Object.fromEntries(shown.map(({ name, verdict }) => [name, verdict]));
+  process.stdout.write(`${JSON.stringify(verdicts)}\n`);
+}
