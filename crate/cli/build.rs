@@ -45,7 +45,7 @@ fn gallery() -> String {
                 let settings = scenario["settings"].as_str().expect("a scenario has settings");
                 texts.insert(
                     format!("{algorithm}-{key}"),
-                    format!("v=1&alg={algorithm}&{settings}"),
+                    format!("v=2&alg={algorithm}&{settings}"),
                 );
             }
         }

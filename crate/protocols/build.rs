@@ -38,14 +38,9 @@ fn protocol(folder: &Path) -> String {
             .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));
     let defaults = Vec::from_iter(defaults);
     let text = read("program.py").replace("\r\n", "\n");
-    let votes = if json("algorithm.json")["after_gossip"] == true {
-        format!("Some(&Votes::Library({text:?}))")
-    } else {
-        "None".into()
-    };
     let like = if json("algorithm.json")["generals"] == true { "OF_GENERALS" } else { "ALGORITHM" };
     format!(
         "InPython {{ algorithm: &Algorithm {{ name: {name:?}, title: Some({title:?}), ..{like} }}, \
-         defaults: &{defaults:?}, text: {text:?}, votes: {votes} }}"
+         defaults: &{defaults:?}, text: {text:?} }}"
     )
 }

@@ -24,7 +24,7 @@ from bivouac._command import call, executable
 
 README = Path(__file__).parent / "README.md"
 ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-election.py"
-SPLIT = "v=1&alg=benor&n=6&adv=split&rounds=40"
+SPLIT = "v=2&alg=ben-or&n=6&strategy=split&rounds=40"
 
 
 def outputs_of(run):
@@ -58,19 +58,17 @@ class Settings(unittest.TestCase):
     def test_values_of_python_are_those_of_the_text(self):
         for settings, text in [
             ({"n": numpy.int64(7), "t": numpy.float64(2), "seed": None}, "n=7&t=2"),
-            ({"n": 7, "bad": numpy.array([5, 6])}, "n=7&bad=5.6"),
-            ({"n": 4, "delay": timedelta(seconds=1), "loss": "5%"}, "n=4&delay=1000000&loss_pm=50"),
+            ({"n": 7, "faulty": numpy.array([5, 6])}, "n=7&faulty=5,6"),
+            ({"n": 4, "delay": timedelta(seconds=1), "loss": "5%"}, "n=4&delay=1s&loss=0.05"),
             (
-                {"n": 2, "title": "A & B", "names": ["A.", "B"]},
-                "n=2&title=A%20%26%20B&names=A%2E.B",
+                {"n": 2, "title": "A & B", "names": ["A,", "B"]},
+                "n=2&title=A%20%26%20B&names=A%2C,B",
             ),
         ]:
-            self.assertEqual(bivouac.run(alg="om", **settings).scenario, f"v=1&alg=om&{text}")
-        vote = bivouac.run(
-            "neighbours", n=3, topo="edges", edges=[(0, 1), (1, 2)], inputs=list("aab")
-        )
-        self.assertIn("inputs=a.a.b&topo=edges&edges=0-1.1-2", vote.scenario)
-        self.assertIn("sign=off", bivouac.run("gossip", topo="complete", sign=False).scenario)
+            self.assertEqual(bivouac.run(alg="om", **settings).scenario, f"v=2&alg=om&{text}")
+        vote = bivouac.run("neighbours", n=3, edges=[(0, 1), (1, 2)], inputs=list("aab"))
+        self.assertIn("inputs=a,a,b&edges=0-1,1-2", vote.scenario)
+        self.assertIn("signatures=off", bivouac.run("gossip", signatures=False).scenario)
         with self.assertRaisesRegex(TypeError, "n: got <object"):
             bivouac.run(alg="om", n=object())
 
@@ -79,17 +77,34 @@ class Settings(unittest.TestCase):
         table = bivouac.sweep("om", vary=vary, seeds=1.0)
         cells = [[4, 1, 0], [4, 1, 0.3], [7, 2, 0], [7, 2, 0.3]]
         self.assertEqual(table[["n", "t", "loss"]].to_numpy().tolist(), cells)
-        self.assertIn("loss_pm=300", bivouac.run(table.scenario.iloc[-1]).scenario)
-        self.assertEqual(bivouac.run("om", loss=0.07), bivouac.run("om", loss_pm=70))
+        self.assertIn("loss=0.3", bivouac.run(table.scenario.iloc[-1]).scenario)
+        self.assertEqual(bivouac.run("om", loss=0.07), bivouac.run("om", loss="7%"))
         for wrong, message in [
             ({"n": [4, 7]}, "vary"),
             ({"seeds": range(5)}, "seeds: got range"),
             ({"tasks": 2}, "only with one"),
             ({"vary": [{"n": 4}]}, "vary: got a list"),
-            ({"adv": "a b"}, "“a b”"),
+            ({"strategy": "a b"}, "“a b”"),
         ]:
             with self.assertRaisesRegex((TypeError, ValueError), message):
                 bivouac.sweep("om", **wrong)
+
+    def test_a_list_that_varies_keeps_its_commas_and_a_run_has_its_duration(self):
+        table = bivouac.sweep("lottery", n=2, blocks=2, vary={"power": [[90, 10]]}, seeds=1)
+        self.assertEqual(table.power.tolist(), ["90,10"])
+        run = bivouac.run(table.scenario[0], seed=table.seed[0])
+        self.assertAlmostEqual(table.duration_ms[0], run.duration_ms, delta=0.5)
+        vary = {("n", "schedule"): [(2, ["request-0-at-1ms('a,]')", "crash-1-at-0.5ms"])]}
+        self.assertEqual(bivouac.sweep("raft", vary=vary, seeds=1).refused.tolist(), [False])
+        generals = bivouac.sweep("om", n=2, jitter=0, delay="7ms", duration=True, seeds=1)
+        self.assertEqual(generals.duration_ms.tolist(), [7])
+
+    def test_edges_may_be_a_graph_of_networkx(self):
+        for nodes, edges in [([2, 0, 1], [(2, 0), (1, 2)]), ("xyz", [("x", "z"), ("z", "y")])]:
+            graph = SimpleNamespace(nodes=nodes, edges=edges.copy)
+            self.assertIn("edges=0-2,1-2", bivouac.run("neighbours", n=3, edges=graph).scenario)
+        with self.assertRaisesRegex(ValueError, "no edges"):
+            bivouac.run("neighbours", n=1, edges=SimpleNamespace(nodes=[0], edges=list))
 
     def test_a_program_may_be_a_path_and_decides_values_of_python(self):
         path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "n=2.py"
@@ -138,7 +153,7 @@ class LongWork(unittest.TestCase):
 
 class ThePackage(unittest.TestCase):
     def test_a_sweep_has_the_commands_rows(self):
-        words = ["sweep", SPLIT, "--vary", "t=0.1.2", "--seeds", "20", "--each", "run"]
+        words = ["sweep", SPLIT, "--vary", "t=0,1,2", "--seeds", "20", "--each", "run"]
         printed = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
         table = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20)
         rows = pandas.read_csv(io.BytesIO(printed), dtype=table.dtypes.to_dict())
@@ -156,20 +171,20 @@ class ThePackage(unittest.TestCase):
             self.assertEqual(column.isna().tolist(), [False, False, True, True])
 
     def test_a_run_has_its_verdict_and_its_trace(self):
-        run = bivouac.run("v=1&alg=om&n=4&t=1")
+        run = bivouac.run("v=2&alg=om&n=4&t=1")
         self.assertEqual(run.verdict, dict(agreement="held", validity="held", termination="held"))
         self.assertEqual(((run.trace.kind == "send").sum(), run.messages), (9, 9))
-        self.assertRegex(repr(run), r"^Run\(scenario='v=1&.*, rounds=2, messages=9\)$")
+        self.assertRegex(repr(run), r"^Run\(scenario='v=2&.*, rounds=2, messages=9\)$")
 
     def test_a_trace_has_integer_ids_and_the_fields_of_messages(self):
         def start(me):
             if me.id == 1:
-                me.send(0, 7, kind="ask", term=2, tip=(1, {"x"}), time="late")
+                me.send(0, 7, kind="ask", term=2, tip=(1, {"x"}), ms="late")
 
         trace = bivouac.run(bivouac.program(start, n=2)).trace
         [sent] = trace[trace.kind == "send"].itertuples()
         self.assertEqual((sent.node, sent.peer, sent.value, sent.message_kind), (1, 0, 7, "ask"))
-        self.assertEqual((sent.term, sent.tip, sent.message_time), (2, (1, {"x"}), "late"))
+        self.assertEqual((sent.term, sent.tip, sent.message_ms), (2, (1, {"x"}), "late"))
         self.assertEqual({str(trace[name].dtype) for name in ("node", "peer", "term")}, {"Int64"})
 
     def test_the_examples_of_the_readme_run(self):
@@ -189,12 +204,12 @@ class ThePackage(unittest.TestCase):
         model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
         found = bivouac.check(bivouac.program(start, n=2), **model)
         self.assertEqual(found.violation.property, "agreement")
-        after = bivouac.run(bivouac.program(start, alg="gossip", n=7, produce_count=1))
-        [payment] = after.report["instances"]
-        self.assertEqual(payment["decisions"], payment["inputs"])
+        [payment] = bivouac.run("gossip", n=7, client="conflicting").report["payments"]
+        after = bivouac.run(payment["decide"]["program"], py=text)
+        self.assertEqual(after.decisions, payment["inputs"][:7])
 
     def test_a_notebook_saves_a_picture_of_a_run_and_not_the_page(self):
-        data, widget = outputs_of(bivouac.run("v=1&alg=om&n=3&t=1"))
+        data, widget = outputs_of(bivouac.run("v=2&alg=om&n=3&t=1"))
         self.assertLess(len(json.dumps([data, widget])), 10_000)
         heading, _, *nodes = ElementTree.fromstring(data["image/svg+xml"]).itertext()
         self.assertIn("validity violated", heading)
@@ -204,17 +219,17 @@ class ThePackage(unittest.TestCase):
         longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8215, "\U00020000"))
         names = [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]
         self.assertIn("raft", names)
-        for text in [longest.removeprefix("v=1&"), *(f"alg={name}&n=5" for name in names)]:
+        for text in [longest.removeprefix("v=2&"), *(f"alg={name}&n=5" for name in names)]:
             with self.subTest(text[:40]):
                 run = bivouac.run(text)
-                self.assertEqual(run.scenario, f"v=1&{text}")
+                self.assertEqual(run.scenario, f"v=2&{text}")
                 ElementTree.fromstring(outputs_of(run)[0]["image/svg+xml"])
 
     def test_a_program_that_fails_raises_an_error(self):
         scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", n=1)
         with self.assertRaisesRegex(bivouac.BivouacError, "At 0 ms.* node 0.*line 4") as raised:
             bivouac.run(scenario)
-        self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
+        self.assertEqual(raised.exception.__notes__, ["node 0 printed at 0 ms: 1"])
         with self.assertWarnsRegex(UserWarning, "5 of 5 runs had an error"):
             self.assertEqual(bivouac.sweep(scenario, seeds=5).error.sum(), 5)
 
@@ -229,20 +244,20 @@ class ThePackage(unittest.TestCase):
 
     def test_each_value_that_varies_is_one_cell(self):
         for values, cells in [
-            (["0.1", "5.6"], ["0.1", "5.6"]),
-            ([[0, 1], [0, 10], []], ["0.1", "0.10", ""]),
-            ("5.6", ["5.6"]),
+            (["0,1", "5,6"], ["0,1", "5,6"]),
+            ([[0, 1], [0, 10], []], ["0,1", "0,10", ""]),
+            ("5,6", ["5,6"]),
             (range(2), [0, 1]),
         ]:
-            table = bivouac.sweep("alg=om&n=11", vary={"bad": values}, seeds=1)
-            self.assertEqual(table.bad.tolist(), cells)
+            table = bivouac.sweep("alg=om&n=11", vary={"faulty": values}, seeds=1)
+            self.assertEqual(table.faulty.tolist(), cells)
 
     def test_no_setting_is_silently_ignored(self):
         for function in (bivouac.run, bivouac.sweep):
             with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* key is t\."):
                 function("alg=om&n=3&traitors=1")
-        with self.assertWarnsRegex(bivouac.BivouacWarning, "part_from: .* changes nothing") as said:
-            bivouac.run("alg=gossip&n=5&part_from=5")
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "ttl: .* changes nothing") as said:
+            bivouac.run("alg=gossip&n=5&ttl=5")
         self.assertEqual(said.filename, __file__)
 
     def test_no_repr_contains_the_program(self):
@@ -256,7 +271,7 @@ class ThePackage(unittest.TestCase):
 
     def test_a_refusal_says_what_is_allowed(self):
         with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 4"):
-            bivouac.run("v=1&alg=om&n=4&t=9")
+            bivouac.run("v=2&alg=om&n=4&t=9")
 
 
 class ChangedDecision(Exception):
@@ -297,7 +312,7 @@ def replay_in_cpython(source, inputs, events, states):
     calls = pandas.concat([states[states.kind == "timer_fired"], events[events.kind == "arrive"]])
     for me in nodes:
         program["start"](me)
-    for row in calls.sort_values("time", kind="stable").itertuples():
+    for row in calls.sort_values("ms", kind="stable").itertuples():
         me = nodes[row.node]
         try:
             if row.kind == "arrive":
@@ -315,24 +330,26 @@ class OrdinaryProgram(unittest.TestCase):
     def test_a_wrong_election_decides_or_fails_as_in_cpython(self):
         source, inputs, ends = ELECTION.read_text(), list("aabab"), set()
         # With some seeds a node is a candidate for ever, so all nodes crash after a second.
-        crashes = ".".join(f"1000000-crash-{node}" for node in range(5))
+        crashes = [f"crash-{node}-at-1s" for node in range(5)]
         for seed in range(1, 21):
-            scenario = bivouac.program(source, n=5, f=1, t=0, inputs=inputs, seed=seed, do=crashes)
+            scenario = bivouac.program(
+                source, n=5, f=1, t=0, inputs=inputs, seed=seed, schedule=crashes
+            )
             report, events, states = (
                 io.BytesIO(call("run", scenario, "--format", format).output)
                 for format in ("json", "csv", "states")
             )
             report, events, states = json.load(report), *map(pandas.read_csv, (events, states))
-            fault = report["output"]["fault"]
+            error = report["output"]["error"]
             nodes, failed = replay_in_cpython(source, inputs, events, states)
             with self.subTest(scenario=str(scenario)):
-                self.assertEqual(fault and fault["node"], failed)
+                self.assertEqual(error and error["node"], failed)
                 self.assertEqual(report["decisions"], [me.decision for me in nodes])
                 for me in nodes:
                     sends = events[(events.kind == "send") & (events.node == me.id)]
                     sent = list(zip(sends.peer, map(json.loads, sends.fields), strict=True))
                     self.assertEqual(sent, [(one.to, one.fields) for one in me.sent])
-            ends.add("error" if fault else frozenset(report["decisions"]))
+            ends.add("error" if error else frozenset(report["decisions"]))
         self.assertLessEqual({"error", frozenset("a"), frozenset("b")}, ends)
 
 

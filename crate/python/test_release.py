@@ -79,11 +79,11 @@ class OnDask(unittest.TestCase):
         self.client = self.enterContext(Client(n_workers=2, threads_per_worker=1, **options))
 
     def sweep(self):
-        grid = {"n": 9, "adv": "split", "vary": {"t": [0, 1]}, "seeds": 2_000}
-        return bivouac.sweep("benor", **grid, executor=self.client.get_executor(), progress=False)
+        grid = {"n": 9, "strategy": "split", "vary": {"t": [0, 1]}, "seeds": 2_000}
+        return bivouac.sweep("ben-or", **grid, executor=self.client.get_executor(), progress=False)
 
     def assert_has_the_commands_rows(self, table):
-        words = shlex.split("sweep benor n=9 adv=split --vary t=0..1 --seeds 2000 --each run")
+        words = shlex.split("sweep ben-or n=9 strategy=split --vary t=0..1 --seeds 2000 --each run")
         csv = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
         rows = pandas.read_csv(io.BytesIO(csv), dtype=table.dtypes.to_dict())
         self.assertEqual(len(rows), 4_000)

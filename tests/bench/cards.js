@@ -4,8 +4,8 @@
 import { CLICK, FRAME, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
-const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
-const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'fire'];
+const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
+const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'timeout'];
 const FRAMES = 300;
 
 /** In the page: the time from a click to the end of the first frame with another run.

@@ -12,7 +12,7 @@ import { WAIT } from './support/rows.js';
 import { measure } from './support/sites.js';
 
 const { executablePath = '', args = [] } = LAUNCH;
-const RUN = 'v=1&alg=om&n=7&t=2';
+const RUN = 'v=2&alg=om&n=7&t=2';
 const ROUNDS = 7;
 
 /** In the page: tells the server when the first picture of the run has been drawn. */

@@ -6,17 +6,17 @@ import { add, median } from './support/rows.js';
 const ALGORITHMS = [
   {
     algorithm: 'OM(m)',
-    base: 'alg=om&adv=random',
+    base: 'alg=om&strategy=equivocate',
     sizes: ['n=7&t=2', 'n=10&t=3', 'n=13&t=4', 'n=16&t=4', 'n=18&t=4'],
   },
   {
     algorithm: 'Neighbour majority',
-    base: 'alg=neighbours&topo=regular&degree=10&t_pm=100&rounds=8&after=8',
+    base: 'alg=neighbours&graph=regular&degree=10&t=0.1&rounds=8&stable=8',
     sizes: ['n=100', 'n=1000', 'n=3000', 'n=10000'],
   },
   {
     algorithm: 'Lottery',
-    base: 'alg=lottery&topo=regular&degree=8&gossip=flood&clients=0&blocks=20',
+    base: 'alg=lottery&graph=regular&degree=8&gossip=flood&client=none&blocks=20',
     sizes: ['n=100', 'n=300', 'n=1000', 'n=3000'],
   },
 ];

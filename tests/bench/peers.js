@@ -32,7 +32,7 @@ async function compare(works, peers) {
 
 // With 12 generals the lieutenants disagree, so equal decisions are no accident.
 const [N, M] = [12, 4];
-const generals = `alg=om&n=${N}&t=${M}&adv=split`;
+const generals = `alg=om&n=${N}&t=${M}&strategy=split`;
 /** @type {string[]} */
 const decisions = run(generals).report.decisions.slice(1);
 const attacks = decisions.map((decision) => Number(decision === 'a')).join('');
@@ -49,8 +49,8 @@ await compare(
 
 const [NODES, LINKS] = [1000, 4000];
 const flood =
-  `alg=lottery&n=${NODES}&topo=gnm&links=${LINKS}&topo_seed=2&gossip=flood&clients=0` +
-  '&validate=skip&bandwidth=free&blocks=80&mine_mean=2s&until=1000s&delay=70ms';
+  `alg=lottery&n=${NODES}&graph=regular&degree=${(2 * LINKS) / NODES}&graph_seed=2` +
+  '&blocks=80&block_time=2s&until=1000s&delay=70ms';
 /** Each node sends a block over all its links, except the one over which it came. */
 const EACH_BLOCK = 2 * LINKS - (NODES - 1);
 const { messages, column } = sweep(flood, 1);

@@ -4,7 +4,7 @@ import { CLICK, FRAME, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 /** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
-const SCENARIO = 'v=1&alg=om&n=16&t=4';
+const SCENARIO = 'v=2&alg=om&n=16&t=4';
 const SEEKS = 40;
 /** Between two seeks, in which nothing of the first is left to do. */
 const APART_MS = 120;

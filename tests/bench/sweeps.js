@@ -4,8 +4,8 @@ import { sample } from '../page/support/core.js';
 import { run, sweep } from './support/command.js';
 import { add, race } from './support/rows.js';
 
-const GENERALS = 'v=1&alg=om&n=7&m=2&t=2&adv=random&pick=random';
-const AGREEMENT = 'v=1&alg=benor&n=16&adv=split';
+const GENERALS = 'v=2&alg=om&n=7&m=2&t=2&strategy=equivocate&faulty=random';
+const AGREEMENT = 'v=2&alg=ben-or&n=16&strategy=split';
 
 /** @param {string} what @param {() => number} one @param {() => number} other */
 async function compare(what, one, other) {
@@ -38,5 +38,5 @@ const timeOfMessage = (scenario, seeds) => () => {
 await compare(
   'Processor time of a sweep of Ben-Or as a Python program, against the built-in one',
   timeOfMessage(written, 100),
-  timeOfMessage('v=1&alg=benor&n=16', 2000),
+  timeOfMessage('v=2&alg=ben-or&n=16', 2000),
 );

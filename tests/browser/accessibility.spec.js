@@ -3,7 +3,7 @@
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
 
-const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
+const FOUR = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -36,7 +36,7 @@ const drag = (page, kind, text, name) =>
 test('a file can be dropped anywhere and opens, unless it is too large', async ({ page }) => {
   await open(page, `./#${FOUR}`);
   const names = Array.from({ length: 200 }, (_, at) => `x_${at % 90}=${'y'.repeat(90)}`);
-  const long = `v=1&alg=om&n=5&bad=4&order=r&${[...new Set(names)].slice(0, 80).join('&')}`;
+  const long = `v=2&alg=om&n=5&faulty=4&order=retreat&${[...new Set(names)].slice(0, 80).join('&')}`;
   expect(long.length).toBeGreaterThan(4096);
   await drag(page, 'dragover', long, 'long.bivouac');
   await expect(page.locator('#file-drop')).toContainText('Drop a scenario');
@@ -44,7 +44,7 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
   await drag(page, 'drop', long, 'long.bivouac');
   await expect(page.locator('#file-drop')).toBeEmpty();
   await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
-  await drag(page, 'drop', 'v=1&'.padEnd(1024 * 1024 + 1, 'x'), 'endless.bivouac');
+  await drag(page, 'drop', 'v=2&'.padEnd(1024 * 1024 + 1, 'x'), 'endless.bivouac');
   await expect(page.locator('#narration')).toContainText('endless.bivouac is too large');
   await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
 });
@@ -155,7 +155,7 @@ test.describe('on a touch screen', () => {
 });
 
 test('while a run plays, its events are read aloud', async ({ page }) => {
-  await open(page, './#v=1&alg=om&n=9&t=3&order=a');
+  await open(page, './#v=2&alg=om&n=9&t=3&order=attack');
   const spoken = page.locator('#live-region');
   await expect(spoken).toContainText('9 generals');
   await page.keyboard.press(' ');

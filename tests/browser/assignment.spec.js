@@ -32,7 +32,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(step).toBeInViewport();
   await step.click();
   await expect(step).toHaveAttribute('aria-current', 'step');
-  await expect(page).toHaveURL(/do=crash/);
+  await expect(page).toHaveURL(/schedule=crash/);
   await openView(page, 'spacetime');
   await openView(page, 'editor');
   await expect(step).toBeInViewport();
@@ -78,7 +78,7 @@ test('a violated property shows the nodes, and a new program leaves the assignme
 });
 
 test('each assignment of the page opens from Learn', async ({ page }) => {
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   const titles = { floodset: 'FloodSet', 'double-spend': 'payment', 'raft-election': 'Raft' };
   for (const [name, title] of Object.entries(titles)) {
     await page.locator('[data-action=lessons]').click();
@@ -99,7 +99,7 @@ points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custo
     page
       .locator('#more input[type=file]')
       .setInputFiles({ name: 'a.toml', mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await open(source.replace('points', 'pionts'));
   await expect(page.locator('.notice')).toContainText('mistake in line 6');
   await open(source);
@@ -127,7 +127,7 @@ points = 1\nmodel = 'n=3 faults=crash timing=sync problem=custom'`;
     const file = { name: 'a.toml', mimeType: 'text/plain', buffer: Buffer.from(source) };
     return page.locator('#more input[type=file]').setInputFiles(file);
   }
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await open('1. **Read** [the paper](https://example.org/).\n2. Assume $n > 2f$. <i>Why?</i>');
   await expect(task.locator('ol strong')).toHaveText('Read');
   await expect(task.getByRole('link')).toHaveAttribute('href', 'https://example.org/');

@@ -104,7 +104,7 @@ test('a dropped lesson names its broken line, plays once it is corrected, and ha
     await reader.locator('[data-action=to-end]').click();
     await expect(reader.locator('#lesson .outcome')).toContainText('Correct');
   }
-  await page.goto('./#v=1&alg=om&n=5');
+  await page.goto('./#v=2&alg=om&n=5');
   await page.locator('[data-digest]').first().waitFor();
   await dropLesson(page, text.replace('n=3', 'n=0'));
   await expect(page.locator('.lesson-problems li')).toHaveText(/^\s*Line 5 n\b/);

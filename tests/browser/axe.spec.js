@@ -9,9 +9,10 @@ import { openView } from './support/panel.js';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
-const VOTE = 'v=1&alg=benor&n=11&t=2&adv=split';
-const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&t=3&adv=tamper';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
+const VOTE = 'v=2&alg=ben-or&n=11&t=2&strategy=split';
+const GOSSIP =
+  'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2&t=3&strategy=tamper';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -106,23 +107,23 @@ const STATES = {
     await page.keyboard.press('?');
   },
   'after a link that is wrong': async (page) => {
-    await page.goto('./#v=1&alg=om&n=4&m=9&colour=red');
+    await page.goto('./#v=2&alg=om&n=4&m=9&colour=red');
     await page.locator('.notice').first().waitFor();
   },
   'in a network, an item followed': async (page) => {
-    await page.goto(`./#${GOSSIP}&at=2300000`);
+    await page.goto(`./#${GOSSIP}&at=2.3s`);
     await page.locator('[data-follow]').selectOption({ index: 3 });
     await page.locator('[data-item]').waitFor();
   },
   'in a network, a node selected': async (page) => {
     await page.goto('about:blank');
-    await page.goto(`./#${GOSSIP}&at=2300000`);
+    await page.goto(`./#${GOSSIP}&at=2.3s`);
     await page.locator('tr[data-node="4"] button').click();
     await page.locator('[data-online]').waitFor();
   },
   'with an edit, and a traitor played by hand': async (page) => {
     await page.goto('about:blank');
-    await page.goto('./#v=1&alg=om&n=5&t=1&at=4000');
+    await page.goto('./#v=2&alg=om&n=5&t=1&at=4ms');
     await page.locator('tr[data-node="2"] button').click();
     await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
@@ -130,7 +131,7 @@ const STATES = {
   },
   'with cards, and the actions of a node': async (page) => {
     await page.goto('about:blank');
-    await page.goto('./#v=1&alg=raft&n=5&do=1000-fire-0&at=60000');
+    await page.goto('./#v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
     await page.locator('tr[data-node="0"] button').click();
     await page.locator('[data-fault=partition]').click();
     await page.locator('[data-action=undo]').waitFor();
@@ -161,14 +162,14 @@ const STATES = {
     await page.locator('details.more summary').click();
   },
   'before a run too large': async (page) => {
-    await page.goto('./#v=1&alg=om&n=30&m=10');
+    await page.goto('./#v=2&alg=om&n=30&m=10');
     await page.locator('.cost-refuse').waitFor();
   },
   'in the editor, with an error, prints and the search': async (page) => {
     const py = encodeURIComponent(
       'def start(me):\n    print(me.id)\n    me.x = 1 // (me.id - 2)\n',
     );
-    await page.goto(`./?view=editor#v=1&alg=program&n=4&py=${py}`);
+    await page.goto(`./?view=editor#v=2&alg=program&n=4&py=${py}`);
     await page.locator('[data-action=search-program]').click();
     await page.locator('[data-action=error-moment]').click();
     await expect(page.locator('.program-variables')).toBeVisible();

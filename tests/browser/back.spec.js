@@ -6,7 +6,7 @@ import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat&title=Seven%20generals';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat&title=Seven%20generals';
 
 /** @param {Page} page @param {string} text */
 async function open(page, text) {
@@ -31,7 +31,7 @@ test('Back and Forward go through the scenarios that were opened @firefox', asyn
   await openFromGallery(page, 'four-one');
   await says(page, 'n=4');
   await openFromGallery(page, 'benor-b');
-  await says(page, 'alg=benor');
+  await says(page, 'alg=ben-or');
   await page.goBack();
   await expect(heading(page)).toContainText('Four generals');
   await says(page, 'n=4');
@@ -42,7 +42,7 @@ test('Back and Forward go through the scenarios that were opened @firefox', asyn
 });
 
 test('Back leaves the run of a cell of the map', async ({ page }) => {
-  await open(page, 'v=1&alg=majority&n=5&t=1&rounds=3');
+  await open(page, 'v=2&alg=majority&n=5&t=1&rounds=3');
   await openView(page, 'map');
   await expect(page.locator('[data-map=idle]')).toBeVisible();
   await page.locator('[role=gridcell][data-kind=share]').nth(8).click();

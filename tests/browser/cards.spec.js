@@ -1,6 +1,7 @@
 // A reader changes a run of Raft on the stage. The cards are read as a screen reader gets them.
 
 import { expect, test } from './support/test.js';
+import { writeTime } from '../../www/trace/time.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** How a reader selects a node, uses one of its actions, and starts the run.
@@ -8,7 +9,7 @@ import { expect, test } from './support/test.js';
  *   play: () => Promise<unknown> }} Reader */
 
 /** Node 0 has just been elected. */
-const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
+const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
 const NODES = [0, 1, 2, 3, 4];
 
 /** @param {Page} page */
@@ -113,7 +114,7 @@ for (const readerOf of [mouse, keyboard]) {
     await playUntil(page, reader, /follower, term 2.*log: 1; 2; 2 y, 3 of 3 committed/);
 
     const now = await page.getByRole('slider').getAttribute('aria-valuenow');
-    await expect(page).toHaveURL(new RegExp(`heal.*at=${now}`));
+    await expect(page).toHaveURL(new RegExp(`heal.*at=${writeTime(Number(now))}`));
     const other = await context.newPage();
     await open(other, page.url());
     expect(await digest(other)).toBe(await digest(page));

@@ -69,7 +69,7 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
 });
 
 test('OM(1) fails among three, and a check that takes long is stopped', async ({ page }) => {
-  await page.goto('./?view=check#v=1&alg=om&n=3&t=1&adv=honest');
+  await page.goto('./?view=check#v=2&alg=om&n=3&t=1&strategy=honest');
   await page.locator('[data-digest]').first().waitFor();
   const button = page.locator('[data-action=check]');
   const status = page.locator('.program-check [role=status]');
@@ -95,7 +95,7 @@ test('Check goes on to try every run of a program, and that can be stopped', asy
   /** @param {string} algorithm */
   async function check(algorithm) {
     await page.goto('about:blank');
-    await page.goto(`./?view=editor#v=1&alg=${algorithm}&n=4`);
+    await page.goto(`./?view=editor#v=2&alg=${algorithm}&n=4`);
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[name=check-runs]').selectOption('500');
     await button.click();

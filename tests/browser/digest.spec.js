@@ -11,7 +11,7 @@ test('every shipped scenario and program has the same digest as natively @firefo
 }) => {
   const links = goldenLinks();
   test.setTimeout(180_000 + 500 * links.length);
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   expect(await page.evaluate(walk, links)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { openView } from './support/panel.js';
 
 /** @import { Page } from '@playwright/test' */
 
-const RUN = 'v=1&alg=program&n=4&bad=0';
+const RUN = 'v=2&alg=program&n=4&faulty=0';
 /** It has an error, so no address ever contains it. */
 const PROGRAM = '# Mine\ndef start(me';
 const LINE = 'me.broadcast(';
@@ -154,7 +154,7 @@ test('without storage the page offers a file, which opens again @firefox', async
   expect(String(bytes)).toBe(PROGRAM);
 
   const other = await context.newPage();
-  await other.goto('./#v=1&alg=om&n=4');
+  await other.goto('./#v=2&alg=om&n=4');
   await hasRun(other);
   await openFile(other, 'mine.py', bytes);
   await expectProgram(other, PROGRAM);

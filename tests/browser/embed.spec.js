@@ -110,14 +110,14 @@ test('the dialog writes a frame with the chosen options, which links to the whol
   await page.keyboard.type('100');
   await page.keyboard.press('Tab');
   const code = page.locator('[data-embed-code]');
-  await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=1.*width="320" height="480"/s);
+  await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=2.*width="320" height="480"/s);
   const frame = await host(page, await code.inputValue());
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
   await expect(page.locator('iframe')).toHaveAttribute('title', /"><b>/);
   await expect(frame.getByRole('link', { name: 'Open whole page' })).toHaveAttribute(
     'href',
-    /embed\.html\?theme=dark#v=1&alg=om/,
+    /embed\.html\?theme=dark#v=2&alg=om/,
   );
 });
 

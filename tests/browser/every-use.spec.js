@@ -13,7 +13,7 @@ import { built } from './support/site.js';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
-const OTHER = 'v=1&alg=om&n=2';
+const OTHER = 'v=2&alg=om&n=2';
 /** Without `--long`, only these run: the ways do not depend on the algorithm. */
 const SAMPLE = ['om', 'raft', 'longest.py'];
 
@@ -73,7 +73,7 @@ async function crashNode(page, scenario) {
   await page.locator('[data-fault=crash]').click();
   await expect(page.locator('[data-fault=restart]')).toBeEnabled();
   await page.keyboard.press('Escape');
-  await expectRun(page, command(`${scenario}&do=0-crash-0`).digest);
+  await expectRun(page, command(`${scenario}&schedule=crash-0-at-0ms`).digest);
 }
 
 /** @param {string} link @returns {string} a lesson that shows this run */

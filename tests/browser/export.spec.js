@@ -5,8 +5,8 @@ import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { saved, watchSaves } from './support/downloads.js';
 
-const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat&at=90000';
-const VOTES = 'v=1&alg=neighbours&n=12&t=2&at=50000';
+const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat&at=90ms';
+const VOTES = 'v=2&alg=neighbours&n=12&graph=random&t=2&at=50ms';
 /** Pixels of the PNG for each pixel of the picture. */
 const SHARP = 2;
 
@@ -76,10 +76,10 @@ test('an exported scenario file opens again, and another file is refused', async
   const digest = run(VOTES).report.digest;
   await page.locator('[data-action=export]').click();
   const { name, bytes } = await take(page, 'bivouac');
-  await open(page, 'v=1&alg=om&n=4&t=1');
+  await open(page, 'v=2&alg=om&n=4&t=1');
   await expect(page.locator('[data-digest]').first()).toHaveAttribute(
     'data-digest',
-    run('v=1&alg=om&n=4&t=1').report.digest,
+    run('v=2&alg=om&n=4&t=1').report.digest,
   );
   await page.keyboard.press('e');
   const choice = page.locator('#settings-panel input[type=file]');

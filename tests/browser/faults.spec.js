@@ -8,8 +8,8 @@ import { built } from './support/site.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const SEVEN = 'v=1&alg=om&n=7&t=1&m=1&messengers=each';
-const VOTES = 'v=1&alg=majority&n=7&t=2&values=3&adv=same&rounds=6';
+const SEVEN = 'v=2&alg=om&n=7&t=1&m=1&messengers=each';
+const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
 
 /** @param {Page} page @param {string} text */
 async function open(page, text) {
@@ -36,19 +36,19 @@ const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
 
 // Seed row 12.
 test('a second traitor breaks agreement, and undo and redo work', async ({ page }) => {
-  await open(page, `${SEVEN}&adv=attack&order=r`);
+  await open(page, `${SEVEN}&strategy=attack&order=retreat`);
   const verdict = page.locator('#verdicts');
   await page.keyboard.press('End');
   await expect(verdict).toContainText('Validity');
   await page.keyboard.press('Home');
   await choose(page, 0);
   await act(page, 'turn').click();
-  await expect.poll(() => address(page)).toContain('bad=0.6');
+  await expect.poll(() => address(page)).toContain('faulty=0,6');
   await expect(act(page, 'turn')).toContainText('loyal');
   await page.keyboard.press('End');
   await expect(verdict).toContainText('Validity: vacuous');
   await page.keyboard.press('Control+z');
-  await expect.poll(() => address(page)).not.toContain('bad=0.6');
+  await expect.poll(() => address(page)).not.toContain('faulty=0,6');
   await expect(verdict).not.toContainText('Validity: vacuous');
   await page.keyboard.press('Control+Shift+z');
   await expect(verdict).toContainText('Validity: vacuous');
@@ -59,13 +59,13 @@ test('a second traitor breaks agreement, and undo and redo work', async ({ page 
 test('a general that becomes a traitor lies from then on, and the playhead stays', async ({
   page,
 }) => {
-  await open(page, `${SEVEN}&adv=flip&at=4000`);
+  await open(page, `${SEVEN}&strategy=flip&at=4ms`);
   await choose(page, 1);
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(4000);
   const t = await playhead(page);
   await act(page, 'turn').click();
-  await expect.poll(() => address(page)).toMatch(/do=\d+-turn-1&at=/);
+  await expect.poll(() => address(page)).toMatch(/schedule=corrupt-1-at-[\d.]+ms&at=/);
   expect(await playhead(page)).toBe(t);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
   await expect(page.locator('[data-node="1"] .role')).toContainText('Traitor');
@@ -74,19 +74,19 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
 });
 
 test('a message can be lost, delayed and changed, and each has a sentence', async ({ page }) => {
-  await open(page, `${SEVEN}&at=2000`);
+  await open(page, `${SEVEN}&at=2ms`);
   await choose(page, 1);
   await page.locator('[data-under-way]').first().click();
   await expect(page.locator('[data-faults="message"]')).toBeVisible();
   await act(page, 'alter-r').click();
-  await expect.poll(() => address(page)).toMatch(/do=alter-0-1-1-r/);
+  await expect.poll(() => address(page)).toMatch(/schedule=alter-0-to-1-msg-1-says-r/);
   await expect(page.locator('[data-applied="alter"]')).toBeVisible();
-  const ticks = page.getByLabel('Delay it by');
-  await ticks.fill('');
-  await ticks.fill('1234');
-  await expect(ticks).toHaveValue('1234');
+  const delay = page.getByLabel('Delay it by');
+  await delay.fill('');
+  await delay.fill('1.234');
+  await expect(delay).toHaveValue('1.234');
   await act(page, 'delay').click();
-  await expect.poll(() => address(page)).toMatch(/delay-0-1-1-1234/);
+  await expect.poll(() => address(page)).toMatch(/delay-0-to-1-msg-1-by-1.234ms/);
   await act(page, 'drop').click();
   await expect(page.locator('[data-applied="drop"]')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -101,50 +101,52 @@ test('a traitor sends each general the value that the reader chooses', async ({ 
   await open(page, SEVEN);
   await choose(page, 6);
   await page.locator('.lie-forms summary').click();
-  await page.locator('#lie-0-6-1').selectOption('a');
-  await expect.poll(() => address(page)).toContain('say=0-6-1-a');
-  await page.locator('#lie-0-6-2').selectOption('x');
-  await expect.poll(() => address(page)).toContain('say=0-6-1-a.0-6-2-x');
-  await expect(page.locator('#lie-0-6-1')).toBeVisible();
+  await page.locator('#lie-6-to-1-round-2').selectOption('a');
+  await expect.poll(() => address(page)).toContain('schedule=alter-6-to-1-round-2-says-a');
+  await page.locator('#lie-6-to-2-round-2').selectOption('x');
+  await expect
+    .poll(() => address(page))
+    .toContain('schedule=alter-6-to-1-round-2-says-a,drop-6-to-2-round-2');
+  await expect(page.locator('#lie-6-to-1-round-2')).toBeVisible();
   await page.locator('#lie-all-0-6').selectOption('r');
-  await expect.poll(() => address(page)).toMatch(/say=(0-6-\d-r\.?){5}/);
+  await expect.poll(() => address(page)).toMatch(/schedule=(alter-6-to-\d-round-2-says-r,?){5}/);
   await page.locator('#lie-all-0-6').selectOption('');
-  await expect.poll(() => address(page)).not.toContain('say=');
+  await expect.poll(() => address(page)).not.toContain('schedule=');
 });
 
 test('by keyboard alone a node is made faulty, a link is cut, and both are undone', async ({
   page,
 }) => {
-  await open(page, `${VOTES}&at=6000`);
+  await open(page, `${VOTES}&at=6ms`);
   await page.locator('#stage canvas').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-node="2"]')).toBeVisible();
   await act(page, 'turn').focus();
   await page.keyboard.press('Enter');
-  await expect.poll(() => address(page)).toMatch(/do=\d+-turn-2/);
+  await expect.poll(() => address(page)).toMatch(/schedule=corrupt-2-at-6ms/);
   await page.locator('#cut-peer').focus();
   await page.keyboard.press('ArrowDown');
   await act(page, 'cut').focus();
   await page.keyboard.press('Enter');
-  await expect.poll(() => address(page)).toMatch(/cut-\d-\d/);
+  await expect.poll(() => address(page)).toMatch(/cut-\d-from-\d/);
   await act(page, 'crash').focus();
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
-  await expect.poll(() => address(page)).not.toContain('do=');
+  await expect.poll(() => address(page)).not.toContain('schedule=');
 });
 
-test('the page says which interventions of a link had no effect', async ({ page }) => {
-  await open(page, `${SEVEN}&do=3-crash-2.drop-0-1-9`);
-  await expect(page.locator('[data-missed="no_message"]')).toContainText('drop-0-1-9');
+test('the page says which faults of a link had no effect', async ({ page }) => {
+  await open(page, `${SEVEN}&schedule=crash-2-at-0.003ms,drop-0-to-1-msg-9`);
+  await expect(page.locator('[data-missed="no_message"]')).toContainText('drop-0-to-1-msg-9');
 });
 
 test('a crashed node restarts, and a partition heals', async ({ page }) => {
-  await open(page, `${VOTES}&at=6000`);
+  await open(page, `${VOTES}&at=6ms`);
   await choose(page, 2);
   for (const [verb, sentence] of [
     ['crash', 'crashes'],
     ['restart', 'restarts'],
-    ['partition', 'is separated'],
+    ['isolate', 'is separated'],
     ['heal', 'work again'],
   ]) {
     await act(page, verb).click();
@@ -152,7 +154,7 @@ test('a crashed node restarts, and a partition heals', async ({ page }) => {
   }
   await expect
     .poll(() => address(page))
-    .toContain('do=6000-crash-2.6000-restart-2.6000-partition-2.6000-heal');
+    .toContain('schedule=crash-2-at-6ms,restart-2-at-6ms,isolate-2-at-6ms,heal-at-6ms');
 });
 
 // tests/core/faults.rs writes these links, after it has seen the effect of each entry.
@@ -160,11 +162,11 @@ test('every kind of fault in every algorithm gives the run of the command', asyn
   test.slow();
   const links = readFileSync(new URL('../data/golden/faults.txt', import.meta.url), 'utf8');
   for (const link of links.trim().split('\n')) {
-    const { digest, interventions } = JSON.parse(
+    const { digest, schedule } = JSON.parse(
       execFileSync(built('debug/bivouac'), ['run', link, '--format', 'json'], { encoding: 'utf8' }),
     );
     await page.goto(`./#${link}`);
     await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
-    await expect(page.locator('[data-entry] .link')).toHaveCount(interventions.length);
+    await expect(page.locator('[data-entry] .link')).toHaveCount(schedule.length);
   }
 });

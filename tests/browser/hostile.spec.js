@@ -6,19 +6,19 @@ import { errorText, noticeText } from '../../www/i18n/core.js';
 import { parse, run } from '../page/support/core.js';
 import { steps, walk } from './support/hostile-links.js';
 
-const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
+const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3&order=attack';
 const UNSOUND = {
-  'an unknown key': 'v=1&alg=om&n=4&m=1&colour=red',
-  'too deep a relay': 'v=1&alg=om&n=4&m=9',
-  'a traitor who is not there': 'v=1&alg=om&n=4&bad=99',
-  'nobody at all': 'v=1&alg=om&n=0',
-  'a link that was cut': 'v=1&c=9f3a&alg=om&n=7&m=2&bad=5.',
-  'a bad escape': 'v=1&alg=om&n=7&m=2&title=%2',
-  'an unknown algorithm': 'v=1&alg=nobody',
+  'an unknown key': 'v=2&alg=om&n=4&m=1&colour=red',
+  'too deep a relay': 'v=2&alg=om&n=4&m=9',
+  'a traitor who is not there': 'v=2&alg=om&n=4&faulty=99',
+  'nobody at all': 'v=2&alg=om&n=0',
+  'a link that was cut': 'v=2&c=9f3a&alg=om&n=7&m=2&faulty=5,',
+  'a bad escape': 'v=2&alg=om&n=7&m=2&title=%2',
+  'an unknown algorithm': 'v=2&alg=nobody',
 };
-const BEYOND = 'v=1&alg=om&n=30&m=10';
+const BEYOND = 'v=2&alg=om&n=30&m=10';
 /** A run that takes long enough to be stopped. */
-const LONG = 'v=1&alg=om&n=10&m=8';
+const LONG = 'v=2&alg=om&n=10&m=8';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {import('../../www/pkg/types.js').Preview} Preview */
@@ -54,8 +54,8 @@ test('every hostile link is explained, and the next valid one runs', async ({ pa
 
 test('a link that is longer than the limit is not opened', async ({ page }) => {
   await page.goto(`./#${SOUND}`);
-  // Some browsers refuse an address of a megabyte.
-  for (const length of [256 * 1024 + 1, 1 << 19]) {
+  // Chromium refuses an address of two megabytes.
+  for (const length of [(1 << 20) + 1, 3 << 19]) {
     const long = `${SOUND}&x_a=`.padEnd(length, 'a');
     await page.evaluate((text) => {
       window.location.hash = text;

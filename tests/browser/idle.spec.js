@@ -6,12 +6,10 @@ import { sampleOf } from '../page/support/long.js';
 import { eachView } from './support/panel.js';
 
 const RUNS = {
-  generals: 'v=1&alg=om&n=7&t=2&rule=flat',
-  votes: 'v=1&alg=benor&n=11&t=2&adv=split',
-  gossip:
-    'v=1&alg=gossip&n=16&produce_count=4&loc=course&downtime=random&until=3000000' +
-    '&then=majority',
-  lottery: 'v=1&alg=lottery&n=12&produce_count=2&mine_mean=800000&until=6000000',
+  generals: 'v=2&alg=om&n=7&t=2&rule=flat',
+  votes: 'v=2&alg=ben-or&n=11&t=2&strategy=split',
+  gossip: 'v=2&alg=gossip&n=16&client=conflicting&payments=4&network=p2psimpy&churn=0.2&until=3s',
+  lottery: 'v=2&alg=lottery&n=12&client=conflicting&payments=2&block_time=800ms&until=6s',
 };
 
 /** @typedef {import('@playwright/test').Page} Page */

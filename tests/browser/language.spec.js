@@ -3,7 +3,7 @@
 
 import { expect, test } from './support/test.js';
 
-const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
+const FOUR = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -45,7 +45,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
 });
 
 test('the German page has no English words', async ({ page }) => {
-  await open(page, `./?lang=de#${FOUR}&at=60000`);
+  await open(page, `./?lang=de#${FOUR}&at=60ms`);
   for (const dialog of ['g', 'x', '?']) {
     await expect(async () => {
       await page.keyboard.press(dialog);

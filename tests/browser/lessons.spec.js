@@ -5,7 +5,7 @@ import { expect, test } from './support/test.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const RUN = 'v=1&alg=om&n=4&bad=3&order=a';
+const RUN = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @param {Page} page */
 const lessonOf = (page) => page.locator('#lesson');

@@ -6,8 +6,8 @@ import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const GENERALS = 'v=1&alg=om&n=4&bad=3&order=a';
-const VOTE = 'v=1&alg=benor&n=6&t=1&adv=split';
+const GENERALS = 'v=2&alg=om&n=4&faulty=3&order=attack';
+const VOTE = 'v=2&alg=ben-or&n=6&t=1&strategy=split';
 
 /** @param {Page} page @param {string} scenario */
 async function openMap(page, scenario) {
@@ -87,7 +87,7 @@ test('a vote is a share of runs with its interval; a bar opens one of its runs',
 test('a stopped map keeps its finished cells, and another map can be computed', async ({
   page,
 }) => {
-  await openMap(page, 'v=1&alg=gossip&n=60&t=2');
+  await openMap(page, 'v=2&alg=gossip&n=60&t=2');
   await expect(page.locator('[data-map]')).toContainText('Press the button to start');
   await page.locator('[data-action=map-draw]').click();
   await expect(

@@ -8,10 +8,9 @@ import { run } from '../page/support/core.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { sceneAt } from '../page/support/stage.js';
 
-const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join('.');
+const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join(',');
 const CRASHES =
-  'v=1&alg=gossip&n=25&known=live&validate=off&overdraft=original&loc=course' +
-  `&bandwidth=free&downtime=random&names=${NAMES}`;
+  'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy' + `&churn=0.2&names=${NAMES}`;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -45,7 +44,7 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   const { report, trace, net } = computed();
   const third = net.wave(net.list[2].id);
   const t = (third?.tick ?? 0) + 400_000;
-  await page.goto(`./#${CRASHES}&at=${t}`);
+  await page.goto(`./#${CRASHES}&at=${t}us`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
   expect(await playhead(page)).toBe(t);
 
@@ -82,7 +81,7 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
   const { trace, net } = computed();
   const node = net.loyal.find((id) => net.offlinePeriods(id).length > 0) ?? 0;
   const { from, to } = net.offlinePeriods(node)[0];
-  await page.goto(`./#${CRASHES}&at=${Math.round((from + to) / 2)}`);
+  await page.goto(`./#${CRASHES}&at=${Math.round((from + to) / 2)}us`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
@@ -106,7 +105,7 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
 
 test('on a phone nothing of a network is wider than the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`./#${CRASHES}&at=2000000`);
+  await page.goto(`./#${CRASHES}&at=2s`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const beside = await page.evaluate(
     () => document.documentElement.scrollWidth - document.documentElement.clientWidth,

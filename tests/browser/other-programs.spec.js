@@ -28,7 +28,7 @@ function translate(roots) {
 test('verdicts and sentences still change after the browser has translated them', async ({
   page,
 }) => {
-  await open(page, './#v=1&alg=om&n=7&t=2&rule=flat');
+  await open(page, './#v=2&alg=om&n=7&t=2&rule=flat');
   await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
   await expect(page.locator('#narration')).toContainText('decides to retreat');
@@ -37,8 +37,8 @@ test('verdicts and sentences still change after the browser has translated them'
 });
 
 for (const [name, address] of [
-  ['details', '#v=1&alg=om&n=7&t=2&rule=flat'],
-  ['tables', '?view=table#v=1&alg=gossip&n=7&produce_count=2'],
+  ['details', '#v=2&alg=om&n=7&t=2&rule=flat'],
+  ['tables', '?view=table#v=2&alg=gossip&n=7&client=conflicting&payments=2'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);
@@ -57,7 +57,7 @@ for (const [name, address] of [
 }
 
 test('the stage is drawn again at once on a sharper screen', async ({ page }) => {
-  await open(page, './#v=1&alg=om&n=4&t=1');
+  await open(page, './#v=2&alg=om&n=4&t=1');
   const ratio = () =>
     page
       .locator('#stage canvas')
@@ -78,7 +78,7 @@ test('the stage is drawn again at once on a sharper screen', async ({ page }) =>
 });
 
 test('Escape closes the menu and nothing else, and a presenter’s keys step', async ({ page }) => {
-  await open(page, './#v=1&alg=om&n=4&t=1');
+  await open(page, './#v=2&alg=om&n=4&t=1');
   await page.keyboard.press('PageDown');
   const slider = page.getByRole('slider', { name: 'Time' });
   await expect(slider).not.toHaveAttribute('aria-valuenow', '0');
@@ -92,7 +92,7 @@ test('Escape closes the menu and nothing else, and a presenter’s keys step', a
 
 test('tabs and the timeline keep their place while the page changes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await open(page, './#v=1&alg=om&n=7&t=2');
+  await open(page, './#v=2&alg=om&n=7&t=2');
   const placeOf = (/** @type {string} */ selector) => page.locator(selector).boundingBox();
   const tab = await placeOf('#tab-diagram');
   await openView(page, 'graph');

@@ -7,9 +7,8 @@ import { load } from '../page/support/store.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const GROUPS =
-  'v=1&alg=neighbours&n=6&topo=edges&edges=0-1.0-2.1-2.2-3.3-4.3-5.4-5&inputs=a.a.a.b.b.b';
-const LOTTERY = 'v=1&alg=lottery&n=4&clients=0&topo=complete&mine_mean=1000000&blocks=5';
+const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
+const LOTTERY = 'v=2&alg=lottery&n=4&client=none&graph=complete&block_time=1s&blocks=5';
 
 /** @param {Page} page */
 const stageOf = (page) => page.locator('#stage canvas');
@@ -17,7 +16,7 @@ const stageOf = (page) => page.locator('#stage canvas');
 /** Opens a run, and computes the picture on its stage. @param {Page} page @param {string} text */
 async function open(page, text, t = 0) {
   const run = load(text);
-  await page.goto(`./#${text}&at=${t}`);
+  await page.goto(`./#${text}&at=${t}us`);
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', run.report.digest);
   const { width = 0, height = 0 } = (await stageOf(page).boundingBox()) ?? {};
   return draw(sceneAt(run, { t }), { width, height });
@@ -28,24 +27,24 @@ test('clicks on the stage remove an edge, and undo brings it back', async ({ pag
   await stageOf(page).click({ position: nodes[2] });
   await page.getByRole('button', { name: 'Change an edge' }).click();
   await stageOf(page).click({ position: nodes[3] });
-  await expect(page).toHaveURL(/edges=0-1\.0-2\.1-2\.3-4\./);
+  await expect(page).toHaveURL(/edges=0-1,0-2,1-2,3-4,/);
   await expect(page.locator('.narration-text')).toHaveText('No edge between node 2 and node 3.');
   await page.locator('[data-action=undo]').click();
-  await expect(page).toHaveURL(/1-2\.2-3\.3-4/);
+  await expect(page).toHaveURL(/1-2,2-3,3-4/);
 });
 
 test('keys change a value and add an edge, and the link opens the same run', async ({ page }) => {
   await open(page, GROUPS);
   await stageOf(page).press('ArrowRight');
   await page.locator('[data-input=b]').press('Enter');
-  await expect(page).toHaveURL(/inputs=b\.a\.a\.b\.b\.b/);
+  await expect(page).toHaveURL(/inputs=b,a,a,b,b,b/);
   await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
   await page.locator('[data-action=edge]').press('Enter');
   await expect(stageOf(page)).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/0-5/);
-  const { digest } = load(GROUPS.replace('=a.', '=b.').replace('0-2', '0-2.0-5')).report;
+  const { digest } = load(GROUPS.replace('=a,', '=b,').replace('0-2', '0-2,0-5')).report;
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);
   await page.reload();
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);

@@ -5,7 +5,7 @@ import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 
-const NINE = 'v=1&alg=om&n=9&t=3&order=a&rule=flat&tie=first';
+const NINE = 'v=2&alg=om&n=9&t=3&order=attack&rule=flat&tie=first';
 /**
  * Ten moments spread over the run, the same in each test: multiples of the golden ratio, so that
  * none repeats. They avoid both ends, where a click would miss the slider.
@@ -69,7 +69,9 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
   const width = (await slider.boundingBox())?.width ?? 0;
   for (const share of SHARES) {
     await slider.click({ position: { x: share * width, y: 12 } });
-    await expect.poll(async () => (await playhead(page)) / report.ticks).toBeCloseTo(share, 1);
+    await expect
+      .poll(async () => (await playhead(page)) / (report.duration_ms * 1000))
+      .toBeCloseTo(share, 1);
     const { t, drawn } = await shown(page);
     expect(drawn, `at tick ${t}`).toEqual(inFlight(t));
   }

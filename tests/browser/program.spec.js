@@ -18,8 +18,6 @@ def receive(me, message):
     me.heard = message.value
     me.decide(message.value)
 `;
-/** The digest that the command computes for this program after gossip. */
-const AFTER_GOSSIP = 'c410c88d85cb2871';
 
 /** @param {import('@playwright/test').Page} page */
 const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
@@ -42,7 +40,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   page,
   browser,
 }) => {
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
   await page.locator('[data-action=own-program]').click();
   await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('One round');
@@ -88,7 +86,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
 });
 
 test('Raft opens from the library, and shows its logs', async ({ page }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=3&bad=2');
+  await page.goto('./?view=editor#v=2&alg=program&n=3&faulty=2');
   const digest = page.locator('[data-digest]').first();
   const before = (await digest.getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=program-library]').selectOption('raft');
@@ -103,20 +101,22 @@ test('Raft opens from the library, and shows its logs', async ({ page }) => {
 test('a program decides about a double spend, and the log shows what it prints', async ({
   page,
 }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
   await write(page, `${TRUSTING}    print('got', message.value)\n`);
   await expect(page).toHaveURL(/py=def/);
-  await page.locator('[data-action=program-gossip]').click();
-  await expect(page).toHaveURL(/then=program.*py=def/);
-  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', AFTER_GOSSIP);
-  await page.keyboard.press('End');
-  await expect(page.locator('.program-variables')).toContainText('me.payment');
+  await page.evaluate(() => {
+    location.hash = 'v=2&alg=gossip&n=7&client=conflicting&gossip=flood&at=1s';
+  });
+  await page.locator('[data-decide=program]').click();
+  await expect(page).toHaveURL(/alg=program&n=7&inputs=[ab,]{13}.*py=def.*got/);
+  await expect(page.locator('.cm-content')).toContainText("print('got'");
+  await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await openView(page, 'log');
   await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
 
   await page.locator('[data-action=settings]').click();
-  await page.locator('#field-then').selectOption('majority');
-  await expect(page).toHaveURL(/then=majority/);
+  await page.locator('#field-alg').selectOption('majority');
+  await expect(page).toHaveURL(/alg=majority/);
   await openView(page, 'algorithm');
   await expect(page.locator('#view-editor')).toHaveCount(0);
 });
@@ -124,24 +124,24 @@ test('a program decides about a double spend, and the log shows what it prints',
 test('gallery and settings offer the library, and an edit makes a program your own', async ({
   page,
 }) => {
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await page.locator('[data-action=gallery]').first().click();
   await page.locator('[data-scenario=raft-holds] img').click();
   await expect(page).toHaveURL(/alg=raft&n=5/);
   await openView(page, 'editor');
   await expect(page.locator('.cm-content')).toContainText('# Raft');
   await write(page, TRUSTING);
-  await expect(page).toHaveURL(/alg=program&n=5.*adv=crash.*py=def/);
+  await expect(page).toHaveURL(/alg=program&n=5.*strategy=crash.*py=def/);
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-alg').selectOption({ label: 'Two-phase commit' });
-  await expect(page).toHaveURL(/#v=1&alg=two-phase-commit&n=5&t=2&pick=random$/);
+  await expect(page).toHaveURL(/#v=2&alg=two-phase-commit&n=5&t=2&faulty=random$/);
   await expect(page.locator('#field-problem')).toHaveValue('commit');
 });
 
 test('the library opens a program with settings that break it', async ({ page }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=4');
+  await page.goto('./?view=editor#v=2&alg=program&n=4');
   await page.locator('[data-action=program-library]').selectOption('leader fails');
-  await expect(page).toHaveURL(/#v=1&alg=leader&n=5&bad=0&adv=split$/);
+  await expect(page).toHaveURL(/#v=2&alg=leader&n=5&faulty=0&strategy=split$/);
   await page.locator('[data-digest]').first().waitFor();
   await page.locator('[data-action=run-program]').focus();
   await page.keyboard.press('End');
@@ -149,7 +149,7 @@ test('the library opens a program with settings that break it', async ({ page })
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
   const digest = page.locator('[data-digest]').first();
   await digest.waitFor();
   const before = (await digest.getAttribute('data-digest')) ?? '';
@@ -163,7 +163,7 @@ test('a text that is written while a program runs stays', async ({ page }) => {
 });
 
 test('what was written stays while other views and scenarios are open', async ({ page }) => {
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
@@ -173,7 +173,7 @@ test('what was written stays while other views and scenarios are open', async ({
   await openView(page, 'editor');
   await expect(editor).toContainText('# not run yet');
   await page.evaluate(() => {
-    location.hash = 'v=1&alg=om&n=4&t=1';
+    location.hash = 'v=2&alg=om&n=4&t=1';
   });
   await expect(page.locator('h1')).toContainText('4 generals');
   await page.getByRole('button', { name: 'Your own algorithm' }).click();
@@ -183,7 +183,7 @@ test('what was written stays while other views and scenarios are open', async ({
 
 test('a run that ends late does not replace a newer program in the editor', async ({ page }) => {
   await slowEngine(page, 800);
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   await page.keyboard.insertText('# newer');
@@ -195,7 +195,7 @@ test('a run that ends late does not replace a newer program in the editor', asyn
 
 test('the first run does not replace what was typed while it was computed', async ({ page }) => {
   await slowEngine(page, 2000);
-  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await editor.click();
   await page.keyboard.insertText('# early');
@@ -205,6 +205,6 @@ test('the first run does not replace what was typed while it was computed', asyn
 
 test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.route('**/assets/editor-*.js', (route) => route.abort());
-  await page.goto('./?view=editor#v=1&alg=program&n=4');
+  await page.goto('./?view=editor#v=2&alg=program&n=4');
   await expect(page.locator('.program-editor')).toHaveText(t('panel-load-failed'));
 });

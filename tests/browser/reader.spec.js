@@ -9,7 +9,7 @@ import { openView } from './support/panel.js';
 import { camps } from '../../www/views/stage/camps/skin.js';
 import { sceneAt } from '../page/support/stage.js';
 
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 /** The height above the stage that the page keeps free on a wide screen. */
 const CORNER = { from: 840, height: 56 };
 
@@ -59,7 +59,7 @@ async function selectedEverywhere(page, node) {
 
 // Seed rows 9, 10.
 test('a click on a messenger shows the path of its message', async ({ page }) => {
-  await open(page, `${SEVEN}&at=187000`);
+  await open(page, `${SEVEN}&at=187ms`);
   const { trace, index, spot } = await staged(page);
   const t = await playhead(page);
   const riding = index.inFlight(t);
@@ -81,7 +81,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
 
 // Seed rows 10, 21.
 test('the inspector shows what a general heard, said, and would decide now', async ({ page }) => {
-  await open(page, `${SEVEN}&at=187000`);
+  await open(page, `${SEVEN}&at=187ms`);
   const { index } = await staged(page);
   const t = await playhead(page);
   for (const node of [1, 4, 6]) {
@@ -100,7 +100,7 @@ test('the inspector shows what a general heard, said, and would decide now', asy
 });
 
 test('a selection in one view is the selection in all views', async ({ page }) => {
-  await open(page, `${SEVEN}&at=187000`);
+  await open(page, `${SEVEN}&at=187ms`);
   const { layout } = await staged(page);
   const { x, y } = layout.nodes[3];
   await page.locator('#stage canvas').click({ position: { x, y: y - 8 } });
@@ -118,7 +118,7 @@ test('a selection in one view is the selection in all views', async ({ page }) =
 
 test('what the pointer is on in one view is highlighted in the others', async ({ page }) => {
   await page.setViewportSize({ width: 1500, height: 900 });
-  await open(page, `${SEVEN}&at=187000`);
+  await open(page, `${SEVEN}&at=187ms`);
   await openView(page, 'graph');
   await page.locator('.graph [data-node]').first().waitFor();
   const { layout } = await staged(page);

@@ -6,7 +6,7 @@ import { expect, test } from './support/test.js';
 import { run } from '../page/support/core.js';
 import { sabotaged, serve } from './support/site.js';
 
-const SOUND = 'v=1&alg=om&n=4&m=1&bad=3';
+const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3';
 const failing = (/** @type {string} */ way) => `${SOUND}&x_sabotage=${way}`;
 
 /** @type {Awaited<ReturnType<typeof serve>>} */

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 
-const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
+const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat';
 
 /** @param {import('@playwright/test').Page} page @param {string} text */
 async function open(page, text) {

@@ -38,7 +38,7 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
 });
 
 test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
-  const text = `# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
+  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
   await page.goto(`./#lesson-text=${pack(text)}.1`);
   const inbox = page.getByRole('group', { name: 'Inbox' });
   await expect(inbox).toContainText('so it attacks');
@@ -83,7 +83,7 @@ test('the table of votes and the remark appear after the answer, and follow the 
 });
 
 test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
-  const text = `# T\n\n## Log\n\n::run{scenario="v=1&alg=missing-line&n=4"}\n\n::show{view="log"}
+  const text = `# T\n\n## Log\n\n::run{scenario="v=2&alg=missing-line&n=4"}\n\n::show{view="log"}
 \n## Stage\n\n::show{parts="program"}`;
   await page.goto(`./#lesson-text=${pack(text)}.1`);
   await expect(page.locator('#step-view .panel-log > *').first()).toBeVisible();

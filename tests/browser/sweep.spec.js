@@ -6,7 +6,7 @@ import { openView } from './support/panel.js';
 
 // Seed rows 19, 23.
 test('the notebook’s cases have the printed results and open as runs', async ({ page }) => {
-  await page.goto('./#v=1&alg=om&n=4&t=2&rule=flat&tie=first');
+  await page.goto('./#v=2&alg=om&n=4&t=2&rule=flat&tie=first');
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
   await openView(page, 'sweep');
   await page.locator('[name=cases]').fill('9,3; 4,2; 3,5');
@@ -24,7 +24,7 @@ test('the notebook’s cases have the printed results and open as runs', async (
 });
 
 test('an invalid list of cases is explained, and nothing runs', async ({ page }) => {
-  await page.goto('./#v=1&alg=majority&n=5');
+  await page.goto('./#v=2&alg=majority&n=5');
   await openView(page, 'sweep');
   await page.locator('[name=cases]').fill('nine');
   await expect(page.locator('[data-sweep]')).toContainText('Write cases such as 9,3; 4,2.');

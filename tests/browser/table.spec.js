@@ -1,5 +1,5 @@
 // The table of peers and items: it follows the moment shown, its sums agree with the rows, two
-// stores are side by side, and the ways to decide between versions are compared.
+// stores are side by side, and a lottery gives each payment a verdict.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,10 +11,10 @@ import { openView } from './support/panel.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
 
-const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
+const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =
-  'v=1&alg=gossip&n=25&validate=off&overdraft=original&loc=course&bandwidth=free' +
-  `&downtime=random&names=${NAMES}`;
+  'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy' + `&churn=0.2&names=${NAMES}`;
+const LOTTERY = 'v=2&alg=lottery&n=7&client=conflicting&payments=3';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -121,38 +121,46 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
 });
 
 // Seed row 47.
-test('after the vote each item has its verdict', async ({ page }) => {
-  const text = `${GOSSIP}&then=majority`;
-  await open(page, text, 'table');
-  await expect(page.locator('tr[data-verdict]')).toHaveCount(0);
+test('after a lottery each payment has its verdict', async ({ page }) => {
+  await open(page, LOTTERY, 'table');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(21);
-  await expect(page.locator('[data-choice="after"]')).toHaveAttribute('aria-pressed', 'true');
-  const sums = await summed(page);
-  expect(new Set(sums).size, 'all nodes hold the same').toBe(1);
-  await page.locator('[data-choice="before"]').click();
-  await expect.poll(() => summed(page)).toEqual(counted(text, 5_200_000));
+  await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(3);
+  await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
+  await page.locator('[data-choice="after"]').click();
+  await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
 });
 
 // Seed rows 44, 47.
-test('the ways to decide are compared, with their requirements', async ({ page }) => {
-  const text = 'v=1&alg=gossip&n=9&t=3&adv=silent&loc=course&until=3000000';
-  await open(page, text, 'sweep');
-  await page.locator('input[name="runs"]').fill('2');
-  await page.locator('[data-action="run-sweep"]').click();
-  await expect(page.locator('[data-sweep]')).toHaveAttribute('data-sweep', 'idle', {
-    timeout: 60_000,
-  });
-  await expect(page.locator('tr[data-case]')).toHaveCount(5);
-  await expect(page.locator('[data-condition="n>=3m+1"].condition-broken')).toHaveCount(1);
-  await expect(page.locator('[data-condition="n>=5f+1"].condition-broken')).toHaveCount(1);
-  await page.getByRole('button', { name: /Majority of neighbours/ }).click();
-  await expect(page).toHaveURL(/then=neighbours/);
+test('one click lets an algorithm decide a contested payment, and there is a way back', async ({
+  page,
+}) => {
+  const experiment = 'v=2&alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting';
+  await open(page, experiment, 'table');
+  const offer = page.getByRole('group', { name: /^Decide this payment/ });
+  await expect(offer).toHaveCount(0);
+  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await expect(offer).toBeInViewport();
+  await expect(offer.getByRole('button')).toHaveCount(5);
+  const { report } = run(experiment);
+  const { id = '', decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
+  await page.locator('[data-follow]').selectOption({ label: id });
+  await expect(offer).toContainText(`(${id})`);
+  const digest = page.locator('[data-digest]').first();
+  for (const name of ['om', 'majority', 'neighbours', 'ben-or', 'program']) {
+    await page.locator('[data-follow]').selectOption({ label: id });
+    await offer.locator(`[data-decide=${name}]`).click();
+    await expect(digest).toHaveAttribute('data-digest', run(decide[name]).report.digest);
+    await expect(page).toHaveURL(new RegExp(`alg=${name}&n=25`));
+    if (name === 'om') await page.goBack();
+    else await page.locator('[data-action=undo]').click();
+    await expect(digest).toHaveAttribute('data-digest', report.digest);
+    await expect(offer).toBeVisible();
+  }
 });
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, `${GOSSIP}&then=majority`, 'table');
+  await open(page, LOTTERY, 'table');
   await seek(page, 0.9);
   const wide = () =>
     page.evaluate(

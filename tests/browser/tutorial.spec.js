@@ -3,11 +3,11 @@
 import { expect, test } from './support/test.js';
 
 test('“Learn” leads to the tutorial, whose program is checked in the page', async ({ page }) => {
-  await page.goto('./#v=1&alg=om&n=4');
+  await page.goto('./#v=2&alg=om&n=4');
   await page.locator('[data-action=lessons]').click();
   await page.goto(String(await page.getByRole('link', { name: /^Tutorial/ }).getAttribute('href')));
   const [wrong, right] = await page.locator('pre', { hasText: '# bivouac:' }).allTextContents();
-  await page.goto(`./${await page.getByText('#v=1&alg=program').textContent()}`);
+  await page.goto(`./${await page.getByText('#v=2&alg=program').textContent()}`);
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
   await page.getByRole('button', { name: 'Your own algorithm' }).click();
 

@@ -8,7 +8,7 @@ import { openView } from './support/panel.js';
 /** @typedef {import('@playwright/test').Page} Page */
 
 const KEY_MS = 150;
-const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random';
+const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 const TITLE = 'What 25 nodes hear';
 
 /** Opens a run and all its settings. @param {Page} page
@@ -41,46 +41,54 @@ test('no letter of a typed title is lost, and no digit of a number', async ({ pa
   await openSettings(page, GOSSIP);
   await retype(page, 'title', TITLE);
   await expect(page.locator('.crumb-title')).toHaveText(TITLE);
-  await retype(page, 'until', '4200000');
-  await runs(page, 'until=4200000');
+  await retype(page, 'until', '4.2s');
+  await runs(page, 'until=4.2s');
   await expect(page.locator('#field-title')).toHaveValue(TITLE);
 });
 
 test('an erased number stays erased until another is typed @firefox', async ({ page }) => {
-  await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');
+  await openSettings(page, 'v=2&alg=om&n=4&faulty=3&order=attack');
   await retype(page, 'seed', '42');
   await runs(page, 'seed=42');
-  await retype(page, 'delay', '500');
-  await runs(page, 'delay=500');
+  await retype(page, 'delay', '0.5ms');
+  await runs(page, 'delay=0.5ms');
 });
 
 test('a number that is only half typed changes nothing else', async ({ page }) => {
-  await openSettings(page, 'v=1&alg=om&n=7&bad=3.5&order=a');
+  await openSettings(page, 'v=2&alg=om&n=7&faulty=3,5&order=attack');
   await retype(page, 'n', '10');
   await runs(page, 'n=10');
-  await runs(page, 'bad=3.5');
+  await runs(page, 'faulty=3,5');
+});
+
+test('a list may have spaces, and an error shows what was typed', async ({ page }) => {
+  await openSettings(page, 'v=2&alg=lottery&n=3');
+  await retype(page, 'power', '35, 35, 30');
+  await runs(page, 'power=35,35,30');
+  await page.locator('#field-power').fill('35; 35 %');
+  await expect(page.locator('#note-power')).toContainText('“35; 35 %”');
 });
 
 test('two traitors are chosen one right after the other', async ({ page }) => {
-  await openSettings(page, 'v=1&alg=om&n=7&m=2&order=a');
+  await openSettings(page, 'v=2&alg=om&n=7&m=2&order=attack');
   for (const name of ['General 3', 'General 5']) {
     await page.getByRole('checkbox', { name }).check();
   }
-  await runs(page, 'bad=3.5');
+  await runs(page, 'faulty=3,5');
 });
 
 test('a field that is left empty shows its default, and a text keeps its spaces', async ({
   page,
 }) => {
-  await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a&seed=7');
+  await openSettings(page, 'v=2&alg=om&n=4&faulty=3&order=attack&seed=7');
   await retype(page, 'seed', '');
   await page.keyboard.press('Tab');
   await expect(page.locator('#field-seed')).toHaveValue('1');
   const text = page.locator('#draft-text');
-  await text.fill('v=1&alg=om&n=5&title=A');
+  await text.fill('v=2&alg=om&n=5&title=A');
   await text.press('End');
   await page.keyboard.type(' new title', { delay: KEY_MS });
-  await expect(text).toHaveValue('v=1&alg=om&n=5&title=A new title');
+  await expect(text).toHaveValue('v=2&alg=om&n=5&title=A new title');
 });
 
 test('a dialog that was opened meanwhile stays open, with the link of the late run', async ({
@@ -94,16 +102,16 @@ test('a dialog that was opened meanwhile stays open, with the link of the late r
 });
 
 test('a choice is shown as it is after Undo and Redo', async ({ page }) => {
-  await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');
-  const lies = page.locator('#field-adv');
+  await openSettings(page, 'v=2&alg=om&n=4&faulty=3&order=attack');
+  const lies = page.locator('#field-strategy');
   const before = await lies.inputValue();
   await lies.selectOption('silent');
-  await runs(page, 'adv=silent');
+  await runs(page, 'strategy=silent');
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect.poll(() => page.url()).not.toContain('adv=');
+  await expect.poll(() => page.url()).not.toContain('strategy=');
   await expect(lies).toHaveValue(before);
   await page.getByRole('button', { name: 'Redo', exact: true }).click();
-  await runs(page, 'adv=silent');
+  await runs(page, 'strategy=silent');
   await expect(lies).toHaveValue('silent');
 });
 

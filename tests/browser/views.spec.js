@@ -4,7 +4,7 @@
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
 
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -49,7 +49,7 @@ test('the search in the log finds an event, and the playhead moves there', async
   await expect(found).toContainText('General 2 decides to retreat.');
   await expect(found).toBeInViewport();
   const now = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow');
-  await expect(found).toContainText(`tick ${Number(now).toLocaleString('en')}`);
+  await expect(found).toContainText(`${Math.round(Number(now) / 1000)} ms`);
   await field.fill('General 2 deserts');
   await field.press('Enter');
   await expect(page.locator('.log-find [role=status]')).toHaveText('Nothing found.');
@@ -89,7 +89,7 @@ test('the space-time view has three time scales and zoom, and a click moves the 
   await expect.poll(seen).toBeGreaterThan(near);
   const ticks = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
   await expect.poll(seen).toBe(Number(ticks));
-  for (const way of ['rounds', 'ticks', 'events']) {
+  for (const way of ['rounds', 'milliseconds', 'events']) {
     await page.getByRole('radio', { name: way }).check({ force: true });
     await expect(page.getByRole('radio', { name: way })).toBeChecked();
   }

@@ -7,7 +7,7 @@ import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
 
-const VOTE = 'v=1&alg=neighbours&n=25&t=5&values=4&update=sync';
+const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -60,7 +60,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
 });
 
 test('a click in the strip goes to a round and to a node', async ({ page }) => {
-  await page.goto('./#v=1&alg=majority&n=25&t=5&values=4');
+  await page.goto('./#v=2&alg=majority&n=25&t=5&values=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await openView(page, 'votes');
   await page.locator('[data-holds]').first().waitFor();
@@ -73,6 +73,6 @@ test('a click in the strip goes to a round and to a node', async ({ page }) => {
 });
 
 test('a node that crashes during the run is not counted as honest', async ({ page }) => {
-  await page.goto('./#v=1&alg=raft&n=5&do=100000-crash-0');
+  await page.goto('./#v=2&alg=raft&n=5&schedule=crash-0-at-100ms');
   await expect(page.locator('#verdicts')).toContainText('4 of 5 nodes honest');
 });

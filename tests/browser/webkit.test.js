@@ -30,7 +30,7 @@ const DIGEST = 'return document.querySelector("[data-digest]")?.dataset.digest ?
  * @param {import('./support/hostile-links.js').Step[]} links */
 async function walkAll(links) {
   await browser.open('about:blank');
-  await browser.open(`${site.url}#v=1&alg=om&n=4`);
+  await browser.open(`${site.url}#v=2&alg=om&n=4`);
   await browser.until(DIGEST);
   // This driver ends a script that takes too long, so the links are opened in groups.
   for (let at = 0; at < links.length; at += 3) {
@@ -53,10 +53,10 @@ test('programs have the same digests as natively in random scenarios', async () 
 test('every hostile link is explained, and the next valid one runs', () => walkAll(steps()));
 
 test('the longest program stays in the address, and opens from there and in a frame', async () => {
-  const text = `v=1&alg=program&n=4&py=${encodeURIComponent(longestProgram())}`;
+  const text = `v=2&alg=program&n=4&py=${encodeURIComponent(longestProgram())}`;
   const { digest } = run(text).report;
   await browser.open('about:blank');
-  await browser.open(`${site.url}#v=1&z=${pack(text.replace('v=1&', ''))}`);
+  await browser.open(`${site.url}#v=2&z=${pack(text.replace('v=2&', ''))}`);
   const hash = await browser.until('return location.hash.includes("&py=") && location.hash');
   for (const file of ['', 'embed.html']) {
     await browser.open('about:blank');
@@ -74,7 +74,7 @@ test('a program and a typed line are there at the next visit', async () => {
   const find = (/** @type {string} */ selector) => `document.querySelector('${selector}')`;
   const places = [
     [
-      '?view=editor#v=1&alg=program&n=4',
+      '?view=editor#v=2&alg=program&n=4',
       `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`,
     ],
     ['#lesson=own-rule.2', find('.missing-line input')],
@@ -104,7 +104,7 @@ test('a program and a typed line are there at the next visit', async () => {
 
 test('a core that fails is replaced, with the scenario kept and a report to copy', async () => {
   const broken = await serve({ core: sabotaged() });
-  const sound = 'v=1&alg=om&n=4&m=1&bad=3';
+  const sound = 'v=2&alg=om&n=4&m=1&faulty=3';
   try {
     for (const way of ['panic', 'overflow', 'memory']) {
       await browser.open('about:blank');

@@ -110,7 +110,7 @@ test('the search finds and replaces, in the language of the page', async ({ page
 test('an error has a traceback, and leads to its node and its moment', async ({ page }) => {
   await open(page);
   const error = page.locator('.program-error');
-  await expect(error).toContainText('Node 2 stopped with an error at tick 902,000.');
+  await expect(error).toContainText('Node 2 stopped with an error at 902 ms.');
   await expect(error).toContainText('ZeroDivisionError');
   await expect(error.getByRole('listitem')).toHaveText([
     'line 16 in wake me.share = share(me)',

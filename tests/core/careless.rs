@@ -6,7 +6,7 @@ use std::fs;
 use crate::support::command::{Answer, call};
 use crate::support::folder::Folder;
 
-const FOUR: &str = "v=1&alg=om&n=4&t=1";
+const FOUR: &str = "v=2&alg=om&n=4&t=1";
 
 fn refused(arguments: &[&str], code: i32, sentence: &str) {
     let answer = call(arguments, "");
@@ -46,12 +46,12 @@ fn the_name_of_a_file_instead_of_a_text_is_recognised() {
 fn every_form_of_a_link_runs_as_its_text() {
     let plain = call(&["run", FOUR], "").out;
     for link in [
-        "https://page.example/#v=1&alg=om&n=4&t=1",
-        "#v=1&alg=om&n=4&t=1",
+        "https://page.example/#v=2&alg=om&n=4&t=1",
+        "#v=2&alg=om&n=4&t=1",
         "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D4%26t%3D1",
         "https://page.example/?lang=de&s=v%3D1%26alg%3Dom%26n%3D4%26t%3D1&theme=dark",
         "https://page.example/?s=v=1&alg=om&n=4&t=1",
-        "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D9#v=1&alg=om&n=4&t=1",
+        "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D9#v=2&alg=om&n=4&t=1",
     ] {
         let answer = call(&["run", link], "");
         assert_eq!((answer.code, &answer.out), (0, &plain), "{link}: {}", answer.err);
@@ -69,7 +69,7 @@ fn a_refused_run_leaves_an_earlier_file_as_it_was() {
     fs::write(&path, "earlier").expect("it can be written");
     let out = path.as_str();
     for format in ["text", "json", "csv"] {
-        refused(&["run", "v=1&alg=om&n=0", "--format", format, "--out", out], 2, "n: “0”");
+        refused(&["run", "v=2&alg=om&n=0", "--format", format, "--out", out], 2, "n: “0”");
         assert_eq!(fs::read_to_string(&path).expect("it is there"), "earlier", "{format}");
     }
     assert_eq!(call(&["run", FOUR, "--format", "json", "--out", out], "").code, 0);

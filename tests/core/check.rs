@@ -93,8 +93,8 @@ fn wrong_programs_are_found() {
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
         let report = check(text, if blocks { 2_000 } else { 50_000 });
         assert_eq!(report.violation.as_ref().map(Violation::is_liveness), Some(blocks), "{name}");
-        println!("{name}: {} runs, {} faults", report.runs, report.faults.len());
-        Some(report.faults.len())
+        println!("{name}: {} runs, {} faults", report.runs, report.schedule.len());
+        Some(report.schedule.len())
     });
     let mut lengths: Vec<usize> = lengths.into_iter().flatten().collect();
     lengths.sort_unstable();
@@ -135,10 +135,10 @@ fn every_random_run_is_legal_and_follows_from_its_text() {
 fn built_in_algorithms_fail_where_their_papers_say() {
     assert_eq!(violated("alg=om&n=3&f=1", 300), "validity");
     assert_eq!(violated("alg=om&n=4&f=1", 300), "");
-    assert_eq!(violated("alg=neighbours&n=6&topo=ring&tie=own", 100), "convergence");
-    assert_eq!(violated("alg=benor&mode=a&n=3&f=1", 300), "");
-    assert_eq!(violated("alg=benor&mode=a&n=3&f=1&t=2", 300), "termination");
-    assert_eq!(violated("alg=lottery&n=4&topo=complete&f=1&confirm=2", 500), "finality");
+    assert_eq!(violated("alg=neighbours&n=6&graph=ring&tie=own", 100), "convergence");
+    assert_eq!(violated("alg=ben-or&variant=crash&n=3&f=1", 300), "");
+    assert_eq!(violated("alg=ben-or&variant=crash&n=3&f=1&t=2", 300), "termination");
+    assert_eq!(violated("alg=lottery&n=4&graph=complete&f=1&confirmations=2", 500), "finality");
 }
 
 #[test]
@@ -198,7 +198,7 @@ fn a_violated_property_lists_the_fields_that_it_reads() {
     assert_eq!(states(small, ""), ["0: twice=0", "1: twice=2", "2: twice=4"]);
     // Only the correct nodes are judged at the deadline.
     let late = small.replace("invariant", "eventually");
-    assert_eq!(states(&late, "&do=5-crash-1"), ["0: twice=0", "2: twice=4"]);
+    assert_eq!(states(&late, "&schedule=crash-1-at-0.005ms"), ["0: twice=0", "2: twice=4"]);
     let long = states("def invariant_short(nodes): return not nodes[0].long", "");
     assert_eq!(long[0], format!("0: long='{}…", "x".repeat(114)));
 }
@@ -273,11 +273,11 @@ fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
 #[test]
 fn a_result_says_that_its_inputs_were_fixed() {
     let answer = call(
-        &["check", "tests/data/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a.a", "--runs=9"],
+        &["check", "tests/data/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a,a", "--runs=9"],
         "",
     );
     assert!(
-        answer.code == 0 && answer.out.contains("The inputs of all runs are a.a."),
+        answer.code == 0 && answer.out.contains("The inputs of all runs are a,a."),
         "{answer:?}"
     );
 }
@@ -334,12 +334,12 @@ fn the_message_of_an_honest_node_cannot_be_forged() {
         def receive(me, m): assert not m.proof";
     let arrives = |sender: u32, value: char| {
         let fault = format!(
-            "5-inject-1-1-2-1-a(proof=[Message_(sender={sender}, value='{value}', round=1, \
+            "inject-2-to-1-says-a-at-0.005ms(proof=[Message_(sender={sender}, value='{value}', round=1, \
              phase=1, signers=[], proof=[])])"
         );
-        let model = "n=3&bad=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
-        let run = Run::begin(&format!("{}&{model}&do={}", text_of(program), escape(&fault)));
-        run.unwrap().finish().report().fault().is_some()
+        let model = "n=3&faulty=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
+        let run = Run::begin(&format!("{}&{model}&schedule={}", text_of(program), escape(&fault)));
+        run.unwrap().finish().report().error().is_some()
     };
     assert_eq!([arrives(0, 'a'), arrives(0, 'b'), arrives(2, 'b')], [true, false, true]);
 }
@@ -353,7 +353,7 @@ fn what_the_model_forbids_is_refused() {
     let asks = "def start(me): me.silent(1)";
     let model = "n=3 faults=crash timing=async problem=custom";
     assert_eq!(allowed(&with_model(model, asks)), Allowed::Synchronous);
-    assert_eq!(allowed("alg=om&n=4&loss_pm=5"), Allowed::Unchosen);
+    assert_eq!(allowed("alg=om&n=4&loss=0.005"), Allowed::Unchosen);
     for (file, setting, reason) in [
         ("right-king", "timing=async", "end_round"),
         ("right-dolev-strong", "signatures=off", "signatures=on"),
@@ -396,11 +396,12 @@ fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
     }
 }
 
-/// A lesson relies on this, with this seed. OM(m) tolerates t traitors if m >= t and n > 2t + m (Lemma 1).
+/// A lesson relies on this, with this seed. OM(m) tolerates t traitors if m >= t and n > 2t + m
+/// (Lemma 1).
 #[test]
 fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
     for (n, m) in (4..=9).flat_map(|n| (0..=3.min(n - 2)).map(move |m| (n, m))) {
-        let text = format!("v=1&alg=om&n={n}&t=2&m={m}&messengers=each&seed=371");
+        let text = format!("v=2&alg=om&n={n}&t=2&m={m}&messengers=each&seed=371");
         let breaks = bivouac::questions::answer("breaks in 100 tries", &text).unwrap();
         assert_eq!(breaks.answer == "no", m >= 2 && n > 4 + m, "{text}");
     }
@@ -409,7 +410,7 @@ fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
 /// Ben-Or 1983 tolerates one liar among six.
 #[test]
 fn ben_or_counts_senders_and_not_messages() {
-    assert_eq!(violated("alg=benor&n=6&f=1", 300), "");
+    assert_eq!(violated("alg=ben-or&n=6&f=1", 300), "");
 }
 
 /// In a run where the sender has a, no honest node says `is_b`. A twin has the wrong neighbours for

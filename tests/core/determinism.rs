@@ -93,7 +93,7 @@ fn the_same_scenario_has_the_same_trace_each_time() {
 /// Seed row 26.
 #[test]
 fn a_run_does_not_change_the_next_one() {
-    let text = "v=1&alg=om&n=4&t=1&rule=flat&tie=first";
+    let text = "v=2&alg=om&n=4&t=1&rule=flat&tie=first";
     let first = Run::begin(text).expect("a valid scenario").finish().report().digest;
     let second = Run::begin(text).expect("a valid scenario").finish().report().digest;
     assert_eq!(first, second);
@@ -116,9 +116,9 @@ fn random_numbers_use_libm_on_every_platform() {
 #[test]
 fn titles_names_and_the_moment_do_not_change_the_digest() {
     let digest = |text: &str| Run::begin(text).expect("a valid text").finish().report().digest;
-    let plain = digest("v=1&alg=om&n=4&t=1");
-    assert_eq!(plain, digest("v=1&alg=om&n=4&t=1&at=99&title=A&names=B.C&x_y=z"));
-    assert_ne!(plain, digest("v=1&alg=om&n=4&t=1&seed=2"));
+    let plain = digest("v=2&alg=om&n=4&t=1");
+    assert_eq!(plain, digest("v=2&alg=om&n=4&t=1&at=0.099ms&title=A&names=B,C&x_y=z"));
+    assert_ne!(plain, digest("v=2&alg=om&n=4&t=1&seed=2"));
 }
 
 /// If the number of messages is random, it must be between a tenth of the estimate and ten times
@@ -127,12 +127,12 @@ fn titles_names_and_the_moment_do_not_change_the_digest() {
 fn an_estimate_is_near_what_is_sent() {
     let others = [
         "alg=lottery&n=3",
-        "alg=lottery&n=3&ttl=6",
-        "alg=neighbours&n=400&t=0",
-        "alg=gossip&n=100&gossip=push&topo=complete",
-        "alg=gossip&n=50&gossip=flood&client=plain",
-        "alg=gossip&n=128&gossip=uniform_push&client=plain&produce_count=1&topo=complete",
-        "alg=benor&n=60&t=5",
+        "alg=lottery&n=3&gossip=push&ttl=6",
+        "alg=neighbours&n=400&graph=random&t=0",
+        "alg=gossip&n=100&gossip=push",
+        "alg=gossip&n=50&gossip=flood",
+        "alg=gossip&n=128",
+        "alg=ben-or&n=60&t=5",
     ];
     let texts = gallery().into_iter().map(|(_, text)| text);
     for text in texts.chain(others.map(String::from)) {
@@ -153,7 +153,7 @@ fn an_estimate_is_near_what_is_sent() {
 /// If a run would be too large for a trace, its error names settings that would help.
 #[test]
 fn a_refused_estimate_names_settings_that_help() {
-    let text = "alg=lottery&n=500&ttl=9&topo=complete&produce_count=2000&client=plain";
+    let text = "alg=lottery&n=500&gossip=push&ttl=9";
     let preview = preview(text, Source::File);
     let cost = preview.valid.expect("a valid scenario").cost;
     assert!(!cost.exact && cost.nearest.iter().any(|near| near.key == "ttl"), "{cost:?}");

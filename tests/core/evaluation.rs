@@ -9,10 +9,10 @@ use bivouac::protocols::om::{self, OmConfig};
 use bivouac::sweep::RunResult;
 use bivouac::{Report, Run, Scenario, Value};
 
-use crate::support::scenarios::{Pick, random_scenario, random_script};
+use crate::support::scenarios::{Pick, random_scenario};
 
 const STRATEGIES_OF_GENERALS: [&str; 9] =
-    ["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "scripted"];
+    ["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "equivocate"];
 
 fn parse(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
@@ -33,26 +33,15 @@ fn generals(pick: &mut Pick) -> String {
     let n = pick.between((m + 2).min(most), most).max(if m == 0 { 1 } else { m + 2 });
     let most = pick.one_of(&["few", "any"]);
     let traitors = pick.between(0, if most == "few" { n.min(m + 1) } else { n });
-    let bad = pick.ids(n, traitors);
-    let (order, tie) = (pick.one_of(&["a", "r"]), pick.one_of(&["first", "retreat"]));
-    let (rule, adv) = (pick.one_of(&["flat", "recursive"]), pick.one_of(&STRATEGIES_OF_GENERALS));
+    let faulty = pick.ids(n, traitors);
+    let (order, tie) = (pick.one_of(&["attack", "retreat"]), pick.one_of(&["first", "retreat"]));
+    let (rule, strategy) =
+        (pick.one_of(&["flat", "recursive"]), pick.one_of(&STRATEGIES_OF_GENERALS));
+    let network = pick.one_of(&["", "", "&network=p2psimpy", "&latency=1ms,9ms,50ms,2ms"]);
     let seed = pick.between(0, 100_000);
     format!(
-        "alg=om&n={n}&bad={bad}&m={m}&order={order}&rule={rule}&tie={tie}&adv={adv}&seed={seed}"
-    )
-}
-
-/// A random scenario of generals with random lies.
-fn with_some_lies(pick: &mut Pick) -> String {
-    let m = pick.between(0, 3);
-    let n = pick.between(m + 2, 6);
-    let traitors = pick.between(1, n);
-    let bad = pick.ids(n, traitors);
-    let whole = random_script(pick, n, m, &bad);
-    let (head, say) = whole.split_once("&adv=scripted&say=").expect("a script");
-    let kept = say.split('.').filter(|_| pick.between(0, 2) == 0).collect::<Vec<_>>().join(".");
-    let adv = pick.one_of(&STRATEGIES_OF_GENERALS);
-    format!("{head}&adv={adv}&say={kept}&rule={}", pick.one_of(&["flat", "recursive"]))
+        "alg=om&n={n}&faulty={faulty}&m={m}&order={order}&rule={rule}&tie={tie}&strategy={strategy}&seed={seed}"
+    ) + network
 }
 
 /// One of both kinds of scenarios.
@@ -60,7 +49,6 @@ fn any_generals(seed: u64) -> String {
     let mut pick = Pick::new(seed);
     match seed % 4 {
         0 => random_scenario(&mut pick),
-        1 => with_some_lies(&mut pick),
         _ => generals(&mut pick),
     }
 }
@@ -80,7 +68,12 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         assert_eq!(named(&scenario, evaluation.by(rule)), decisions, "{text}");
         let sent = (evaluation.sent, evaluation.rounds);
         assert_eq!(sent, (u64::from(run.messages.sent), run.rounds), "{text}");
-        assert_eq!(RunResult::of(scenario.clone()), RunResult::by_engine(scenario), "{text}");
+        let by_engine = RunResult::by_engine(scenario.clone());
+        assert_eq!(
+            RunResult::of(scenario),
+            by_engine.map(|it| RunResult { duration: None, ..it }),
+            "{text}"
+        );
         for (heard, node) in evaluation.heard.iter().zip(&run.nodes) {
             let reports = [u64::from(node.heard["r"]), u64::from(node.heard["a"])];
             assert_eq!(*heard, reports, "general {} of {text}", node.id);
@@ -105,11 +98,12 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
             let messages = om::messages(n.into(), m.into()).expect("a count");
             for seed in 0..if messages > 300_000 { 3 } else { 24 } {
                 let mut pick = Pick::new(u64::from(1_000 * m + 50 * n + seed));
-                let bad = pick.between(0, m + 1);
-                let bad = pick.ids(n, bad);
-                let adv = STRATEGIES_OF_GENERALS[seed as usize % 8];
-                let order = pick.one_of(&["a", "r"]);
-                let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}");
+                let faulty = pick.between(0, m + 1);
+                let faulty = pick.ids(n, faulty);
+                let strategy = STRATEGIES_OF_GENERALS[seed as usize % 9];
+                let order = pick.one_of(&["attack", "retreat"]);
+                let text =
+                    format!("alg=om&n={n}&m={m}&faulty={faulty}&strategy={strategy}&order={order}");
                 let scenario = parse(&text);
                 let decisions = decisions(&scenario, u128::MAX);
                 assert_eq!(decisions, Some(of_the_loyal(&scenario)), "{text}");
@@ -126,17 +120,19 @@ fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
         assert_eq!(decisions(&scenario, u128::MAX), Some(of_the_loyal(&scenario)), "{text}");
     }
     let paths = |scenario| Some(Evaluator::new(scenario)?.cost());
-    let large = parse("alg=om&n=64&t=5&m=11&adv=random");
+    let large = parse("alg=om&n=64&t=5&m=11&strategy=equivocate");
     assert!(paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
-    let traitor = parse("alg=om&n=16&bad=0.12.13.14.15&m=5&adv=random");
+    let traitor = parse("alg=om&n=16&faulty=0,12,13,14,15&m=5&strategy=equivocate");
     assert_eq!(paths(&traitor), Some(1 + 4 + 12 + 24 + 24), "paths of traitors alone");
 }
 
 #[test]
 fn a_scenario_that_cannot_be_evaluated_is_not_accepted() {
     for text in [
-        "alg=om&n=4&m=1&loss_pm=1",
-        "alg=om&n=4&m=1&timeout=5",
+        "alg=om&n=4&m=1&loss=0.001",
+        "alg=om&n=4&m=1&until=0.005ms",
+        "alg=om&n=4&m=1&churn=0.1",
+        "alg=om&n=4&m=1&schedule=drop-0-to-1",
         "alg=om&n=65&m=1",
         "alg=om&n=64&m=11",
     ] {

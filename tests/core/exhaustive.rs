@@ -76,7 +76,7 @@ fn floodset_needs_one_round_more_than_there_are_crashes() {
 
 #[test]
 fn phase_king_needs_more_than_four_nodes_for_each_fault() {
-    assert!(holds(&library("phase-king"), if is_long() { "n=5" } else { "n=5 trusted=1.2.3.4" }));
+    assert!(holds(&library("phase-king"), if is_long() { "n=5" } else { "n=5 trusted=1,2,3,4" }));
     assert_ne!(violated(&library("phase-king"), "n=4"), "error");
 }
 
@@ -84,7 +84,7 @@ fn phase_king_needs_more_than_four_nodes_for_each_fault() {
 fn eig_needs_more_than_three_nodes_for_each_fault() {
     assert!(holds(
         &library("eig"),
-        if is_long() { "n=4" } else { "n=4 inputs=a.a.a.b trusted=0.1.2" }
+        if is_long() { "n=4" } else { "n=4 inputs=a,a,a,b trusted=0,1,2" }
     ));
     assert_ne!(violated(&library("eig"), "n=3"), "error");
 }
@@ -92,7 +92,7 @@ fn eig_needs_more_than_three_nodes_for_each_fault() {
 #[test]
 fn brachas_broadcast_needs_its_amplification() {
     let (bracha, settings) =
-        (library("reliable-broadcast"), if is_long() { "" } else { "trusted=1.2.3" });
+        (library("reliable-broadcast"), if is_long() { "" } else { "trusted=1,2,3" });
     assert!(holds(&bracha, settings));
     let mutant = changed(&bracha, " or len(me.readies[value]) > me.f", "");
     assert_eq!(violated(&mutant, settings), "termination");
@@ -107,7 +107,7 @@ fn two_phase_commit_blocks_but_is_safe() {
 
 #[test]
 fn paxos_is_safe_with_three_ballots_and_its_mutants_are_not() {
-    let settings = if is_long() { "" } else { "inputs=a.b.b" };
+    let settings = if is_long() { "" } else { "inputs=a,b,b" };
     assert!(!holds(PAXOS, settings));
     let forgetful = changed(PAXOS, "'accept' and ballot >= me.promised", "'accept'");
     assert_eq!(violated(&forgetful, settings), "agreement");
@@ -249,7 +249,7 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
 #[test]
 fn termination_is_not_claimed_of_endless_runs() {
     let echo = "def start(me):\n me.send(1 - me.id, 'a')\ndef receive(me, message):\n me.send(message.sender, 'a')";
-    assert!(!holds(echo, "n=2 f=0 faults=crash timing=async problem=consensus deadline=100000"));
+    assert!(!holds(echo, "n=2 f=0 faults=crash timing=async problem=consensus deadline=100ms"));
     let slow = "def end_round(me, round):\n if round == 50: me.decide('a')";
     let model = "n=2 f=0 faults=crash timing=sync problem=agreement";
     assert!(!holds(slow, model));
@@ -322,8 +322,8 @@ fn no_mutant_holds_against_the_random_search() {
             ("three-phase-commit", "n=3 f=2"),
             ("leader", "f=1"),
             ("missing-line", ""),
-            ("reliable-broadcast", "trusted=2.3"),
-            ("phase-king", "trusted=1.2.3.4"),
+            ("reliable-broadcast", "trusted=2,3"),
+            ("phase-king", "trusted=1,2,3,4"),
         ]);
     }
     for (name, settings) in programs {

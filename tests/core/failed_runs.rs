@@ -32,12 +32,9 @@ fn the_command_prints_the_output_and_then_the_error() {
 
 #[test]
 fn no_part_of_a_report_says_that_a_property_held() {
-    for settings in ["alg=program&n=1", "alg=gossip&n=7&produce_count=1&then=program"] {
-        let report = reports(&[format!("{settings}&py={}", escape(ALWAYS))]).remove(0);
-        assert!(report["output"]["fault"].is_object(), "{report}");
-        let text = report.to_string();
-        assert!(!text.contains("\"held\"") && !text.contains("settled"), "{text}");
-    }
+    let report = reports(&[format!("alg=program&n=1&py={}", escape(ALWAYS))]).remove(0);
+    assert!(report["output"]["error"].is_object(), "{report}");
+    assert!(!report.to_string().contains("\"held\""), "{report}");
 }
 
 /// A second program, which does not fail, tells which runs have the input `b`.

@@ -1,32 +1,29 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
-use bivouac::scenario::{Allowed, ParamType};
-use bivouac::trace::{EVENT_NAMES, Missed, OUTCOME_NAMES, Record, Rows, Trace};
+use bivouac::scenario::Allowed;
+use bivouac::trace::{EVENT_NAMES, EventKind, Missed, OUTCOME_NAMES, Record, Rows, Trace};
 use bivouac::{Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
 use crate::support::scenarios::Pick;
 
-/// A scenario of each algorithm, and networks with different algorithms after them.
-const SCENARIOS: [&str; 17] = [
-    "alg=om&n=6&m=2&bad=2.5&adv=random",
-    "alg=om&n=5&m=1&messengers=each&adv=split&bad=0&rule=flat",
-    "alg=om&n=5&m=2&t=1&timeout=40000&loss_pm=100",
-    "alg=majority&n=7&t=2&values=3&adv=equivocate&rounds=8",
-    "alg=majority&n=6&t=1&stop=local&adv=same",
-    "alg=neighbours&n=10&t=2&values=3&rounds=12",
-    "alg=neighbours&n=9&t=1&update=sync&adv=split&rounds=12&clients=1",
-    "alg=benor&n=6&t=1&adv=split&rounds=30",
-    "alg=benor&n=9&t=2&mode=seed&adv=cell&miss=2&rounds=20",
-    "alg=gossip&n=7&t=1&until=1600000&loc=course&downtime=random&down_after=300000",
-    "alg=gossip&n=6&gossip=push&until=1800000&part=4.5&part_from=1000000&part_to=1400000",
-    "alg=gossip&n=5&t=1&produce_count=1&until=1500000&loc=course&then=majority",
-    "alg=gossip&n=6&produce_count=1&until=1500000&loc=course&then=benor&then_adv=equivocate&t=1",
-    "alg=gossip&n=4&t=1&produce_count=1&until=1500000&loc=course&then=om&then_adv=random",
-    "alg=gossip&n=6&t=1&produce_count=1&until=1500000&loc=course&then=lottery&blocks=20",
-    "alg=lottery&n=6&t=1&produce_count=2&mine_mean=500000&until=6000000",
-    "alg=lottery&n=6&t=1&adv=private&gossip=flood&produce_count=1&mine_mean=500000&blocks=12",
+/// A scenario of each algorithm.
+const SCENARIOS: [&str; 14] = [
+    "alg=om&n=6&m=2&faulty=2,5&strategy=equivocate",
+    "alg=om&n=5&m=1&messengers=each&strategy=split&faulty=0&rule=flat",
+    "alg=om&n=5&m=2&t=1&until=40ms&loss=0.1",
+    "alg=majority&n=7&t=2&values=3&strategy=equivocate&rounds=8",
+    "alg=majority&n=6&t=1&stop=decided&strategy=same",
+    "alg=neighbours&n=10&graph=random&t=2&values=3&rounds=12",
+    "alg=neighbours&n=9&graph=random&t=1&update=sync&strategy=split&rounds=12",
+    "alg=ben-or&n=6&t=1&strategy=split&rounds=30",
+    "alg=ben-or&n=9&t=2&variant=course&strategy=course&miss=2&rounds=20",
+    "alg=gossip&n=7&t=1&until=2.6s&network=p2psimpy&churn=0.2&client=conflicting",
+    "alg=gossip&n=6&gossip=push&payments=3&churn=0.3",
+    "alg=ben-or&n=5&latency=1ms,20ms,20ms,1ms&churn=0.05&rounds=9",
+    "alg=lottery&n=6&t=1&client=conflicting&payments=2&block_time=500ms&until=6s",
+    "alg=lottery&n=6&t=1&strategy=private&block_time=500ms&blocks=12",
 ];
 
 fn finish(text: &str) -> Run {
@@ -63,7 +60,7 @@ fn name(trace: &Trace, message: usize) -> String {
     let ends = |id: usize| (messages.from[id], messages.to[id]);
     let count =
         (0..=message).filter(|id| ends(*id) == ends(message) && !extra.contains(id)).count();
-    format!("{}-{}-{count}", ends(message).0, ends(message).1)
+    format!("{}-to-{}-msg-{count}", ends(message).0, ends(message).1)
 }
 
 fn outcome(trace: &Trace, message: usize) -> &'static str {
@@ -73,7 +70,7 @@ fn outcome(trace: &Trace, message: usize) -> &'static str {
 /// A scenario of a program among four nodes.
 fn program(text: &str) -> String {
     let escaped = text.replace('%', "%25").replace('\n', "%0A").replace('#', "%23");
-    format!("alg=program&n=4&inputs=a.a.a.a&py={escaped}")
+    format!("alg=program&n=4&inputs=a,a,a,a&py={escaped}")
 }
 
 /// A schedule that grows by one entry at a time.
@@ -88,8 +85,8 @@ impl Schedule {
     /// such an entry, checks that the run is unchanged.
     fn add(&mut self, entry: &str, row_kind: &str) -> Result<(u32, usize), Missed> {
         let entries = [self.entries.clone(), vec![entry.into()]].concat();
-        let run = finish(&format!("{}&do={}", self.base, entries.join(".")));
-        let done = run.report().interventions.into_iter().find(|one| one.text == entry).unwrap();
+        let run = finish(&format!("{}&schedule={}", self.base, entries.join(",")));
+        let done = run.report().schedule.into_iter().find(|one| one.text == entry).unwrap();
         let Some(row) = done.row else {
             assert_eq!(run.trace().digest(), self.run.trace().digest(), "{entry}");
             return Err(done.missed.unwrap());
@@ -105,31 +102,31 @@ impl Schedule {
     }
 
     fn change_nodes(&mut self) {
-        self.add("1-crash-2", "crash").unwrap();
+        self.add("crash-2-at-0.001ms", "crash").unwrap();
         assert_eq!(self.handled(2), 0);
-        self.add("2-restart-2", "restart").unwrap();
+        self.add("restart-2-at-0.002ms", "restart").unwrap();
         assert!(self.handled(2) > 0 && self.run.report().nodes[2].loyal);
-        self.add("3-partition-2", "partition").unwrap();
+        self.add("isolate-2-at-0.003ms", "partition").unwrap();
         assert_eq!(self.handled(2), 0);
-        self.add("4-heal", "heal").unwrap();
+        self.add("heal-at-0.004ms", "heal").unwrap();
         assert!(self.handled(2) > 0);
     }
 
     fn change_messages(&mut self) {
         let trace = self.run.trace();
         let (first, second, due) = (name(trace, 0), name(trace, 1), trace.messages().arrived.at(0));
-        self.add(&format!("delay-{first}-7"), "delay").unwrap();
+        self.add(&format!("delay-{first}-by-0.007ms"), "delay").unwrap();
         assert_eq!(self.run.trace().messages().arrived.at(0), due + 7);
         self.add(&format!("drop-{second}"), "drop").unwrap();
         assert_eq!(outcome(self.run.trace(), 1), "lost");
-        let (_, copy) = self.add(&format!("duplicate-{first}-5"), "duplicate").unwrap();
+        let (_, copy) = self.add(&format!("duplicate-{first}-by-0.005ms"), "duplicate").unwrap();
         let trace = self.run.trace();
         assert_eq!([outcome(trace, 0), outcome(trace, copy)], ["delivered"; 2]);
         assert_eq!(trace.messages().arrived.at(copy), due + 12);
         let id = trace.messages().value.iter().position(|&value| value < 2).unwrap();
         let other = 1 - trace.messages().value[id];
         let letter = self.run.scenario().alphabet().names()[usize::from(other)];
-        self.add(&format!("alter-{}-{letter}", name(trace, id)), "alter").unwrap();
+        self.add(&format!("alter-{}-says-{letter}", name(trace, id)), "alter").unwrap();
         let trace = self.run.trace();
         assert_eq!(trace.messages().value[id], other);
         let last = trace.messages().from.len() - 1;
@@ -152,18 +149,21 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         let base = match alg {
             "program" => program(BUSY),
             "om" => FOUR.into(),
-            _ if payments => format!("alg={alg}&n=5&topo=complete&until=1500000"),
+            "gossip" => "alg=gossip&n=5&gossip=push_pull&until=1s&payments=3".into(),
+            "lottery" => {
+                "alg=lottery&n=5&client=honest&block_time=100ms&blocks=9&payments=3".into()
+            }
             _ => format!("alg={alg}&n=6"),
         };
         println!("{base}");
         let mut schedule = Schedule { run: finish(&base), base, entries: Vec::new() };
         schedule.change_nodes();
-        let message = if alg == "om" { "0-3-1-r" } else { "1-1-3-1-b" };
-        let injected = schedule.add(&format!("5-inject-{message}"), "inject");
+        let message = if alg == "om" { "round-2-says-r" } else { "says-b" };
+        let injected = schedule.add(&format!("inject-3-to-1-{message}-at-0.005ms"), "inject");
         let injected = injected.map(|(_, id)| outcome(schedule.run.trace(), id));
         assert_eq!(injected, if payments { Err(Missed::NotInjectable) } else { Ok("delivered") });
         let node = if payments { 5 } else { 3 };
-        let requested = schedule.add(&format!("6-request-{node}('b')"), "request");
+        let requested = schedule.add(&format!("request-{node}-at-0.006ms('b')"), "request");
         let caused = requested.map(|(row, _)| schedule.run.trace().rows().cause.contains(&row));
         assert_eq!(
             caused,
@@ -174,8 +174,10 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
             (0..messages.from.len()).map(|id| messages.queued.at(id)).collect::<Vec<_>>()
         };
         let before = sent(&schedule.run);
-        let fired = schedule.add("7-fire-1", "fire_early").map(|_| sent(&schedule.run) != before);
-        let no_timers = ["om", "benor"].contains(&alg);
+        let fired = schedule
+            .add("timeout-1-at-0.007ms", "fire_early")
+            .map(|_| sent(&schedule.run) != before);
+        let no_timers = ["om", "ben-or"].contains(&alg);
         assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().text();
@@ -202,14 +204,17 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
         let (message, from, to) = (name(plain.trace(), id), messages.from[id], messages.to[id]);
         let other = if messages.value[id] == 0 { "b" } else { "a" };
         for entries in [
-            vec![("1-crash-2".into(), "crash"), ("2-restart-2".into(), "restart")],
-            vec![("1-partition-2".into(), "partition"), ("2-heal".into(), "heal")],
+            vec![
+                ("crash-2-at-0.001ms".into(), "crash"),
+                ("restart-2-at-0.002ms".into(), "restart"),
+            ],
+            vec![("isolate-2-at-0.001ms".into(), "partition"), ("heal-at-0.002ms".into(), "heal")],
             vec![(format!("crash-{message}"), "crash")],
             vec![(format!("drop-{message}"), "drop")],
-            vec![(format!("delay-{message}-7"), "delay")],
-            vec![(format!("duplicate-{message}-5"), "duplicate")],
-            vec![(format!("alter-{message}-{other}"), "alter")],
-            vec![(format!("5-inject-1-1-{from}-{to}-b"), "inject")],
+            vec![(format!("delay-{message}-by-0.007ms"), "delay")],
+            vec![(format!("duplicate-{message}-by-0.005ms"), "duplicate")],
+            vec![(format!("alter-{message}-says-{other}"), "alter")],
+            vec![(format!("inject-{from}-to-{to}-says-b-at-0.005ms"), "inject")],
         ] {
             let (run, base) = (finish(&base), base.clone());
             let mut schedule = Schedule { run, base, entries: Vec::new() };
@@ -230,20 +235,26 @@ fn random_entries(pick: &mut Pick, plain: &Run) -> String {
     let id = pick.between(0, trace.messages().from.len() as u32 - 1) as usize;
     let (message, node, peer) =
         (name(trace, id), trace.messages().from[id], pick.between(2, scenario.n - 1));
-    match pick.between(0, 11) {
-        0 => format!("{tick}-crash-{node}"),
-        1 => format!("{tick}-crash-{node}.{later}-restart-{node}"),
-        2 => format!("crash-{message}-{peer}.{later}-restart-{node}"),
-        3 => format!("{tick}-turn-{peer}"),
-        4 => format!("{tick}-partition-{node}-{peer}.{later}-heal"),
-        5 => format!("{tick}-fire-{node}.{later}-request-{}('a')", scenario.nodes() - 1),
-        6 if scenario.capabilities().commander => format!("{tick}-inject-0-1-{peer}-a"),
-        6 => format!("{tick}-inject-{peer}-2-1-{peer}-a"),
+    match pick.between(0, 13) {
+        0 => format!("crash-{node}-at-{tick}us"),
+        1 => format!("crash-{node}-at-{tick}us,restart-{node}-at-{later}us"),
+        2 => format!("crash-{message}-reaching-{peer},restart-{node}-at-{later}us"),
+        3 => format!("corrupt-{peer}-at-{tick}us"),
+        4 => format!("isolate-{node}-{peer}-at-{tick}us,heal-at-{later}us"),
+        5 => {
+            format!("timeout-{node}-at-{tick}us,request-{}-at-{later}us('a')", scenario.nodes() - 1)
+        }
+        6 if scenario.capabilities().commander => {
+            format!("inject-1-to-{peer}-round-2-says-a-at-{tick}us")
+        }
+        6 => format!("inject-1-to-{peer}-round-{peer}-phase-2-says-a-at-{tick}us"),
         7 => format!("drop-{message}"),
-        8 => format!("delay-{message}-{ticks}"),
-        9 => format!("duplicate-{message}-{ticks}"),
-        10 => format!("alter-{message}-a"),
-        _ => format!("0-crash-{node}.{tick}-restart-{node}"),
+        8 => format!("delay-{message}-by-{ticks}us"),
+        9 => format!("duplicate-{message}-by-{ticks}us"),
+        10 => format!("alter-{message}-says-a"),
+        11 => format!("drop-1-to-{peer}-from-{tick}us-until-{later}us"),
+        12 => format!("delay-1-to-{peer}-round-2-by-{ticks}us"),
+        _ => format!("crash-{node}-at-0ms,restart-{node}-at-{tick}us"),
     }
 }
 
@@ -255,14 +266,20 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
         for seed in [0, 3, 6, 7] {
             let mut pick = Pick::new(seed * 100 + index as u64);
             let entries: Vec<_> = (0..=seed).map(|_| random_entries(&mut pick, &plain)).collect();
-            let text = format!("{base}&do={}", entries.join("."));
+            let text = format!("{base}&schedule={}", entries.join(","));
             println!("{text}");
             let run = finish(&text);
-            let first = run.report().interventions.iter().filter_map(|one| one.row).min();
+            let first = run.report().schedule.iter().filter_map(|one| one.row).min();
             // A crash in a broadcast leaves out messages just before its row.
             let time = &run.trace().rows().time;
             let until =
                 first.map_or(usize::MAX, |row| time.partition_point(|t| t < time.at(row as usize)));
+            // Churn goes on while a run waits for an entry.
+            let until = if base.contains("churn") {
+                until.min(plain.trace().length() as usize)
+            } else {
+                until
+            };
             assert_eq!(rows(plain.trace().rows(), until), rows(run.trace().rows(), until));
             assert!((0..time.len()).map(|row| time.at(row)).is_sorted());
             assert_crashed_nodes_do_nothing(run.trace());
@@ -296,7 +313,8 @@ fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
         let wanted = [1, 2, 3].map(|id| subset >> (id - 1) & 1);
         let receivers = ["-1", "-2", "-3"].iter().zip(wanted).filter(|(_, gets)| *gets == 1);
         let receivers: String = receivers.map(|(id, _)| *id).collect();
-        let report = report(&format!("{base}&do=crash-0-1-1{receivers}"));
+        let reaching = if receivers.is_empty() { "" } else { "-reaching" };
+        let report = report(&format!("{base}&schedule=crash-0-to-1-msg-1{reaching}{receivers}"));
         assert_eq!([1, 2, 3].map(|id| report.nodes[id].heard["a"]), wanted, "{base}");
         assert_eq!((report.decisions[0].as_deref(), report.nodes[0].loyal), (None, false));
     }
@@ -305,12 +323,12 @@ fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
 #[test]
 fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
     let rounds = program("def end_round(me, round):\n me.broadcast('a')");
-    for base in ["alg=benor&n=4&mode=a", "alg=majority&n=4&after=6", &rounds] {
+    for base in ["alg=ben-or&n=4&variant=crash", "alg=majority&n=4&stable=6", &rounds] {
         let mut crashes = 0;
         for seed in 1..=6 {
-            let base = format!("{base}&bad=3&rounds=7&seed={seed}");
+            let base = format!("{base}&faulty=3&rounds=7&seed={seed}");
             let (run, honest) =
-                (finish(&format!("{base}&adv=crash")), format!("{base}&adv=honest"));
+                (finish(&format!("{base}&strategy=crash")), format!("{base}&strategy=honest"));
             let trace = run.trace();
             let Some(row) = (0..trace.length()).find(|&row| kind(trace, row) == "crash") else {
                 continue;
@@ -319,10 +337,14 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
             assert_crashed_nodes_do_nothing(trace);
             let unsent = (0..row).filter(|&row| kind(trace, row) == "send").count();
             let entry = format!("crash-{}", name(finish(&honest).trace(), unsent));
-            assert_eq!(report(&format!("{honest}&do={entry}")).digest, trace.digest(), "{base}");
-            let restart = format!("do={}-restart-3", trace.rows().time.at(row as usize));
-            let restarted = report(&format!("{base}&adv=crash&{restart}")).digest;
-            assert_eq!(report(&format!("{honest}&{restart}.{entry}")).digest, restarted, "{base}");
+            assert_eq!(
+                report(&format!("{honest}&schedule={entry}")).digest,
+                trace.digest(),
+                "{base}"
+            );
+            let restart = format!("schedule=restart-3-at-{}us", trace.rows().time.at(row as usize));
+            let restarted = report(&format!("{base}&strategy=crash&{restart}")).digest;
+            assert_eq!(report(&format!("{honest}&{restart},{entry}")).digest, restarted, "{base}");
         }
         assert!(crashes > 0, "{base}");
     }
@@ -331,7 +353,7 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
 /// What node 1 of a program prints, each line after its tick.
 fn printed(text: &str, settings: &str) -> Vec<String> {
     let output = report(&format!("{}&{settings}", program(text))).output.expect("output");
-    assert_eq!(output.fault, None);
+    assert_eq!(output.error, None);
     let own = output.printed.iter().filter(|line| line.node == 1);
     own.map(|line| format!("{} {}", line.t, line.text)).collect()
 }
@@ -345,19 +367,25 @@ def wake(me, name):\n print(name)";
 
 #[test]
 fn a_restarted_program_has_only_its_disk() {
-    for (crash, restart) in [("5-crash-1", 9), ("crash-1-2-1", 9), ("5-crash-1", 900_000)] {
+    for (crash, restart) in
+        [("crash-1-at-0.005ms", 9), ("crash-1-to-2-msg-1", 9), ("crash-1-at-0.005ms", 900_000)]
+    {
         let wanted = [format!("{restart} [1, 2] []"), format!("{} new", restart + 2000)];
-        assert_eq!(printed(DURABLE, &format!("do={crash}.{restart}-restart-1")), wanted);
+        assert_eq!(printed(DURABLE, &format!("schedule={crash},restart-1-at-{restart}us")), wanted);
     }
-    assert_eq!(printed(DURABLE, "do=0-crash-1.9-restart-1"), ["1009 old"], "it never started");
-    let again = "do=5-crash-1.9-restart-1";
+    assert_eq!(
+        printed(DURABLE, "schedule=crash-1-at-0ms,restart-1-at-0.009ms"),
+        ["1009 old"],
+        "it never started"
+    );
+    let again = "schedule=crash-1-at-0.005ms,restart-1-at-0.009ms";
     assert_eq!(printed("def start(me):\n print(me.disk)\n me.disk = 7", again), ["0 None", "9 7"]);
     for (text, problem) in [
         ("def start(me):\n me.x = 1\ndef recover(me):\n print(me.x)", "Attribute"),
         ("def start(me):\n me.disk = len", "NotStorable"),
         ("def start(me):\n if me.id == 1:\n  me.decide('b' if me.now else 'a')", "Decided"),
     ] {
-        let fault = report(&format!("{}&{again}", program(text))).output.unwrap().fault;
+        let fault = report(&format!("{}&{again}", program(text))).output.unwrap().error;
         assert!(format!("{fault:?}").contains(problem), "{fault:?}");
     }
 }
@@ -365,7 +393,7 @@ fn a_restarted_program_has_only_its_disk() {
 #[test]
 fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
     let base = program("def start(me):\n me.broadcast('a')\n me.decide('b' if me.now else 'a')");
-    let report = report(&format!("{base}&do=crash-1-2-1.900000-restart-1"));
+    let report = report(&format!("{base}&schedule=crash-1-to-2-msg-1,restart-1-at-900ms"));
     assert_eq!(
         (report.decisions[1].as_deref(), report.verdict["agreement"]),
         (Some("b"), Verdict::Violated)
@@ -374,13 +402,14 @@ fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
 
 #[test]
 fn a_built_in_node_catches_up_on_timers_and_rounds_after_a_restart() {
-    let general = report(&format!("{FOUR}&do=1-crash-3.900000-restart-3"));
+    let general = report(&format!("{FOUR}&schedule=crash-3-at-0.001ms,restart-3-at-900ms"));
     assert_eq!(
         general.decisions[1..],
         [Some("a".into()), Some("a".into()), Some("r".into())],
         "it heard nothing"
     );
-    let voter = report("alg=majority&n=4&inputs=a.a.a.b&do=1-crash-3.200000-restart-3");
+    let voter =
+        report("alg=majority&n=4&inputs=a,a,a,b&schedule=crash-3-at-0.001ms,restart-3-at-200ms");
     assert_eq!(voter.decisions, vec![Some("a".into()); 4]);
 }
 
@@ -407,19 +436,25 @@ fn a_misspelt_recover_is_an_error_and_other_functions_are_not() {
 fn a_program_reads_altered_and_injected_fields() {
     let text = "def start(me):\n if me.id == 0:\n  me.broadcast('a', term=1, log=[1])
 def receive(me, m):\n print(m.sender, m.value, m.term, m.log)";
-    let heard = |list: &str| printed(text, &format!("jitter_pm=0&delay=10&do={list}"));
-    assert_eq!(heard("alter-0-1-1(term=-3)"), ["10 0 a -3 [1]"]);
-    assert_eq!(heard("alter-0-1-1-b(log=[])"), ["10 0 b 1 []"]);
-    assert_eq!(heard("alter-0-2-1(term=5).alter-0-1-1-b(trem=5)"), ["10 0 a 1 [1]"]);
-    assert_eq!(heard("drop-0-1-1.5-inject-1-1-3-1-u(term=9, log='.')"), ["15 3 None 9 ."]);
+    let heard = |list: &str| printed(text, &format!("jitter=0&delay=0.01ms&schedule={list}"));
+    assert_eq!(heard("alter-0-to-1-msg-1(term=-3)"), ["10 0 a -3 [1]"]);
+    assert_eq!(heard("alter-0-to-1-msg-1-says-b(log=[])"), ["10 0 b 1 []"]);
+    assert_eq!(
+        heard("alter-0-to-2-msg-1(term=5),alter-0-to-1-msg-1-says-b(trem=5)"),
+        ["10 0 a 1 [1]"]
+    );
+    assert_eq!(
+        heard("drop-0-to-1-msg-1,inject-3-to-1-at-0.005ms(term=9, log='.')"),
+        ["15 3 None 9 ."]
+    );
 }
 
 #[test]
 fn a_timer_that_is_fired_early_fires_once() {
     let text = "def start(me):\n me.wake_in(2, 'b')\n me.wake_in(1, 'a')
 def wake(me, name):\n print(name)";
-    assert_eq!(printed(text, "do=5-fire-1"), ["5 a", "2000 b"]);
-    assert_eq!(printed(text, "do=0-fire-1('b')"), ["0 b", "1000 a"]);
+    assert_eq!(printed(text, "schedule=timeout-1-at-0.005ms"), ["5 a", "2000 b"]);
+    assert_eq!(printed(text, "schedule=timeout-1-at-0ms('b')"), ["0 b", "1000 a"]);
 }
 
 /// Four generals with a messenger for each message.
@@ -427,7 +462,7 @@ const FOUR: &str = "alg=om&n=4&m=1&messengers=each";
 
 #[test]
 fn a_dropped_message_is_lost_when_it_would_have_arrived() {
-    let (plain, run) = (finish(FOUR), finish(&format!("{FOUR}&do=drop-0-1-1")));
+    let (plain, run) = (finish(FOUR), finish(&format!("{FOUR}&schedule=drop-0-to-1-msg-1")));
     let (before, after) = (plain.trace().messages(), run.trace().messages());
     assert_eq!(OUTCOME_NAMES[usize::from(after.outcome[0])], "lost");
     assert_eq!(before.arrived.at(0), after.arrived.at(0));
@@ -436,11 +471,12 @@ fn a_dropped_message_is_lost_when_it_would_have_arrived() {
 
 #[test]
 fn a_delayed_message_arrives_later_by_the_delay() {
-    let (plain, run) = (finish(FOUR), finish(&format!("{FOUR}&do=delay-0-1-1-777")));
+    let (plain, run) =
+        (finish(FOUR), finish(&format!("{FOUR}&schedule=delay-0-to-1-msg-1-by-0.777ms")));
     let (before, after) = (plain.trace().messages(), run.trace().messages());
     assert_eq!(before.arrived.at(0) + 777, after.arrived.at(0));
     assert_eq!(run.report().messages.delivered, 9);
-    let waiting = finish("alg=om&n=4&m=1&do=delay-0-3-1-500000");
+    let waiting = finish("alg=om&n=4&m=1&schedule=delay-0-to-3-msg-1-by-500ms");
     let late = waiting.trace().messages();
     assert!(
         late.departed.at(2) < late.arrived.at(2) && late.arrived.at(2) > 500_000,
@@ -450,7 +486,7 @@ fn a_delayed_message_arrives_later_by_the_delay() {
 
 #[test]
 fn a_changed_message_does_not_make_its_sender_a_traitor() {
-    let report = report(&format!("{FOUR}&do=alter-0-1-1-r"));
+    let report = report(&format!("{FOUR}&schedule=alter-0-to-1-msg-1-says-r"));
     assert_eq!(report.nodes[1].heard["r"], 1);
     assert!(report.nodes.iter().all(|node| node.loyal));
 }
@@ -461,126 +497,202 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let plain = finish(FOUR).report();
     assert_eq!(plain.generals.expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
-        let report = report(&format!("{FOUR}&do={list}&adv=flip"));
+        let report = report(&format!("{FOUR}&schedule={list}&strategy=flip"));
         assert!(!report.nodes[1].loyal);
         report.nodes[2].heard["a"]
     };
-    assert_eq!(["1-turn-1", "1-turn-1.3-turn-1", "90000-turn-1"].map(attacks), [2, 3, 3]);
-    let restored = report(&format!("{FOUR}&bad=0&do=0-turn-0&adv=flip"));
+    assert_eq!(
+        ["corrupt-1-at-0.001ms", "corrupt-1-at-0.001ms,restore-1-at-0.003ms", "corrupt-1-at-90ms"]
+            .map(attacks),
+        [2, 3, 3]
+    );
+    let restored = report(&format!("{FOUR}&faulty=0&schedule=restore-0-at-0ms&strategy=flip"));
     assert_eq!(restored.decisions, plain.decisions);
     assert!(!restored.nodes[0].loyal, "it was a traitor at the start");
 }
 
 #[test]
-fn listed_lies_are_used_once_their_sender_is_a_traitor() {
-    let say = "say=0-3-r";
-    let report = report(&format!("{FOUR}&{say}&do=0-turn-0&adv=scripted"));
-    let first = |id: usize| report.nodes[id].heard["r"];
-    assert_eq!((first(1), first(2), first(3)), (1, 1, 1), "general 3 got the lie and relayed it");
-    let errors = Run::begin(&format!("{FOUR}&{say}&do=2-turn-1")).expect_err("0 is loyal");
-    assert_eq!(errors[0].allowed, Allowed::OfTheFaulty { sender: 0 });
+fn a_lie_replaces_the_strategy_of_a_traitor_and_is_a_forgery_otherwise() {
+    let heard = |settings: &str, says: &str| {
+        let run = finish(&format!("{FOUR}&{settings}alter-0-to-3-round-1-says-{says}"));
+        let forgeries = run.trace().rows_of(&[EventKind::ALTER]).count();
+        (run.report().nodes[1].heard[says], forgeries)
+    };
+    assert_eq!(heard("faulty=0&strategy=silent&schedule=", "a"), (1, 0), "general 3 relays it");
+    assert_eq!(heard("strategy=honest&schedule=corrupt-0-at-0ms,", "r"), (1, 0));
+    assert_eq!(heard("schedule=", "r"), (1, 1));
+    let sent = |faulty: &str| {
+        report(&format!("{FOUR}&{faulty}&strategy=honest&schedule=drop-0-to-3-round-1"))
+            .messages
+            .sent
+    };
+    assert_eq!(["faulty=0", "t=0"].map(sent), [8, 9], "silence is no message");
+}
+
+/// Node 0 sends a message to node 1 at 0, 10 and 20 ms, each in a round and phase of its own.
+#[test]
+fn an_entry_chooses_messages_by_number_round_phase_or_time() {
+    let text = "def start(me):\n if me.id == 0: wake(me, 0)
+def wake(me, index):\n me.round = [1, 2, 2][index]\n me.send(1, 'a', index=index)
+ if index < 2: me.wake_in(10, index + 1)
+def receive(me, m): print(m.index)";
+    for (which, left) in [
+        ("", ""),
+        ("-msg-2", "02"),
+        ("-round-2", "0"),
+        ("-round-2-phase-2", "01"),
+        ("-from-10ms", "0"),
+        ("-until-10ms", "12"),
+        ("-from-1ms-until-20ms", "02"),
+    ] {
+        let lines = printed(text, &format!("stop=quiet&schedule=drop-0-to-1{which}"));
+        assert_eq!(
+            lines.iter().filter_map(|it| it.chars().last()).collect::<String>(),
+            left,
+            "{which}"
+        );
+    }
+}
+
+#[test]
+fn a_path_chooses_one_report() {
+    let run = finish("alg=om&n=5&m=2&schedule=alter-3-to-1-via-0-2-3-says-r");
+    let messages = run.trace().messages();
+    let changed = (0..messages.from.len()).filter(|&id| messages.value[id] != messages.held[id]);
+    let changed: Vec<_> =
+        changed.map(|id| (run.trace().path(id as u32), messages.to[id])).collect();
+    assert_eq!(changed, [(&[0, 2, 3][..], 1)]);
+}
+
+/// A run with a deadline waits for the network to become stable, but a dead link never is.
+#[test]
+fn a_fault_without_an_end_does_not_postpone_the_deadline() {
+    let beats = "def start(me): wake(me, 0)\ndef wake(me, name): me.broadcast(); me.wake_in(5)";
+    let report = report(&format!("{}&deadline=100ms&schedule=drop-0-to-1", program(beats)));
+    assert_eq!((report.verdict["termination"], report.duration), (Verdict::Violated, 100_000));
 }
 
 #[test]
 fn nothing_arrives_over_a_link_that_is_cut() {
-    let run = finish(&format!("{FOUR}&do=0-cut-0-1"));
+    let run = finish(&format!("{FOUR}&schedule=cut-0-from-1-at-0ms"));
     let messages = run.trace().messages();
     for index in 0..messages.from.len() {
         let pair = [messages.from[index], messages.to[index]];
         let lost = OUTCOME_NAMES[usize::from(messages.outcome[index])] == "lost";
         assert_eq!(lost, pair.contains(&0) && pair.contains(&1), "{pair:?}");
     }
-    let late = finish(&format!("{FOUR}&do=6-cut-0-1"));
+    let late = finish(&format!("{FOUR}&schedule=cut-0-from-1-at-0.006ms"));
     assert_eq!(late.report().messages.dropped, 1, "messages on their way are lost, too");
 }
 
 #[test]
 fn the_others_still_agree_after_a_lieutenant_crashes() {
-    let report = report(&format!("{FOUR}&do=6-crash-3"));
+    let report = report(&format!("{FOUR}&schedule=crash-3-at-0.006ms"));
     assert_eq!(report.verdict["agreement"], Verdict::Held);
     assert_eq!(report.decisions[3], None);
 }
 
 #[test]
-fn an_intervention_without_effect_has_a_reason() {
+fn an_entry_without_effect_has_a_reason() {
     for (list, why) in [
-        ("drop-0-1-2", Missed::NoMessage),
-        ("50-crash-1&timeout=40", Missed::Unreached),
-        ("3-crash-2.4-crash-2", Missed::Already),
-        ("3-heal", Missed::Already),
-        ("alter-0-1-1-a", Missed::Already),
-        ("alter-0-1-1(term=1)", Missed::NoField),
-        ("3-crash-2.4-turn-2", Missed::Crashed),
-        ("3-restart-2", Missed::Running),
+        ("drop-0-to-1-msg-2", Missed::NoMessage),
+        ("crash-1-at-0.05ms&until=0.04ms", Missed::Unreached),
+        ("crash-2-at-0.003ms,crash-2-at-0.004ms", Missed::Already),
+        ("heal-at-0.003ms", Missed::Already),
+        ("restore-2-at-3us", Missed::Already),
+        ("drop-0-to-1-round-2", Missed::NoMessage),
+        ("alter-0-to-1-msg-1-says-a", Missed::Already),
+        ("alter-0-to-1-msg-1(term=1)", Missed::NoField),
+        ("crash-2-at-0.003ms,corrupt-2-at-0.004ms", Missed::Crashed),
+        ("restart-2-at-0.003ms", Missed::Running),
     ] {
-        let last = report(&format!("{FOUR}&do={list}")).interventions.pop().unwrap();
+        let last = report(&format!("{FOUR}&schedule={list}")).schedule.pop().unwrap();
         assert_eq!(last.missed, Some(why), "{list}");
     }
-    let hello = report("alg=gossip&n=5&topo=complete&do=alter-0-1-1-b").interventions[0].missed;
+    let hello =
+        report("alg=gossip&n=5&gossip=pull&schedule=alter-0-to-1-msg-1-says-b").schedule[0].missed;
     assert_eq!(hello, Some(Missed::NoValue));
 }
 
-/// The values before an intervention do not count when the engine looks for a vote that repeats.
+/// The values before an entry do not count when the engine looks for a vote that repeats.
 #[test]
-fn a_vote_does_not_repeat_across_an_intervention() {
-    let base = "alg=neighbours&n=6&topo=ring&update=sync&inputs=a.b.a.b.a.b&rounds=30";
+fn a_vote_does_not_repeat_across_an_entry() {
+    let base = "alg=neighbours&n=6&graph=ring&update=sync&inputs=a,b,a,b,a,b&rounds=30";
     let plain = report(base);
     assert_eq!(plain.measures.get("stuck_period"), Some(&2));
-    let run = finish(&format!("{base}&do=30000-crash-0"));
+    let run = finish(&format!("{base}&schedule=crash-0-at-30ms"));
     let crashed = run.report();
     assert_ne!(crashed.digest, plain.digest);
-    assert_eq!(crashed.interventions[0].missed, None);
+    assert_eq!(crashed.schedule[0].missed, None);
     assert!(crashed.measures.contains_key("stuck_period"), "{:?}", crashed.measures);
 }
 
 #[test]
-fn invalid_interventions_are_refused() {
-    let form = |form| Allowed::Form { form };
-    for (entry, allowed) in [
-        ("3-explode", Allowed::Type(ParamType::Interventions)),
-        ("3-drop", form("drop-FROM-TO-COUNT")),
-        ("drop-0-1-0", form("drop-FROM-TO-COUNT")),
-        ("delay-0-1-1-0", form("delay-FROM-TO-COUNT-TICKS")),
-        ("3-request-1(me.id)", form("TICK-request-NODE('command')")),
-        ("alter-0-1-1-c", Allowed::ValuesUpTo { last: "b" }),
-        ("alter-0-1-1-u", Allowed::ValuesUpTo { last: "b" }),
-        ("3-inject-1-1-0-4-a", Allowed::TwoIds { max: 3 }),
-        ("drop-2-2-1", Allowed::TwoIds { max: 3 }),
-        ("3-partition-0-1-2-3", Allowed::NotAllIds { max: 3 }),
-        ("3-turn-4", Allowed::IdsUpTo { max: 3 }),
-        ("crash-0-1-1-9", Allowed::IdsUpTo { max: 3 }),
-    ] {
-        let text = format!("alg=majority&n=4&do=1-crash-1.{entry}.2-heal");
+fn invalid_entries_are_refused() {
+    let refusal = |algorithm: &str, entry: &str| {
+        let text = format!("alg={algorithm}&n=4&schedule=crash-1-at-1us,{entry},heal-at-2us");
         let error = Run::begin(&text).expect_err(entry).remove(0);
-        assert_eq!((&*error.key, &*error.got, error.allowed), ("do", entry, allowed));
+        assert_eq!((&*error.key, &*error.got), ("schedule", entry));
+        error.allowed
+    };
+    assert!(matches!(refusal("om", "explode-3"), Allowed::OneOf { values } if values.len() == 14));
+    for (entry, example) in [
+        ("5ms-crash-1", "crash-2-at-5ms"),
+        ("crash-1-at-5", "crash-2-at-5ms"),
+        ("drop-0-1-1", "drop-0-to-1-msg-3"),
+        ("drop-0-to-1-msg-0", "drop-0-to-1-msg-3"),
+        ("drop-0-to-1-from-9ms-until-9ms", "from-20ms-until-80ms"),
+        ("delay-0-to-1-msg-1-by-0ms", "by-5ms"),
+        ("alter-0-to-1-msg-1", "says-a"),
+        ("alter-3-to-1-via-0-2-says-r", "via-0-2-3"),
+        ("request-1-at-3us(me.id)", "request-2-at-5ms('x')"),
+    ] {
+        let allowed = refusal("om", entry);
+        assert!(matches!(allowed, Allowed::Form { form } if form.contains(example)), "{entry}");
     }
-    let many = vec!["1-heal"; 4_097];
-    let errors = Run::begin(&format!("alg=om&n=4&do={}", many.join("."))).expect_err("too many");
-    assert_eq!(errors[0].allowed, Allowed::Entries { max: 4_096 });
+    assert_eq!(refusal("om", "drop-3-to-1-via-0-3"), Allowed::PathsUpTo { max: 3, hops: 1 });
+    for (entry, allowed) in [
+        ("drop-3-to-1-via-0-3", Allowed::OnlyWith { needs: vec!["alg=om".into()] }),
+        ("alter-0-to-1-msg-1-says-c", Allowed::ValuesUpTo { last: "b" }),
+        ("alter-0-to-1-msg-1-says-u", Allowed::ValuesUpTo { last: "b" }),
+        ("inject-0-to-4-says-a-at-0.003ms", Allowed::TwoIds { max: 3 }),
+        ("drop-2-to-2-msg-1", Allowed::TwoIds { max: 3 }),
+        ("isolate-0-1-2-3-at-0.003ms", Allowed::NotAllIds { max: 3 }),
+        ("corrupt-4-at-0.003ms", Allowed::IdsUpTo { max: 3 }),
+        ("crash-0-to-1-msg-1-reaching-9", Allowed::IdsUpTo { max: 3 }),
+    ] {
+        assert_eq!(refusal("majority", entry), allowed, "{entry}");
+    }
+    let many = |count| {
+        let entries = vec!["duplicate-10-to-11-msg-1000-by-1000.001ms"; count];
+        Scenario::parse(&format!("alg=om&n=12&schedule={}", entries.join(",")))
+    };
+    assert!(many(20_000).is_ok());
+    assert_eq!(many(20_001).expect_err("too many")[0].allowed, Allowed::Entries { max: 20_000 });
 }
 
 #[test]
-fn the_command_names_interventions_without_effect() {
-    let text = format!("{FOUR}&do=drop-0-1-1.drop-0-1-2");
+fn the_command_names_entries_without_effect() {
+    let text = format!("{FOUR}&schedule=drop-0-to-1-msg-1,drop-0-to-1-msg-2");
     let answer = call(&["run", &text], "");
     assert_eq!(answer.code, 0);
     assert!(
-        answer.err.contains("drop-0-1-2 changed nothing, because no such message"),
+        answer.err.contains("drop-0-to-1-msg-2 changed nothing, because no such message"),
         "{}",
         answer.err
     );
-    assert!(answer.out.contains("\n0 ms  drop-0-1-1\n\n"), "{}", answer.out);
+    assert!(answer.out.contains("\n0 ms  drop-0-to-1-msg-1\n\n"), "{}", answer.out);
     let json = &reports(&[text])[0];
-    assert_eq!(json["interventions"][1]["missed"], "no_message");
-    assert_eq!(json["measures"]["missed_interventions"], 1);
+    assert_eq!(json["schedule"][1]["missed"], "no_message");
+    assert_eq!(json["measures"]["missed_entries"], 1);
     let none = &reports(&[FOUR.to_owned()])[0];
-    assert!(none.get("interventions").is_none());
+    assert!(none.get("schedule").is_none());
 }
 
-/// Scenarios with interventions are always run by the engine. They have no closed form.
+/// Scenarios with a schedule are always run by the engine. They have no closed form.
 #[test]
-fn sweeps_consider_interventions() {
-    let text = "alg=om&n=4&m=1&t=1&do=drop-0-1-1.6-turn-1";
+fn sweeps_consider_entries() {
+    let text = "alg=om&n=4&m=1&t=1&schedule=drop-0-to-1-msg-1,corrupt-1-at-0.006ms";
     let swept = call(&["sweep", text, "--seeds", "6", "--format", "json"], "");
     assert_eq!(swept.code, 0, "{}", swept.err);
     let wrong = (1..=6).filter(|seed| {
@@ -588,7 +700,7 @@ fn sweeps_consider_interventions() {
     });
     let rows: serde_json::Value = serde_json::from_str(swept.out.lines().last().unwrap()).unwrap();
     let cell = &rows[0];
-    assert_eq!(cell["measures"]["missed_interventions"]["n"], 6, "{cell}");
+    assert_eq!(cell["measures"]["missed_entries"]["n"], 6, "{cell}");
     assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
     let forecast = |text| preview(text, Source::File).valid.expect("a scenario").forecast;
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());

@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use crate::support::command::{error_of, reports};
+use crate::support::scenarios::lie;
 
 fn fixture(name: &str) -> Value {
     let path = format!("{}/tests/data/golden/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -16,7 +17,7 @@ fn list(value: &Value) -> &Vec<Value> {
 }
 
 fn names(ids: &[Value]) -> String {
-    ids.iter().map(Value::to_string).collect::<Vec<_>>().join(".")
+    ids.iter().map(Value::to_string).collect::<Vec<_>>().join(",")
 }
 
 /// `ATTACK` or `RETREAT` of a fixture as the command writes it.
@@ -38,9 +39,9 @@ fn verdict(value: &Value) -> &'static str {
 }
 
 fn notebook_text(case: &Value) -> String {
-    let order = if case["should_attack"] == true { "a" } else { "r" };
+    let order = if case["should_attack"] == true { "attack" } else { "retreat" };
     let (n, t) = (&case["n"], &case["traitors"]);
-    format!("v=1&alg=om&n={n}&t={t}&order={order}&rule=flat&tie=first")
+    format!("v=2&alg=om&n={n}&t={t}&order={order}&rule=flat&tie=first")
 }
 
 /// Compares the counts of each general, the totals, the plan and all decisions. In the notebook, a
@@ -98,13 +99,10 @@ fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
         let (total, argument) = (case["total"].as_u64().unwrap(), &case["num_traitors"]);
         let key = match argument {
             Value::Bool(flag) => format!("t={}", u8::from(*flag)),
-            Value::Number(number) if number.is_f64() => {
-                format!("t_pm={:.0}", number.as_f64().unwrap() * 1_000.0)
-            }
             Value::Number(number) if number.as_i64() == Some(-1) => "t=random".into(),
             other => format!("t={other}"),
         };
-        let text = format!("v=1&alg=om&n={total}&m=0&{key}");
+        let text = format!("v=2&alg=om&n={total}&m=0&{key}");
         let share = argument.as_f64().unwrap_or(0.0);
         let impossible = (argument.is_f64() && !(0.0..=1.0).contains(&share))
             || argument.as_u64().is_some_and(|t| t > total);
@@ -124,7 +122,7 @@ fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
 #[test]
 fn a_random_number_of_traitors_is_uniform_below_n() {
     let texts: Vec<String> =
-        (0..4_500).map(|seed| format!("v=1&alg=om&n=9&m=0&t=random&seed={seed}")).collect();
+        (0..4_500).map(|seed| format!("v=2&alg=om&n=9&m=0&t=random&seed={seed}")).collect();
     let mut counts = [0_u32; 10];
     for report in reports(&texts) {
         let traitors = list(&report["nodes"]).iter().filter(|node| node["loyal"] == false).count();
@@ -139,26 +137,28 @@ fn a_random_number_of_traitors_is_uniform_below_n() {
 
 /// The text of a reference case, with its strategy or its list of lies.
 fn oral_text(case: &Value) -> String {
-    let mut text = format!("v=1&alg=om&n={}&m={}", case["n"], case["m"]);
+    let mut text = format!("v=2&alg=om&n={}&m={}", case["n"], case["m"]);
     if !list(&case["traitors"]).is_empty() {
-        text += &format!("&bad={}", names(list(&case["traitors"])));
+        text += &format!("&faulty={}", names(list(&case["traitors"])));
     }
-    text += if case["order"] == 1 { "&order=a" } else { "&order=r" };
+    text += if case["order"] == 1 { "&order=attack" } else { "&order=retreat" };
     let strategy = match case["strategy"].as_str().unwrap() {
-        "always_retreat" => "retreat",
-        "always_attack" => "attack",
-        "flip" => "flip",
-        "split_parity" => "split",
-        "none" => "honest",
-        _ => "scripted",
+        "always_retreat" => Some("retreat"),
+        "always_attack" => Some("attack"),
+        "flip" => Some("flip"),
+        "split_parity" => Some("split"),
+        "none" => Some("honest"),
+        _ => None,
     };
-    text += &format!("&adv={strategy}");
-    if strategy == "scripted" {
+    text += &format!("&strategy={}", strategy.unwrap_or("honest"));
+    if strategy.is_none() {
         let lies = case["traitor_table"].as_object().unwrap().iter().map(|(key, value)| {
             let says = value.as_u64().map_or("x", |value| ["r", "a"][value as usize]);
-            format!("{}-{says}", key.replace(['.', '>'], "-"))
+            let (path, to) = key.split_once('>').expect("a path and a receiver");
+            let sender = path.rsplit('.').next().expect("a sender");
+            lie(&format!("{sender}-to-{to}-via-{}", path.replace('.', "-")), says)
         });
-        text += &format!("&say={}", lies.collect::<Vec<_>>().join("."));
+        text += &format!("&schedule={}", lies.collect::<Vec<_>>().join(","));
     }
     text
 }
@@ -195,7 +195,7 @@ fn runs_equal_those_of_the_reference() {
 fn message_counts_equal_those_of_the_reference() {
     let fixture = fixture("oral_messages.json");
     let counts = list(&fixture["message_counts"]);
-    let text = |count: &Value| format!("v=1&alg=om&n={}&m={}", count["n"], count["m"]);
+    let text = |count: &Value| format!("v=2&alg=om&n={}&m={}", count["n"], count["m"]);
     let texts: Vec<String> = counts.iter().map(text).collect();
     for ((count, text), report) in counts.iter().zip(&texts).zip(reports(&texts)) {
         assert_eq!(report["messages"]["sent"], count["measured"], "{text}");

@@ -85,7 +85,7 @@ fn only_the_solution_gets_full_marks(name: &str) {
     for (report, case) in reports(&scenarios.map(Into::into).collect::<Vec<_>>()).iter().zip(failed)
     {
         match case["property"].as_str().expect("a name") {
-            "error" => assert!(report["output"]["fault"].is_object(), "{case}"),
+            "error" => assert!(report["output"]["error"].is_object(), "{case}"),
             name if case["result"] == "property_error" => {
                 assert_eq!(report["property_error"]["property"], name, "{case}");
             }
@@ -233,7 +233,7 @@ fn the_first_line_and_the_properties_of_a_submission_change_nothing() {
     let solution = program("solutions/floodset");
     let programs = [
         solution.clone(),
-        format!("# bivouac: trusted=0.1.2 topo=nonsense %\n{solution}"),
+        format!("# bivouac: trusted=0,1,2 graph=nonsense %\n{solution}"),
         format!("{solution}def invariant_never(nodes):\n    return False\n"),
     ];
     let graded = lines(&grade_by("ignored", &format!("{HEAD}{CASE}"), &programs, "json"));
@@ -344,9 +344,9 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         ("[[case]]", "[case]", "6: case: “[case]” is not allowed. Allowed: 1 to 50 tables"),
         ("points = 3\n", "", "6: points: a value is missing"),
         ("faults=crash", "", "9: faults: a value is missing. Allowed: crash, restart, byzantine"),
-        ("f=1", "f=1 trustd=0", "9: model: “trustd” is unknown"),
+        ("f=1", "f=1 trustd=0", "9: model: “trustd” is not allowed. Allowed: trusted"),
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
-        ("f=1", "f=1 bad=0", "9: bad: “0” is not allowed"),
+        ("f=1", "f=1 faulty=0", "9: faulty: “0” is not allowed"),
         ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is unknown"),
         ("runs = 20", "properties = 'def invariants(n): pass'", "4: Properties, line 1"),
         (

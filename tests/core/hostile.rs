@@ -92,6 +92,7 @@ fn the_fuzz_targets_pass_with_kept_inputs() {
         let kept = kept.map(|text| text.as_str().expect("a text").to_owned());
         for text in kept.chain(cases().iter().map(text)) {
             target(text.as_bytes());
+            target(text.replacen("v=2", "v=1", 1).as_bytes());
         }
     }
 }
@@ -99,11 +100,11 @@ fn the_fuzz_targets_pass_with_kept_inputs() {
 /// Errors quote only a short part of the input, without invisible characters, so that they stay
 /// readable.
 #[test]
-fn no_message_repeats_more_than_forty_characters_or_anything_invisible() {
+fn no_message_repeats_more_than_sixty_characters_or_anything_invisible() {
     for case in cases() {
         for error in preview(&text(&case), Source::Link).errors {
             for repeated in [&error.key, &error.got] {
-                assert!(repeated.chars().count() <= 40, "{error:?}");
+                assert!(repeated.chars().count() <= 60, "{error:?}");
                 assert!(!repeated.chars().any(char::is_control), "{error:?}");
             }
         }
@@ -120,7 +121,7 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
         assert!(
             codes(&again)
                 .iter()
-                .all(|code| ["E_COST", "UNKNOWN", "GROUPS"].contains(&code.as_str())),
+                .all(|code| ["E_COST", "UNKNOWN", "MISSPELT", "GROUPS"].contains(&code.as_str())),
             "{case}"
         );
         assert_eq!(again.valid.map(|valid| valid.scenario), Some(valid.scenario.clone()));
@@ -133,7 +134,7 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
 
 #[test]
 fn spaces_and_line_ends_around_a_text_are_ignored() {
-    let text = "v=1&alg=om&n=4&title=A%20";
+    let text = "v=2&alg=om&n=4&title=A%20";
     for around in [format!(" {text}\n"), format!("\r\n{text}\t")] {
         let preview = preview(&around, Source::Link);
         assert_eq!(codes(&preview), [""; 0]);
@@ -148,8 +149,8 @@ fn the_longest_file_is_read_and_one_byte_more_is_refused() {
         head.to_owned() + &piece.repeat((length - head.len()) / piece.len())
     };
     let length = bivouac::TEXT_MAX;
-    for piece in ["&", "=", "%", "&a", "&A", "é", "a.", "%41", "&amp;", "0-1-a.", ")"] {
-        for head in ["alg=om&n=4&say=", "alg=om&n=4&title=", "alg=om&n=4&x_a=", ""] {
+    for piece in ["&", "=", "%", "&a", "&A", "é", "a,", "%41", "&amp;", "drop-0-to-1,", ")"] {
+        for head in ["alg=om&n=4&schedule=", "alg=om&n=4&title=", "alg=om&n=4&x_a=", ""] {
             let text = fill(head, piece, length);
             assert!(
                 !codes(&preview(&text, Source::File)).contains(&"E_LONG".to_owned()),
@@ -164,14 +165,15 @@ fn the_longest_file_is_read_and_one_byte_more_is_refused() {
 /// A document or a mail may break a long text into lines. Browsers remove line breaks.
 #[test]
 fn a_text_that_was_broken_into_lines_is_repaired() {
-    let broken = preview("v=1&alg=om&n=4&ba\n  d=3", Source::Link);
+    let broken = preview("v=2&alg=om&n=4&fau\n  lty=3", Source::Link);
     assert_eq!(codes(&broken), ["REPAIRED"]);
-    assert_eq!(broken.valid.expect("a scenario").scenario, "v=1&alg=om&n=4&bad=3");
+    assert_eq!(broken.valid.expect("a scenario").scenario, "v=2&alg=om&n=4&faulty=3");
 }
 
 #[test]
 fn a_repair_keeps_the_backslashes_of_a_program() {
-    let text = "v=1&alg=program&n=4&py=def%20start%28me%29%3A%20print%28%27a%5Cn%27%29&loss_pm=1";
+    let text =
+        "v=2&alg=program&n=4&py=def%20start%28me%29%3A%20print%28%27a%5Cn%27%29&graph_seed=1";
     let scenario = |text: &str| preview(text, Source::Link).valid.expect("a scenario").scenario;
     assert_eq!(scenario(&text.replace('_', "%5C_")), scenario(text));
 }

@@ -43,13 +43,15 @@ const EARLY_AND_LATE: &str = "def start(me):\n me.decide('a') if me.id == 0 else
 
 #[test]
 fn agreement_counts_a_node_that_crashes_later_with_and_without_a_model() {
-    let run = |more: &str| report(EARLY_AND_LATE, &format!("n=2&inputs=a.b&do=5000-crash-0{more}"));
+    let run = |more: &str| {
+        report(EARLY_AND_LATE, &format!("n=2&inputs=a,b&schedule=crash-0-at-5ms{more}"))
+    };
     let (plain, modelled) = (run(""), run("&faults=crash&timing=async&channels=lossy&trusted=1"));
     assert_eq!(plain.verdict["agreement"], Violated);
     assert_eq!((&plain.digest, &plain.violations), (&modelled.digest, &modelled.violations));
     assert_eq!(plain.violations[0].values, ["a", "b"]);
     assert_eq!(run("&problem=nonuniform-consensus").verdict["agreement"], Held);
-    let alive = report(EARLY_AND_LATE, "n=2&inputs=a.b&problem=nonuniform-consensus");
+    let alive = report(EARLY_AND_LATE, "n=2&inputs=a,b&problem=nonuniform-consensus");
     assert_eq!(alive.verdict["agreement"], Violated);
 }
 
@@ -73,13 +75,13 @@ fn both_searches_tell_uniform_from_nonuniform_agreement() {
 #[test]
 fn the_first_line_names_the_problem_of_every_run() {
     let program = "# bivouac: problem=broadcast\ndef start(me): me.decide('a')";
-    let violation = report(program, "n=4&inputs=b.a.a.a").violations.remove(0);
+    let violation = report(program, "n=4&inputs=b,a,a,a").violations.remove(0);
     assert_eq!(
         (violation.reason, violation.values),
         (ViolationReason::NotOrder, vec!["a".into(), "b".into()])
     );
     assert_eq!(
-        report(program, "n=4&inputs=b.a.a.a&problem=consensus").verdict["validity"],
+        report(program, "n=4&inputs=b,a,a,a&problem=consensus").verdict["validity"],
         Vacuous
     );
     let errors = Scenario::parse(&scenario("# bivouac: problem=brodcast", "n=1")).unwrap_err();
@@ -89,7 +91,7 @@ fn the_first_line_names_the_problem_of_every_run() {
 #[test]
 fn committed_entries_that_differ_violate_a_property_of_the_run() {
     let program = "def start(me): me.log, me.committed = [me.id], 1; me.decide('a')";
-    let report = report(program, "n=2&inputs=a.a");
+    let report = report(program, "n=2&inputs=a,a");
     assert_eq!(report.verdict["log_agreement"], Violated);
     assert_eq!(report.violations[0].values, ["0", "1"]);
 }
@@ -99,8 +101,9 @@ fn a_request_of_the_schedule_counts_as_one_of_the_client() {
     let program = "def start(me): me.log, me.committed = [], 0\n\
         def request(me, command):\n me.log.append(command)\n me.committed += 1";
     for client in ["on", "off"] {
-        let settings = format!("n=1&problem=log&{MODEL}&requests={client}&do=1-request-0('w')")
-            .replace("f=1", "f=0");
+        let settings =
+            format!("n=1&problem=log&{MODEL}&requests={client}&schedule=request-0-at-0.001ms('w')")
+                .replace("f=1", "f=0");
         assert_eq!(report(program, &settings).violations, [], "{settings}");
         let invents = report(&program.replace("append(command)", "append('v')"), &settings);
         assert_eq!(invents.violations[0].reason, ViolationReason::Unrequested);
@@ -111,8 +114,8 @@ fn a_request_of_the_schedule_counts_as_one_of_the_client() {
 fn the_program_of_raft_takes_the_settings_of_raft() {
     let raft = read("www/programs/raft/program.py");
     let model = "n=3&f=1&faults=restart&timing=async&channels=lossy&problem=log";
-    let own = report(&raft, &format!("{model}&timeout=2s&requests=off"));
-    let library = Run::begin("alg=raft&n=3&timeout=2s").unwrap().finish().report();
+    let own = report(&raft, &format!("{model}&until=2s&requests=off"));
+    let library = Run::begin("alg=raft&n=3&until=2s").unwrap().finish().report();
     assert_eq!((own.digest, own.verdict), (library.digest, library.verdict));
     assert_eq!(report(&raft, "n=3").verdict["termination"], Held);
 }
@@ -175,7 +178,7 @@ fn an_error_in_a_property_is_no_error_of_the_program_and_changes_no_run() {
     ] {
         let with = format!("{program}def invariant_x(nodes):\n {body}");
         let run = report(&with, &settings);
-        assert_eq!((run.fault(), &run.digest), (None, &report(program, &settings).digest));
+        assert_eq!((run.error(), &run.digest), (None, &report(program, &settings).digest));
         assert_eq!(
             json!(run.verdict),
             json!({ "agreement": "held", "validity": "held", "termination": "held", "invariant_x": "open" })
@@ -197,7 +200,7 @@ fn a_node_that_crashes_at_once_has_the_variables_of_its_start_and_none_of_its_ef
         "def start(me):\n me.twice = 2 * me.id\n me.broadcast(me.sign('new')); me.decide('a')\n";
     let invariant = "def invariant_x(nodes):\n last = nodes[2]\n \
         return (last.id, last.twice, last.crashed, last.decision) == (2, 4, True, None)";
-    let settings = "n=3&problem=custom&end=quiet&do=0-crash-2";
+    let settings = "n=3&problem=custom&stop=quiet&schedule=crash-2-at-0ms";
     let own = report(&format!("{program}{invariant}"), settings);
     let given = report(program, &format!("{settings}&properties={}", escape(invariant)));
     for run in [own, given] {

@@ -1,7 +1,8 @@
 //! Links that people have shared must always open with the same run. Each line of
 //! tests/data/golden/links.tsv has a link, its canonical text, its digest and its verdicts as
 //! JSON. This test checks them natively, and the tests of the page in WebAssembly. Existing
-//! lines never change. `LINKS=FILE cargo test --test core links::every` appends the new links of a
+//! lines change only with the major version.
+//! `LINKS=FILE cargo test --test core links::every` appends the new links of a
 //! file with one link in each line.
 
 use bivouac::scenario::Allowed;
@@ -84,7 +85,7 @@ fn canonical_texts_do_not_change_when_read_and_written() {
 #[test]
 fn the_table_has_every_algorithm_and_every_verdict() {
     let lines = lines();
-    for algorithm in ["om", "majority", "neighbours", "benor", "gossip", "lottery"] {
+    for algorithm in ["om", "majority", "neighbours", "ben-or", "gossip", "lottery"] {
         let key = format!("alg={algorithm}&");
         let count = lines.iter().filter(|line| line.contains(&key)).count();
         assert!(count >= 5, "{algorithm}: {count}");
@@ -109,8 +110,8 @@ fn a_link_that_was_cut_is_flagged_at_every_length() {
     for golden in lines() {
         let mut columns = golden.split('\t');
         let (link, text) = (columns.next().expect("a link"), columns.next().expect("a text"));
-        let rest = text.strip_prefix("v=1&").expect("a version");
-        let signed = format!("v=1&c={}&{rest}", checksum(rest));
+        let rest = text.strip_prefix("v=2&").expect("a version");
+        let signed = format!("v=2&c={}&{rest}", checksum(rest));
         assert_eq!(scenario(&signed).text(), text);
         assert_cuts_are_flagged(&signed);
         if link.contains("&c=") {
@@ -153,17 +154,17 @@ fn only_error(text: &str) -> InputError {
 }
 
 #[test]
-fn a_checksum_may_cover_a_version_of_the_rules() {
+fn an_early_link_may_have_a_version_of_the_rules() {
     let link = format!("v=1&c={}&e=3&alg=om&n=4", checksum("e=3&alg=om&n=4"));
-    assert_eq!(scenario(&link).text(), "v=1&alg=om&n=4");
+    assert_eq!(scenario(&link).text(), "v=2&alg=om&n=4");
 }
 
 #[test]
 fn a_packed_link_equals_its_text() {
     for golden in lines() {
         let text = golden.split('\t').nth(1).expect("a canonical text");
-        let rest = text.strip_prefix("v=1&").expect("a version");
-        let link = format!("v=1&c={}&z={}", checksum(rest), packed(rest));
+        let rest = text.strip_prefix("v=2&").expect("a version");
+        let link = format!("v=2&c={}&z={}", checksum(rest), packed(rest));
         assert_eq!(scenario(&link).text(), text);
     }
 }
@@ -183,11 +184,11 @@ fn an_error_says_why_a_link_cannot_be_unpacked() {
         (&packed(&format!("alg=om&n=4&z={whole}")), Allowed::UnpackedKeys),
         (&packed("alg=om&n=4&c=0000"), Allowed::UnpackedKeys),
     ] {
-        let error = only_error(&format!("v=1&z={z}"));
+        let error = only_error(&format!("v=2&z={z}"));
         assert_eq!((error.code, error.allowed), ("E_ZIP", allowed), "{z}");
     }
-    let beside = only_error(&format!("v=1&alg=om&n=4&z={whole}"));
+    let beside = only_error(&format!("v=2&alg=om&n=4&z={whole}"));
     assert_eq!((beside.got.as_str(), beside.allowed), ("alg", Allowed::UnpackedKeys));
-    let twice = only_error(&format!("v=1&z={whole}&z={whole}"));
+    let twice = only_error(&format!("v=2&z={whole}&z={whole}"));
     assert_eq!((twice.code, twice.allowed), ("E_VALUE", Allowed::Once));
 }

@@ -18,8 +18,7 @@ const Z: f64 = 3.29;
 
 /// Equal miners. Every block reaches all others after exactly a second.
 const MINERS: f64 = 1_000.0;
-const FORKS: &str = "v=1&alg=lottery&n=1000&clients=0&topo=complete&gossip=direct&validate=skip\
-                     &bandwidth=free&delay=1000000&jitter_pm=0&until=1000000000000";
+const FORKS: &str = "alg=lottery&n=1000&gossip=direct&delay=1s&jitter=0";
 
 /// With y = rate x delay x (1 - 1/N), a height has two blocks or more with probability 1 - exp(-y),
 /// and y / (1 + y) of all blocks are stale (a closed form for equal delays; compare Decker and
@@ -35,7 +34,7 @@ fn chains_fork_as_often_as_theory_says() {
         (0.5, 2_000_000, 300),
         (1.0, 1_000_000, 300),
     ] {
-        let scenario = format!("{FORKS}&mine_mean={mean_gap}&blocks={blocks}");
+        let scenario = format!("{FORKS}&block_time={mean_gap}us&blocks={blocks}");
         let runs = long::cases(4);
         let row = cell(&scenario, runs);
         // The last height is left out, as it may still fork when the run ends.
@@ -89,13 +88,8 @@ fn attackers_spend_twice_as_often_as_theory_says() {
     let runs = long::cases(3_000);
     for q in SHARES {
         for k in CONFIRMATIONS {
-            let attacker = (q * 1e3).round() as u64;
             let scenario = format!(
-                "v=1&alg=lottery&n=2&bad=1&adv=private&topo=complete&gossip=direct&delay=1\
-                 &jitter_pm=0&bandwidth=free&validate=skip&client=plain&produce_from=0\
-                 &produce_count=1&mine_mean=1000000&power={}.{attacker}&confirm=1&ship={k}\
-                 &blocks=250&until=1000000000000",
-                1_000 - attacker
+                "alg=lottery&n=2&t=1&strategy=private&power={q}&confirmations={k}&blocks=250&delay=1us"
             );
             let row = cell(&scenario, runs);
             assert!((mean(&row, "shipped") - 1.0).abs() < 1e-9, "{scenario}");
@@ -114,43 +108,42 @@ fn selfish_share(a: f64, g: f64) -> f64 {
 
 #[test]
 fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
-    for (percent, follow) in [(25, 0), (30, 0), (40, 0), (25, 500), (30, 1_000)] {
+    for (percent, gamma) in [(25, 0.0), (30, 0.0), (40, 0.0), (25, 0.5), (30, 1.0)] {
         let scenario = format!(
-            "v=1&alg=lottery&n=3&bad=2&adv=selfish&follow_pm={follow}&topo=complete&gossip=flood\
-             &clients=0&mine_mean=100000000&blocks=400&until=1000000000000\
-             &power={0}.{0}.{1}",
-            100 - percent,
-            2 * percent
+            "alg=lottery&n=3&t=1&strategy=selfish&power={percent}%&gamma={gamma}&block_time=100s&blocks=400"
         );
         let runs = long::cases(40);
         let share = mean(&cell(&scenario, runs), "faulty_blocks") / 400.0;
-        let theory = selfish_share(f64::from(percent) / 100.0, f64::from(follow) / 1_000.0);
+        let theory = selfish_share(f64::from(percent) / 100.0, gamma);
         // The share of a single run has a standard deviation of 0.06.
         let tolerance = 0.005 + 3.0 * 0.06 / f64::from(runs).sqrt();
         assert!((share - theory).abs() < tolerance, "{scenario}: {share}, theory {theory}");
     }
 }
 
-/// Without the rule, both versions of a payment can be in the chain. With it, they cannot.
-/// Seed row 51.
+/// Gossip leaves two versions of each payment, and the chain keeps one.
+/// Seed rows 47, 51.
 #[test]
-fn the_missing_rule_lets_both_versions_into_the_chain() {
-    let contradictions = |rule: &str| {
-        let scenario = format!("v=1&alg=lottery&n=12&produce_count=4&until=20000000&valid={rule}");
-        mean(&cell(&scenario, 20), "contradictions")
-    };
-    assert!(contradictions("one").abs() < 1e-9);
-    assert!(contradictions("any") > 3.0, "nearly all of four");
+fn a_lottery_settles_contested_payments() {
+    for faulty in ["", "&t=5&faulty=random"] {
+        let scenario =
+            format!("alg=lottery&n=25&network=p2psimpy&client=conflicting&payments=5{faulty}");
+        let runs = long::cases(200);
+        let row = cell(&scenario, runs);
+        assert_eq!(row["verdicts"]["same_chain_held"]["count"], runs, "{scenario}");
+        assert!(mean(&row, "contested") > 4.0, "almost every payment has two versions");
+        assert!((mean(&row, "settled") - 5.0).abs() < 1e-9, "{scenario}");
+    }
 }
 
 /// If leaders are never faulty, no block is faulty. If a slot has several winners, the chain forks.
 /// Seed rows 48, 51.
 #[test]
 fn leaders_are_chosen_as_the_scenario_says() {
-    let base = "v=1&alg=lottery&n=10&t=4&adv=two_blocks&clients=0&until=40000000";
+    let base = "v=2&alg=lottery&n=10&t=4&strategy=honest&until=40s";
     assert!(mean(&cell(base, 10), "faulty_blocks") > 0.0);
     assert!(mean(&cell(&format!("{base}&leader=honest"), 10), "faulty_blocks").abs() < 1e-9);
-    let slots = "v=1&alg=lottery&n=10&clients=0&mine=slot&mine_mean=1000000&until=30500000";
+    let slots = "v=2&alg=lottery&n=10&draw=slots&block_time=1s&until=30.5s";
     assert!(mean(&cell(slots, 10), "forks").abs() < 1e-9, "one winner never forks the chain");
     assert!(mean(&cell(&format!("{slots}&winners=2"), 10), "forks") > 20.0, "two nearly always do");
 }
@@ -160,14 +153,12 @@ fn leaders_are_chosen_as_the_scenario_says() {
 /// blocks.
 #[test]
 fn a_lottery_without_agreement_ends() {
-    let alone = format!("power=1{}", ".0".repeat(999));
+    let alone = format!("power=1{}", ",0".repeat(999));
     for (keys, blocks) in [
-        ("n=3&bad=2&adv=private&power=0.0.1&mine_mean=1000&blocks=2", 65_534.0),
-        (&format!("n=1000&{alone}&mine_mean=1"), 4_000.0),
+        ("n=3&faulty=2&strategy=private&power=0,0,1&block_time=1ms&blocks=2", 65_534.0),
+        (&format!("n=1000&{alone}&block_time=0.001ms"), 4_000.0),
     ] {
-        let scenario = format!(
-            "v=1&alg=lottery&{keys}&gossip=flood&clients=0&topo=edges&edges=0-1&until=1000000000000"
-        );
+        let scenario = format!("v=2&alg=lottery&{keys}&edges=0-1&until=1000000s");
         let made = mean(&cell(&scenario, 1), "blocks");
         assert!((made - blocks).abs() < 1e-9, "{made} blocks: {keys}");
     }
@@ -177,25 +168,10 @@ fn a_lottery_without_agreement_ends() {
 /// peers have the same chain again after a partition, however long it was.
 #[test]
 fn peers_recover_from_a_partition() {
-    let base = "v=1&alg=lottery&n=10&topo=complete&gossip=flood&mine_mean=1000000&clients=0\
-                &part=6.7.8.9&part_from=1000000&blocks=60";
-    let short = command::reports(&[format!("{base}&part_to=1500000")]).remove(0);
+    let base = "alg=lottery&n=10&blocks=60&schedule=isolate-6-7-8-9-at-1s";
+    let short = command::reports(&[format!("{base},heal-at-1.5s")]).remove(0);
     assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");
     assert!(short["measures"]["height"].as_u64() > Some(50), "{short}");
-    let long = cell(&format!("{base}&part_to=6000000"), 40);
+    let long = cell(&format!("{base},heal-at-6s"), 40);
     assert_eq!(long["verdicts"]["same_chain_held"]["count"], 40, "{long}");
-    // A block that breaks the rule never joins a chain. It is not flooded for ever, either.
-    let broken = "v=1&alg=lottery&n=8&t=2&adv=two_blocks&gossip=flood&until=40000000&blocks=20";
-    let broken = cell(broken, 5);
-    assert!(broken["messages"]["max"].as_u64() < Some(20_000), "{}", broken["messages"]);
-}
-
-#[test]
-fn a_version_of_the_rules_changes_no_run() {
-    let text = "alg=lottery&n=9&topo=complete&gossip=flood&mine_mean=900000&clients=0\
-                &part=5.6.7.8&part_from=1100000&part_to=3100000&blocks=50";
-    for report in command::reports(&["", "e=1&", "e=3&"].map(|rules| format!("{rules}{text}"))) {
-        assert_eq!(report["messages"]["sent"], 3_568, "{text}");
-        assert_eq!(report["verdict"]["same_chain"], "held", "{text}");
-    }
 }

@@ -1,7 +1,7 @@
 //! Small models that a model checker tries exhaustively, with the code of the protocols' own nodes:
 //! every order of deliveries, every random bit, every crash, every lie and every missing message.
 
-use bivouac::protocols::ben_or::{self, Peer};
+use bivouac::protocols::ben_or::{self, BenOrNode};
 use bivouac::protocols::neighbours::Vote;
 use bivouac::protocols::om::{self, General, Report};
 use bivouac::{ATTACK, NodeId, Path, Scenario, Step, Value};
@@ -9,7 +9,7 @@ use stateright::{Checker, Model};
 
 use crate::support::world::{CheckedNode, State, World};
 
-impl CheckedNode for Peer {
+impl CheckedNode for BenOrNode {
     fn unpack(from: NodeId, (round, phase, _, value): &(u16, u8, Vec<u16>, Value)) -> Vote {
         Vote::new(Step { round: *round, phase: *phase, from }, *value)
     }
@@ -23,17 +23,17 @@ impl CheckedNode for General {
 }
 
 /// Three peers of protocol A that tolerate one crash, with these inputs, for two rounds.
-fn peers(inputs: &str) -> Vec<Peer> {
-    let text = format!("v=1&alg=benor&mode=a&n=3&f=1&rounds=2&inputs={inputs}");
+fn peers(inputs: &str) -> Vec<BenOrNode> {
+    let text = format!("v=2&alg=ben-or&variant=crash&n=3&f=1&rounds=2&inputs={inputs}");
     let scenario = Scenario::parse(&text).expect("a valid scenario");
-    ben_or::peers(&scenario)
+    ben_or::nodes(&scenario)
 }
 
-const STARTS: [&str; 8] = ["a.a.a", "a.a.b", "a.b.a", "a.b.b", "b.a.a", "b.a.b", "b.b.a", "b.b.b"];
+const STARTS: [&str; 8] = ["a,a,a", "a,a,b", "a,b,a", "a,b,b", "b,a,a", "b,a,b", "b,b,a", "b,b,b"];
 
 /// Whether all decisions are the same, also those of crashed peers, and are the common input if
 /// there is one.
-fn agreed_and_valid(_: &World<Peer>, state: &State<Peer>) -> bool {
+fn agreed_and_valid(_: &World<BenOrNode>, state: &State<BenOrNode>) -> bool {
     let mut decided = state.decided.iter().flatten();
     let first = decided.next();
     let common = match state.start {
@@ -75,7 +75,7 @@ fn interactively_consistent(world: &World<General>, state: &State<General>) -> b
 }
 
 fn generals_world(n: u32, traitor: NodeId) -> World<General> {
-    let text = format!("v=1&alg=om&n={n}&m=1&bad={traitor}");
+    let text = format!("v=2&alg=om&n={n}&m=1&faulty={traitor}");
     let scenario = Scenario::parse(&text).expect("a valid scenario");
     World {
         starts: vec![om::generals(&scenario)],

@@ -1,13 +1,14 @@
 //! Gossip has the same distributions of results as the network of the course, within the error of
-//! the samples. And the algorithm after it chooses one version of each payment, if its conditions
-//! are met.
+//! the samples. And a run that decides a contested payment chooses one of its versions, if the
+//! conditions of its algorithm are met.
 //!
-//! Every test calls `bivouac sweep` with fixed seeds. The message of a failure contains the call.
+//! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
-use bivouac::ledger;
+use bivouac::sweep::RunResult;
+use bivouac::{Report, Run, Scenario, Verdict, ledger};
+use rayon::prelude::*;
 use serde_json::Value;
 
-use crate::support::command;
 use crate::support::long;
 use crate::support::statistics::{
     Histogram, errors_apart, histogram, mean, same_distribution, shares_apart,
@@ -23,10 +24,6 @@ fn measure(row: &Value, name: &str) -> Histogram {
     histogram(&row["measures"][name]["histogram"])
 }
 
-fn count(row: &Value, verdict: &str) -> u64 {
-    row["verdicts"][verdict]["count"].as_u64().unwrap_or(0)
-}
-
 /// A column of the fixture's runs as a histogram of whole numbers.
 fn column(runs: &Value, name: &str, scale: f64) -> Histogram {
     let mut column = Histogram::new();
@@ -37,10 +34,8 @@ fn column(runs: &Value, name: &str, scale: f64) -> Histogram {
     column
 }
 
-/// The network of the exercise: peers reject nothing, the second version of a payment is not
-/// checked, bandwidth is unlimited, and lists in messages still change on their way.
-const CRASH_GOSSIP: &str = "v=1&alg=gossip&n=25&known=live&validate=off&overdraft=original\
-                            &loc=course&bandwidth=free&downtime=random";
+/// The experiment of the course.
+const CRASH_GOSSIP: &str = "alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting";
 
 /// Seed rows 27, 31, 32, 40.
 #[test]
@@ -52,8 +47,8 @@ fn the_conflicting_client_splits_the_network_as_in_the_course() {
         ("false_pm", "frac_false", 1e3),
         ("none_pm", "frac_none", 1e3),
         ("holders_true_pm", "mature_true_of_have", 1e3),
-        ("delay", "delay_mean", 1e3),
-        ("delay_p95", "delay_p95", 1e3),
+        ("delay_ms", "delay_mean", 1.0),
+        ("delay_p95_ms", "delay_p95", 1.0),
         ("seen_pm", "times_seen_mean", 1e3),
         ("received", "recv_msgs", 1.0),
         ("bytes", "recv_bytes", 1.0),
@@ -71,22 +66,19 @@ fn the_conflicting_client_splits_the_network_as_in_the_course() {
     assert!(apart < 4.0, "{CRASH_GOSSIP}: overdrafts {ours:?} and {theirs} of 100");
 }
 
-/// The measured variants: name, keys and number of honest peers. A plain client checks no balance.
+/// The measured variants: name, keys and number of honest peers. An honest client checks no
+/// balance.
 const VARIANTS: [(&str, &str, f64); 8] = [
-    ("push_down_1edge(nb03 first)", "gossip=push&downtime=random&ties=1", 25.0),
+    ("push_down_1edge(nb03 first)", "gossip=push&churn=0.2", 25.0),
     ("push_nodown_6edges", "gossip=push", 25.0),
-    ("push_down_6edges", "gossip=push&downtime=random", 25.0),
-    ("pull_down_6edges", "gossip=pull&downtime=random&known=live", 25.0),
-    ("rangedpull_down_6edges(crash_gossip)", "gossip=ranged&downtime=random", 25.0),
-    ("pushpull_down_6edges", "gossip=push_pull&downtime=random&known=live", 25.0),
-    (
-        "malicious30_push_unsigned",
-        "gossip=push&downtime=random&t_pm=300&pick=random&sign=off",
-        18.0,
-    ),
+    ("push_down_6edges", "gossip=push&churn=0.2", 25.0),
+    ("pull_down_6edges", "gossip=pull&churn=0.2", 25.0),
+    ("rangedpull_down_6edges(crash_gossip)", "gossip=ranged&churn=0.2", 25.0),
+    ("pushpull_down_6edges", "gossip=push_pull&churn=0.2", 25.0),
+    ("malicious30_push_unsigned", "gossip=push&churn=0.2&t=0.3&faulty=random", 18.0),
     (
         "malicious30_push_signed",
-        "gossip=push&downtime=random&t_pm=300&pick=random&ttl=3&validate=on",
+        "gossip=push&churn=0.2&t=0.3&faulty=random&ttl=3&signatures=on",
         18.0,
     ),
 ];
@@ -99,16 +91,22 @@ const VARIANTS: [(&str, &str, f64); 8] = [
 fn every_service_spreads_payments_as_in_the_course() {
     let variants = golden("gossip_variants.json");
     for (name, keys, peers) in VARIANTS {
-        let validate = if keys.contains("validate") { "" } else { "&validate=skip" };
-        let scenario =
-            format!("v=1&alg=gossip&n=25&client=plain&loc=course&bandwidth=free{validate}&{keys}");
-        let row = cell(&scenario, 200);
+        let scenario = format!("alg=gossip&n=25&network=p2psimpy&{keys}");
+        let result = |seed: u64| {
+            let mut run = Scenario::parse(&format!("{scenario}&seed={seed}")).expect("a scenario");
+            // No setting gives the client of the first variant its single link.
+            if name.contains("1edge") {
+                run.client_links = 1;
+            }
+            RunResult::of(run).expect("a small run").measures
+        };
+        let runs: Vec<_> = (0..200).into_par_iter().map(result).collect();
         let a_second = peers * 5.2;
         for (ours, theirs, scale, tolerance) in [
             ("coverage_pm", "coverage", 1e3, 0.10),
             ("full_pm", "full", 1e3, 0.10),
-            ("delay", "delay_mean", 1e3, 0.15),
-            ("delay_p95", "p95", 1e3, 0.15),
+            ("delay_ms", "delay_mean", 1.0, 0.15),
+            ("delay_p95_ms", "p95", 1.0, 0.15),
             ("seen_pm", "seen", 1e3, 0.10),
             ("tampered_pm", "tampered", 1e3, 0.10),
             ("received", "msg_per_peer_s", a_second, 0.10),
@@ -116,7 +114,8 @@ fn every_service_spreads_payments_as_in_the_course() {
         ] {
             let measured = &variants["variants"][name][theirs];
             let bound = |key: &str| measured[key].as_f64().expect("a number");
-            let got = mean(&measure(&row, ours)) / scale;
+            let values: Vec<u64> = runs.iter().filter_map(|run| run.get(ours).copied()).collect();
+            let got = values.iter().sum::<u64>() as f64 / values.len() as f64 / scale;
             let inside = (bound("min") - 0.001..=bound("max") + 0.001).contains(&got);
             let near = (got - bound("mean")).abs() <= tolerance * bound("mean");
             assert!(inside && near, "{name}: {ours} is {got}, measured {measured}\n{scenario}");
@@ -124,100 +123,129 @@ fn every_service_spreads_payments_as_in_the_course() {
     }
 }
 
-/// The network of the exercise, followed by another algorithm with its own faulty peers.
-fn contested(then: &str) -> String {
-    format!("{CRASH_GOSSIP}&pick=random&adv=honest&produce_count=5&{then}")
+fn report(text: &str) -> Report {
+    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
 }
 
-/// Seed rows 47, 51.
+/// The runs in which an algorithm decides the contested payments of the course's experiment, where
+/// `t` nodes are faulty and then follow a strategy. Each comes with the versions that nodes held.
+fn decisions(algorithm: &str, t: u32, strategy: &str) -> Vec<(Vec<Option<&'static str>>, Report)> {
+    let of_seed = |seed| {
+        let faulty = format!("t={t}&faulty=random&strategy=honest");
+        let gossip = report(&format!("{CRASH_GOSSIP}&payments=3&{faulty}&seed={seed}"));
+        let contested = gossip.payments.into_iter().filter(|it| !it.decide.is_empty());
+        contested
+            .map(|it| (it.inputs, report(&format!("{}&strategy={strategy}", it.decide[algorithm]))))
+    };
+    let seeds = long::cases(100);
+    let all: Vec<_> = (0..seeds).into_par_iter().flat_map_iter(of_seed).collect();
+    assert!(all.len() as u32 > 2 * seeds, "almost every payment has two versions");
+    all
+}
+
+/// Seed rows 47, 52, 55.
 #[test]
-fn the_algorithm_after_gossip_chooses_one_version_in_every_run() {
-    let runs = long::cases(200);
-    for (then, held) in [
-        ("then=majority&t=5", "agreement_held"),
-        ("then=benor&t=4&then_adv=equivocate", "agreement_held"),
-        ("then=lottery", "same_chain_held"),
-        ("then=lottery&t=5&then_adv=withhold", "same_chain_held"),
-    ] {
-        let row = cell(&contested(then), runs);
-        assert_eq!(count(&row, held), u64::from(runs), "{}", contested(then));
-        assert_eq!(measure(&row, "settled"), measure(&row, "decided_about"), "{}", contested(then));
-        assert!(mean(&measure(&row, "contested")) > 4.0, "almost every payment has two versions");
+fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
+    for (algorithm, t, strategy) in
+        [("majority", 5, "same"), ("ben-or", 4, "equivocate"), ("om", 1, "equivocate")]
+    {
+        for (held, run) in decisions(algorithm, t, strategy) {
+            let text = &run.scenario;
+            assert_eq!(run.nodes.len(), 25, "the client does not vote: {text}");
+            assert_eq!(run.nodes.iter().filter(|node| !node.loyal).count(), t as usize, "{text}");
+            let deciding = run.nodes.iter().skip(usize::from(algorithm == "om"));
+            let mut honest = deciding.filter(|node| node.loyal).map(|node| &node.decision);
+            let first = honest.next().expect("an honest node");
+            assert!(first.is_some() && honest.all(|other| other == first), "{text}");
+            let scenario = Scenario::parse(text).expect("a valid scenario");
+            let order = run.generals.map(|it| if it.order == "a" { "a" } else { "b" });
+            let inputs =
+                scenario.inputs.iter().map(|&it| scenario.alphabet().name(it)).chain(order);
+            assert!(
+                inputs.zip(held).all(|(input, held)| held.is_none_or(|it| it == input)),
+                "{text}"
+            );
+        }
     }
-}
-
-/// Seed row 47.
-#[test]
-fn generals_agree_on_one_payment_in_every_run() {
-    let scenario = contested("then=om&t=1&then_adv=equivocate").replace("count=5", "count=1");
-    let runs = long::cases(200);
-    let row = cell(&scenario, runs);
-    let all = u64::from(runs);
-    assert_eq!(
-        (count(&row, "agreement_held"), count(&row, "validity_held")),
-        (all, all),
-        "{scenario}"
-    );
-    let messages = measure(&row, "then_messages");
-    assert_eq!(messages.keys().max(), Some(&14_400), "25 commanders, 24 + 24 x 23 messages each");
 }
 
 /// No theorem guarantees agreement here, but most runs without faults reach it.
 /// Seed rows 47, 50.
 #[test]
-fn neighbours_mostly_agree_without_faults_and_the_interval_is_wilsons() {
-    let row = cell(&contested("then=neighbours&t=0").replace("count=5", "count=1"), 200);
-    let agreed = &row["verdicts"]["termination_held"];
-    let of = |key: &str| agreed[key].as_f64().expect("a share");
-    assert!(of("low") < of("share") && of("share") < of("high"), "{agreed}");
-    assert!(of("high") > 0.96 && of("share") > 0.93, "{agreed}");
+fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
+    let runs = decisions("neighbours", 0, "honest");
+    let agreed = runs.iter().filter(|(_, run)| run.verdict["convergence"] == Verdict::Held).count();
+    assert!(10 * agreed > 8 * runs.len(), "{agreed} of {}", runs.len());
+    for graph in ["", "&graph_seed=7", "&graph=regular", "&graph=complete", "&p=0.6"] {
+        let gossip = format!("{CRASH_GOSSIP}&seed=3{graph}");
+        let of_nodes = |text: &str| {
+            let mut all = Scenario::parse(text).expect("a valid scenario").neighbours();
+            all.truncate(25);
+            for list in &mut all {
+                list.retain(|&node| node < 25);
+            }
+            all
+        };
+        let payment = report(&gossip).payments.into_iter().find(|it| !it.decide.is_empty());
+        let decide = payment.expect("a contested payment").decide;
+        for algorithm in ["neighbours", "program"] {
+            assert_eq!(of_nodes(&decide[algorithm]), of_nodes(&gossip), "{gossip}");
+        }
+    }
 }
 
 /// Seed rows 47, 49.
 #[test]
 fn majority_takes_one_round_and_random_agreement_takes_more() {
-    let rounds = |then: &str| {
-        let row = cell(&contested(then), 20);
-        (mean(&histogram(&row["rounds"]["histogram"])), mean(&measure(&row, "then_messages")))
-    };
-    let (one, messages) = rounds("then=majority&t=5");
-    assert!((one - 1.0).abs() < 1e-9);
-    let (tosses, more) = rounds("then=benor&t=3&then_adv=random");
-    assert!(tosses > one && more > messages, "{tosses} rounds, {more} messages");
+    let most = |runs: Vec<(_, Report)>| runs.iter().map(|(_, run)| run.rounds).max();
+    assert_eq!(most(decisions("majority", 5, "same")), Some(1));
+    assert!(most(decisions("ben-or", 3, "random")) > Some(1));
 }
 
-/// Peers reject changed payments only if payments are signed and peers check signatures.
+#[test]
+fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
+    let offers = |text: &str| report(text).payments[0].decide.keys().copied().collect::<Vec<_>>();
+    let all = ["ben-or", "majority", "neighbours", "om", "program"];
+    assert_eq!(offers("alg=gossip&n=5&client=conflicting"), all);
+    assert_eq!(offers("alg=gossip&n=5&gossip=direct"), [""; 0]);
+    assert_eq!(offers("alg=lottery&n=5&client=conflicting"), [""; 0]);
+}
+
+/// Peers reject changed payments only if payments are signed.
 /// Seed row 38.
 #[test]
-fn changed_payments_are_rejected_only_with_checked_signatures() {
+fn changed_payments_are_rejected_only_with_signatures() {
     let tampered = |keys: &str| {
-        let scenario = format!("v=1&alg=gossip&n=25&gossip=push&client=plain&t=7&{keys}");
+        let scenario = format!("v=2&alg=gossip&n=25&gossip=push&payments=5&t=7&{keys}");
         mean(&measure(&cell(&scenario, 20), "tampered_pm"))
     };
-    assert!(tampered("sign=off") > 100.0, "not signed");
-    assert!(tampered("sign=on&validate=off") > 100.0, "signed, but not checked");
-    assert!(tampered("sign=on").abs() < 1e-9, "signed and checked");
+    assert!(tampered("signatures=off") > 100.0, "not signed");
+    assert!(tampered("signatures=on").abs() < 1e-9, "signed and checked");
 }
 
 /// Seed row 35.
 #[test]
-fn a_refused_overdraft_never_happens_and_the_original_one_does() {
-    let overdrafts = |overdraft: &str| {
-        let scenario = format!("v=1&alg=gossip&n=9&overdraft={overdraft}&until=9000000");
+fn only_the_client_of_the_course_overdraws_its_account() {
+    let overdrafts = |network: &str| {
+        let scenario =
+            format!("alg=gossip&n=9&client=conflicting&payments=40&until=9s&network={network}");
         mean(&measure(&cell(&scenario, 50), "overdraft"))
     };
-    assert!(overdrafts("refused").abs() < 1e-9);
-    assert!(overdrafts("original") > 0.0);
+    assert!(overdrafts("ideal").abs() < 1e-9);
+    assert!(overdrafts("p2psimpy") > 0.0);
 }
 
-/// Until the partition ends, payments stay on the side where they were made.
+#[test]
+fn a_run_without_a_time_limit_ends_although_the_client_runs_out_of_money() {
+    let run = report("alg=gossip&n=4&gossip=flood&client=conflicting&payments=120");
+    assert!(run.payments.len() < 120);
+    assert_eq!(run.duration, 119 * 200_000, "its last try");
+}
+
 #[test]
 fn nothing_passes_a_partition() {
-    let text = "v=1&alg=gossip&n=8&gossip=flood&client=plain&topo=complete&ties=1&topo_seed=4\
-                &produce_count=1&part=0.1.2.3&part_from=0&until=2500000&hello=off";
-    let answer = command::call(&["run", text, "--format", "json"], "");
-    let report: Value = serde_json::from_str(&answer.out).expect("a report");
-    assert_eq!(report["measures"]["none_pm"], 500, "{text}: {}", answer.out);
+    let text = "alg=gossip&n=8&gossip=flood&schedule=isolate-0-1-2-3-at-11ms&jitter=0";
+    assert_eq!(report(text).measures["none_pm"], 500, "{text}");
 }
 
 /// The client sends version a to the first half of its links, rounded down, and version b to the
@@ -225,10 +253,10 @@ fn nothing_passes_a_partition() {
 /// Seed row 33.
 #[test]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
-    use bivouac::Run;
-
     for seed in 0..20 {
-        let text = format!("v=1&alg=gossip&n=12&loc=course&produce_count=1&seed={seed}");
+        let text = format!(
+            "v=2&alg=gossip&n=12&network=p2psimpy&client=conflicting&payments=1&seed={seed}"
+        );
         let run = Run::begin(&text).expect("a valid scenario").finish();
         let (rows, messages) = (run.trace().rows(), run.trace().messages());
         let link = ledger::LINK.0;
@@ -288,13 +316,10 @@ fn uniform_gossip_takes_as_many_rounds_as_in_theory() {
     let pull = rounds_in_theory(n, |before| n - before, |before, _| chance(before));
     assert!((push - 12.93).abs() < 0.01, "{push}");
     let rounds = |service: &str| {
-        let scenario = format!(
-            "v=1&alg=gossip&n=128&gossip={service}&client=plain&produce_count=1&produce_fanout=1\
-             &hello=off&topo=complete&until=16000000"
-        );
+        let scenario = format!("alg=gossip&n=128&gossip={service}");
         let row = cell(&scenario, 200);
         assert_eq!(row["verdicts"]["delivery_held"]["count"], 200, "{scenario}: {row}");
-        assert!(row["measures"]["last_heard"]["mean"].as_f64() > Some(500_000.0), "{row}");
+        assert!(row["measures"]["last_heard_ms"]["mean"].as_f64() > Some(500.0), "{row}");
         row["rounds"].clone()
     };
     for (service, theory) in [("uniform_push", push), ("uniform_pull", pull)] {

@@ -10,7 +10,7 @@ use crate::support::program::{self, read, scenario};
 fn printed(text: &str) -> Result<Vec<String>, Value> {
     let run = Run::begin(text).map_err(|errors| json!(errors[0].allowed))?;
     let output = run.finish().report().output.expect("a program");
-    match output.fault {
+    match output.error {
         Some(fault) => Err(json!(fault.error.allowed)),
         None => Ok(output.printed.into_iter().map(|line| line.text).collect()),
     }
@@ -75,21 +75,6 @@ def receive(me, message):
     assert_eq!(printed(&scenario(program, "n=1")), Ok(Vec::new()));
 }
 
-/// The vote about one payment needs 47 MB.
-#[test]
-fn the_votes_after_gossip_share_one_budget() {
-    let run = |payments: u32| {
-        let program = "def start(me):\n x = 'a' * 42000\n print(x, x, x, x, x)";
-        let settings = format!("n=7&t=1&adv=honest&produce_count={payments}&then=program");
-        printed(&scenario(program, &settings).replace("alg=program", "alg=gossip"))
-    };
-    assert_eq!(run(1).map(|lines| lines.len()), Ok(7));
-    assert_eq!(
-        run(6).err().map(|error| error["problem"]["type"].clone()),
-        Some(json!("run_memory"))
-    );
-}
-
 #[test]
 fn the_programs_of_the_library_run_with_fifty_peers() {
     for name in bivouac::describe().library.keys() {
@@ -97,7 +82,11 @@ fn the_programs_of_the_library_run_with_fifty_peers() {
         let t = if *name == "eig" { 0 } else { 3 };
         // A vector of more inputs is too long for a value.
         let n = if *name == "consistency" { 40 } else { 50 };
-        assert_eq!(printed(&format!("alg={name}&n={n}&t={t}&adv=crash")), Ok(Vec::new()), "{name}");
+        assert_eq!(
+            printed(&format!("alg={name}&n={n}&t={t}&strategy=crash")),
+            Ok(Vec::new()),
+            "{name}"
+        );
     }
 }
 
@@ -116,7 +105,10 @@ def start(me):
             advance_commit_index(me)
             print(me.committed)
 ";
-    assert_eq!(printed(&scenario(&(raft + start), "n=5&timeout=1")).expect("no error"), ["1", "3"]);
+    assert_eq!(
+        printed(&scenario(&(raft + start), "n=5&until=0.001ms")).expect("no error"),
+        ["1", "3"]
+    );
 }
 
 #[test]
@@ -134,10 +126,10 @@ fn programs_in_ordinary_python_decide() {
     for file in std::fs::read_dir(program::path("tests/data/program/ordinary")).expect("a folder") {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
-        let settings = format!("n=5&f=1&t=0&inputs=a.a.b.a.b{seed}");
+        let settings = format!("n=5&f=1&t=0&inputs=a,a,b,a,b{seed}");
         let run = Run::begin(&scenario(&text, &settings)).expect(&text);
         let report = run.finish().report();
-        assert!(report.output.expect("a program").fault.is_none(), "{text}");
+        assert!(report.output.expect("a program").error.is_none(), "{text}");
         assert!(
             report.decisions.iter().all(|one| one.is_some() && *one == report.decisions[0]),
             "{text}"
@@ -155,7 +147,7 @@ def start(me): me.numbers = count(); me.send(0, next(me.numbers))
 def receive(me, m): print(next(me.numbers))
 def recover(me): start(me)
 ";
-    let run = printed(&scenario(program, "n=1&do=9000000-crash-0.9500000-restart-0"));
+    let run = printed(&scenario(program, "n=1&schedule=crash-0-at-9s,restart-0-at-9.5s"));
     assert_eq!(run.expect("no error"), ["1", "1"]);
 }
 
@@ -183,7 +175,11 @@ def start(me):
 def receive(me, m): print(m.round, m.phase is Role.A, m.all == ALL and repr(m.all) == repr(ALL))
 def recover(me): print(me.disk == ALL)
 ";
-    let run = |faults| printed(&scenario(program, &format!("n=2&do={faults}"))).expect("no error");
-    assert_eq!(run("9000000-crash-0.9500000-restart-0"), ["Ballot(n=1) True True", "True"]);
-    assert_eq!(run("alter-0-1-1(round=Ballot(n=7),phase=Role.B)"), ["Ballot(n=7) False True"]);
+    let run =
+        |faults| printed(&scenario(program, &format!("n=2&schedule={faults}"))).expect("no error");
+    assert_eq!(run("crash-0-at-9s,restart-0-at-9.5s"), ["Ballot(n=1) True True", "True"]);
+    assert_eq!(
+        run("alter-0-to-1-msg-1(round=Ballot(n=7),phase=Role.B)"),
+        ["Ballot(n=7) False True"]
+    );
 }

@@ -17,7 +17,7 @@ fn report(line: &str, settings: &str) -> Report {
 }
 
 fn printed(report: Report) -> Vec<String> {
-    assert_eq!(report.fault(), None);
+    assert_eq!(report.error(), None);
     report.output.unwrap().printed.into_iter().map(|line| line.text).collect()
 }
 
@@ -28,13 +28,13 @@ fn decisions(report: &Report) -> Vec<&str> {
 #[test]
 fn inputs_reach_the_program_the_report_and_the_link() {
     for (settings, values, names) in [
-        ("inputs=10.-7.5", "[-7, 5, 10]", ["10", "-7", "5"]),
+        ("inputs=10,-7,5", "[-7, 5, 10]", ["10", "-7", "5"]),
         ("inputs=[(1,'x'),'a',2.5]", "[2.5, 'a', (1, 'x')]", ["(1, 'x')", "a", "2.5"]),
         ("inputs=['u',1,'1']", "[1, '1', 'u']", ["'u'", "1", "'1'"]),
-        ("inputs=1.1.1", "[0, 1]", ["1"; 3]),
+        ("inputs=1,1,1", "[0, 1]", ["1"; 3]),
         ("inputs=['b','b','b']", "['a', 'b']", ["b"; 3]),
-        ("domain=['yes','no']&share_pm=0.1", "['yes', 'no']", ["'no'"; 3]),
-        ("domain=9.8&inputs=8.2.1", "[9, 8, 1, 2]", ["8", "2", "1"]),
+        ("values=['yes','no']&shares=0,1", "['yes', 'no']", ["'no'"; 3]),
+        ("values=9,8&inputs=8,2,1", "[9, 8, 1, 2]", ["8", "2", "1"]),
     ] {
         let report = report("print(me.values)\n me.decide(me.input)", &format!("n=3&{settings}"));
         assert_eq!(decisions(&report), names);
@@ -45,15 +45,17 @@ fn inputs_reach_the_program_the_report_and_the_link() {
 
 #[test]
 fn wrong_inputs_and_lies_are_refused() {
-    let many = (0..251).map(|number| number.to_string()).collect::<Vec<_>>().join(".");
-    for wrong in ["1.2.3", "a.1", "A.B", "a.c", "[None,1]", "[[1],2]", "[x,y]", "[1,2],3", &many] {
+    let many = (0..251).map(|number| number.to_string()).collect::<Vec<_>>().join(",");
+    for wrong in ["1,2,3", "a,1", "A,B", "a,c", "[None,1]", "[[1],2]", "[x,y]", "[1,2],3", &many] {
         let n = if wrong == many { 251 } else { 2 };
         let errors = Scenario::parse(&format!("alg=chang-roberts&n={n}&inputs={wrong}"));
         assert_eq!(errors.expect_err(wrong)[0].key, "inputs");
     }
     for (algorithm, value) in [("program", "c"), ("majority", "v9")] {
-        let errors = Scenario::parse(&format!("alg={algorithm}&n=4&bad=3&say=1-1-3-0-{value}"));
-        assert_eq!(errors.expect_err(algorithm)[0].key, "say");
+        let errors = Scenario::parse(&format!(
+            "alg={algorithm}&n=4&faulty=3&schedule=alter-3-to-0-round-1-phase-1-says-{value}"
+        ));
+        assert_eq!(errors.expect_err(algorithm)[0].key, "schedule");
     }
 }
 
@@ -71,7 +73,7 @@ fn equal_values_agree_and_keep_their_types_in_messages() {
     assert_eq!(agreement("[None, None]"), Verdict::Held);
     assert_eq!(agreement("[None, 'a']"), Verdict::Violated);
     assert_eq!(agreement("[2**53 + 1, float(2**53)]"), Verdict::Violated);
-    let sent = report("for one in (1, 1.0, True): me.send(0, one)", "n=2&jitter_pm=0");
+    let sent = report("for one in (1, 1.0, True): me.send(0, one)", "n=2&jitter=0");
     assert_eq!(printed(sent), ["1", "1.0", "True"]);
 }
 
@@ -79,13 +81,13 @@ fn equal_values_agree_and_keep_their_types_in_messages() {
 fn among_letters_another_decision_is_invalid_where_any_value_is_valid() {
     for value in ["'A'", "1", "'c'"] {
         let program = format!("def start(me): me.decide({value})");
-        let mistaken = run(&scenario(&program, "n=2&inputs=a.b&problem=agreement"));
+        let mistaken = run(&scenario(&program, "n=2&inputs=a,b&problem=agreement"));
         assert_eq!(mistaken.report().verdict["validity"], Verdict::Violated);
         assert!(!mistaken.report().violations[0].nodes.is_empty());
-        let meant = run(&scenario(&program, "n=2&inputs=a.a&problem=custom"));
+        let meant = run(&scenario(&program, "n=2&inputs=a,a&problem=custom"));
         assert_eq!(meant.report().verdict.get("validity"), None);
     }
-    let validity = |line| report(line, "n=2&inputs=7.7").verdict["validity"];
+    let validity = |line| report(line, "n=2&inputs=7,7").verdict["validity"];
     assert_eq!(validity("me.decide(7.0)"), Verdict::Held);
     assert_eq!(validity("import enum; me.decide(enum.IntEnum('N', {'A': 7}).A)"), Verdict::Held);
     assert_eq!(validity("me.decide(8)"), Verdict::Violated);
@@ -94,7 +96,7 @@ fn among_letters_another_decision_is_invalid_where_any_value_is_valid() {
 #[test]
 fn values_have_limits_and_visible_names() {
     let many =
-        report("for i in range(300): me.send(0, i)\n me.decide(-1)", "n=2&jitter_pm=0&end=quiet");
+        report("for i in range(300): me.send(0, i)\n me.decide(-1)", "n=2&jitter=0&stop=quiet");
     assert_eq!(decisions(&many), ["-1"; 2]);
     assert_eq!(printed(many), (0..300).map(|number| number.to_string()).collect::<Vec<_>>());
     for (line, problem) in [
@@ -102,7 +104,7 @@ fn values_have_limits_and_visible_names() {
         ("me.decide('x' * 199)", "ValueType"),
         ("me.decide([me.sign(1)])", "ValueType"),
     ] {
-        assert!(format!("{:?}", report(line, "n=2").fault()).contains(problem), "{line}");
+        assert!(format!("{:?}", report(line, "n=2").error()).contains(problem), "{line}");
     }
     assert_eq!(decisions(&report(r"me.decide('x\u202e\n')", "n=2"))[0], r"'x\u202e\n'");
 }
@@ -110,13 +112,13 @@ fn values_have_limits_and_visible_names() {
 #[test]
 fn liars_and_faults_change_values() {
     for (faults, values) in [
-        ("bad=1&adv=flip", &["4"][..]),
-        ("bad=1&say=1-1-1-0-v10", &["10"]),
-        ("do=alter-1-0-1-v9", &["9"]),
-        ("do=alter-1-0-1(value=2.5)", &["2.5"]),
-        ("do=9000-inject-1-2-1-0-u(value=99)", &["3", "99"]),
+        ("faulty=1&strategy=flip", &["4"][..]),
+        ("faulty=1&schedule=alter-1-to-0-round-1-phase-1-says-v10", &["10"]),
+        ("schedule=alter-1-to-0-msg-1-says-v9", &["9"]),
+        ("schedule=alter-1-to-0-msg-1(value=2.5)", &["2.5"]),
+        ("schedule=inject-1-to-0-round-1-phase-2-at-9ms(value=99)", &["3", "99"]),
     ] {
-        let settings = format!("n=2&domain=1.2.3.4.5.6.7.8.9.10&inputs=3.3&{faults}");
+        let settings = format!("n=2&values=1,2,3,4,5,6,7,8,9,10&inputs=3,3&{faults}");
         let report = report("me.send(0, me.input)", &settings);
         assert!(values.iter().all(|&value| report.nodes[0].heard[value] == 1), "{faults}");
         assert_eq!(printed(report), values);
@@ -158,22 +160,29 @@ fn the_value_of_a_message_is_any_data() {
 #[test]
 fn liars_change_the_values_within_data() {
     for (value, faults, lie) in [
-        ("Vote(1, 'a')", "bad=1&adv=flip", "Vote(term=1, choice='b')"),
-        ("('echo', ['b'])", "bad=1&adv=flip", "('echo', ['a'])"),
-        ("[1, 2]", "bad=1&adv=flip", "[1, 2]"),
-        ("{'a', 'b'}", "do=alter-1-0-1-b", "{'b'}"),
-        ("[1, 2]", "do=alter-1-0-1(value=[3])", "[3]"),
-        ("[1, 2]", "do=alter-1-0-1(value='b')", "'b'"),
-        ("'a'", "do=alter-1-0-1(value=(2.5, 'x'))", "(2.5, 'x')"),
+        ("Vote(1, 'a')", "faulty=1&strategy=flip", "Vote(term=1, choice='b')"),
+        ("('echo', ['b'])", "faulty=1&strategy=flip", "('echo', ['a'])"),
+        ("[1, 2]", "faulty=1&strategy=flip", "[1, 2]"),
+        ("{'a', 'b'}", "schedule=alter-1-to-0-msg-1-says-b", "{'b'}"),
+        ("[1, 2]", "schedule=alter-1-to-0-msg-1(value=[3])", "[3]"),
+        ("[1, 2]", "schedule=alter-1-to-0-msg-1(value='b')", "'b'"),
+        ("'a'", "schedule=alter-1-to-0-msg-1(value=(2.5, 'x'))", "(2.5, 'x')"),
     ] {
         assert_eq!(received(value, faults), [lie], "{value} {faults}");
     }
-    assert_eq!(received("[1]", "do=50000-inject-1-2-1-0-u(value={2})"), ["[1]", "{2}"]);
+    assert_eq!(
+        received("[1]", "schedule=inject-1-to-0-round-1-phase-2-at-50ms(value={2})"),
+        ["[1]", "{2}"]
+    );
 }
 
 #[test]
 fn a_run_records_the_lie_within_data() {
-    for faults in ["bad=1&adv=flip", "do=alter-1-0-1-b", "do=alter-1-0-1(value=['b'])"] {
+    for faults in [
+        "faulty=1&strategy=flip",
+        "schedule=alter-1-to-0-msg-1-says-b",
+        "schedule=alter-1-to-0-msg-1(value=['b'])",
+    ] {
         let report = report("if me.id == 1: me.send(0, ['a'])", &format!("n=2&{faults}"));
         assert_eq!(report.output.unwrap().fields, [r#"{"value":["b"]}"#], "{faults}");
     }
@@ -188,7 +197,7 @@ def start(me): me.broadcast({{'term': 1}})
 def receive(me, message): assert {claim}
 def end_round(me, round): me.decide(me.input)"
         );
-        let text = format!("alg=program&inputs=a.a.a&py={}", escape(&program));
+        let text = format!("alg=program&inputs=a,a,a&py={}", escape(&program));
         Checker::new(&text).unwrap().search(0..200).is_some()
     };
     assert!(breaks("message.value.get('term', 1) == 1"));
@@ -221,16 +230,16 @@ fn the_library_runs_with_numbers_as_with_letters() {
     // The two generals have values of their own.
     for name in bivouac::describe().library.keys().filter(|name| **name != "two-generals") {
         let digest = |inputs| {
-            run(&format!("alg={name}&n=6&bad=0&rounds=20&inputs={inputs}")).report().digest
+            run(&format!("alg={name}&n=6&faulty=0&rounds=20&inputs={inputs}")).report().digest
         };
-        assert_eq!(digest("0.1.0.0.1.1"), digest("a.b.a.a.b.b"), "{name}");
+        assert_eq!(digest("0,1,0,0,1,1"), digest("a,b,a,a,b,b"), "{name}");
     }
 }
 
 /// Chang and Roberts count n(n + 1)/2 messages for descending identifiers. Here n more announce it.
 #[test]
 fn a_ring_elects_the_greatest_number() {
-    let worst = run("alg=chang-roberts&n=12&inputs=12.11.10.9.8.7.6.5.4.3.2.1").report();
+    let worst = run("alg=chang-roberts&n=12&inputs=12,11,10,9,8,7,6,5,4,3,2,1").report();
     assert_eq!((decisions(&worst), worst.messages.sent), (vec!["12"; 12], 78 + 12));
     assert_eq!(decisions(&run("alg=chang-roberts&n=100").report()), ["100"; 100]);
 }
@@ -238,10 +247,11 @@ fn a_ring_elects_the_greatest_number() {
 #[test]
 fn algorithms_of_the_library_settle_a_double_spend() {
     for name in ["floodset", "phase-king"] {
-        let text = format!("alg=gossip&n=7&t=1&produce_count=3&then_adv=silent&then={name}");
-        let report = run(&text).report();
-        assert_eq!(report.fault(), None, "{name}");
-        assert_eq!(report.measures["settled"], report.measures["decided_about"], "{name}");
-        assert!(Scenario::parse(&format!("{text}&py=pass")).unwrap().text().contains("=program"));
+        let gossip = run("alg=gossip&n=7&t=1&strategy=honest&client=conflicting").report();
+        let text = gossip.payments[0].decide["program"].replace("=program", &format!("={name}"));
+        let report = run(&format!("{text}&strategy=silent")).report();
+        assert_eq!(report.error(), None, "{name}");
+        let verdicts = ["agreement", "termination"].map(|name| report.verdict[name]);
+        assert_eq!(verdicts, [Verdict::Held; 2], "{name}");
     }
 }

@@ -24,11 +24,12 @@ const CRASHES: [&str; 2] = ["crash", "silent"];
 
 /// The scenario with a seed, and with another fault of the same kind for each seed.
 fn with_faults(text: &str, seed: u32) -> String {
-    let strategy = &Scenario::parse(text).expect("a scenario").values_by_key()["adv"];
+    let strategy = &Scenario::parse(text).expect("a scenario").values_by_key()["strategy"];
     let faults: &[&str] = if strategy == "crash" { &CRASHES } else { &LIES };
     let fault = faults[seed as usize % faults.len()];
-    let kept = text.split('&').filter(|it| !it.starts_with("adv=") && !it.starts_with("seed="));
-    format!("{}&adv={fault}&seed={seed}", kept.collect::<Vec<_>>().join("&"))
+    let kept =
+        text.split('&').filter(|it| !it.starts_with("strategy=") && !it.starts_with("seed="));
+    format!("{}&strategy={fault}&seed={seed}", kept.collect::<Vec<_>>().join("&"))
 }
 
 /// The scenarios of an algorithm of the library: the text of each, and its entry in the file.
@@ -36,7 +37,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
     let file = read(&format!("www/programs/{name}/algorithm.json"));
     let json: Value = serde_json::from_str(&file).expect("JSON");
     let text =
-        |entry: &Value| format!("v=1&alg={name}&{}", entry["settings"].as_str().expect("settings"));
+        |entry: &Value| format!("v=2&alg={name}&{}", entry["settings"].as_str().expect("settings"));
     let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
     let valid = |(key, entry): (&String, &Value)| {
         if let Err(errors) = Scenario::parse(&text(entry)) {
@@ -81,13 +82,13 @@ fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
             let named = report(&format!("{text}&py={program}"));
             assert_eq!(named.scenario, report(text).scenario);
             let edited = Scenario::parse(&format!("{text}&py={program}%23")).unwrap().text();
-            assert!(edited.starts_with("v=1&alg=program&"), "{edited}");
+            assert!(edited.starts_with("v=2&alg=program&"), "{edited}");
             let own = report(&edited);
             assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
         }
     }
-    let edited = Scenario::parse("alg=raft&n=3&adv=random&py=pass").unwrap();
-    assert_eq!(edited.text(), "v=1&alg=program&n=3&timeout=4000000&requests=off&end=quiet&py=pass");
+    let edited = Scenario::parse("alg=raft&n=3&strategy=random&py=pass").unwrap();
+    assert_eq!(edited.text(), "v=2&alg=program&n=3&until=4s&stop=quiet&requests=off&py=pass");
 }
 
 #[test]
@@ -117,10 +118,13 @@ fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
     for (traitor, input) in [(0, "a"), (0, "b"), (1, "a"), (1, "b"), (2, "a"), (2, "b")] {
         let others: Vec<u32> = (0..3).filter(|&node| node != traitor).collect();
         for table in 0..9 {
-            let lie = |to, says| format!("1-1-{traitor}-{to}-{}", ["a", "b", "x"][says]);
-            let lies = [lie(others[0], table % 3), lie(others[1], table / 3)].join(".");
+            let lie = |to, says: usize| match ["a", "b"].get(says) {
+                Some(value) => format!("alter-{traitor}-to-{to}-round-1-phase-1-says-{value}"),
+                None => format!("drop-{traitor}-to-{to}-round-1-phase-1"),
+            };
+            let lies = [lie(others[0], table % 3), lie(others[1], table / 3)].join(",");
             let settings = format!(
-                "n=3&bad={traitor}&inputs={input}.a.b&problem=broadcast&adv=scripted&say={lies}"
+                "n=3&faulty={traitor}&inputs={input},a,b&problem=broadcast&strategy=honest&schedule={lies}"
             );
             let verdict = report(&scenario(&program, &settings)).verdict;
             assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
@@ -146,19 +150,19 @@ def receive(me, message):
     let printed = |signs_more: &str, settings: &str| -> Vec<String> {
         let program = program.replace("SIGNS_MORE", signs_more);
         let output = report(&scenario(&program, settings)).output.expect("a program");
-        assert_eq!(output.fault, None, "{settings}");
+        assert_eq!(output.error, None, "{settings}");
         output.printed.into_iter().map(|line| line.text).collect()
     };
     assert_eq!(printed("pass", "n=3"), ["1 a [0]", "2 a [0, 1]"]);
     // Node 2 rejects what node 0 has not signed.
-    let lie_of_1 = "n=3&adv=scripted&say=1-1-1-2-b";
-    assert_eq!(printed("pass", &format!("{lie_of_1}&bad=1")), ["1 a [0]"]);
+    let lie_of_1 = "n=3&strategy=honest&schedule=alter-1-to-2-round-1-phase-1-says-b";
+    assert_eq!(printed("pass", &format!("{lie_of_1}&faulty=1")), ["1 a [0]"]);
     // If node 0 has signed both values, node 1 can choose one. Two liars sign for each other.
-    let two_values = printed("me.sign('b')", &format!("{lie_of_1}&bad=1"));
+    let two_values = printed("me.sign('b')", &format!("{lie_of_1}&faulty=1"));
     assert_eq!(two_values, ["1 a [0]", "2 b [0, 1]"]);
-    assert_eq!(printed("pass", &format!("{lie_of_1}&bad=0.1")), ["1 a [0]", "2 b [0, 1]"]);
+    assert_eq!(printed("pass", &format!("{lie_of_1}&faulty=0,1")), ["1 a [0]", "2 b [0, 1]"]);
     // A liar can sign another value itself.
-    let lie_of_0 = "n=3&adv=scripted&bad=0&say=1-1-0-1-b";
+    let lie_of_0 = "n=3&strategy=honest&faulty=0&schedule=alter-0-to-1-round-1-phase-1-says-b";
     assert_eq!(printed("pass", lie_of_0), ["1 b [0]", "2 b [0, 1]"]);
 }
 
@@ -179,7 +183,7 @@ fn errors_of_programs_name_their_line() {
     assert_eq!((errors[0].code, &*errors[0].key), ("E_PROGRAM", "py"));
     // The first program runs instead, as the default replaces every wrong value.
     let valid = preview(&wrong, Source::File).valid.expect("a scenario");
-    assert_eq!(valid.scenario, "v=1&alg=program&n=4");
+    assert_eq!(valid.scenario, "v=2&alg=program&n=4");
     for (lines, wanted) in [
         ("me.votes.append(1)", "NoNodeAttribute"),
         ("me.shout()", "NoNodeAttribute"),
@@ -191,7 +195,7 @@ fn errors_of_programs_name_their_line() {
         ("x = me.sign('a'); x.value = 'b'; me.broadcast(x)", "NotSigned"),
         ("while True: pass", "TooManySteps"),
     ] {
-        let fault = of_start(lines, "n=4").output.expect("a program").fault.expect(lines);
+        let fault = of_start(lines, "n=4").output.expect("a program").error.expect(lines);
         let allowed = format!("{:?}", fault.error.allowed);
         assert!(allowed.contains(wanted) && allowed.contains("line: 2"), "{lines}: {allowed}");
     }
@@ -216,9 +220,9 @@ def wake(me, name):
     else:
         me.decide('a')
 ";
-    let report = report(&scenario(program, "n=3&jitter_pm=0"));
+    let report = report(&scenario(program, "n=3&jitter=0"));
     let output = report.output.expect("a program");
-    assert_eq!(output.fault, None);
+    assert_eq!(output.error, None);
     let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
     assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
     assert!(texts.contains(&"tick 15.0 3"), "{texts:?}");
@@ -227,7 +231,7 @@ def wake(me, name):
 
 #[test]
 fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
-    let run = Run::begin("v=1&alg=program&n=4&inputs=a.a.b.b").expect("the first program").finish();
+    let run = Run::begin("v=2&alg=program&n=4&inputs=a,a,b,b").expect("the first program").finish();
     let call = last_call(run.scenario(), 0, Some(2)).expect("a call");
     assert_eq!((call.node, call.t), (2, 0));
     let end = last_call(run.scenario(), u64::MAX, Some(2)).expect("a call");
@@ -253,8 +257,8 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
         let first = first.expect("a leader");
         let (leader, follower) = (messages.from[first], messages.to[first]);
         let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
-        let cuts = format!("{}-partition-{leader}-{follower}", messages.queued.at(first));
-        let settings = format!("{text}&do={cuts}");
+        let cuts = format!("isolate-{leader}-{follower}-at-{}us", messages.queued.at(first));
+        let settings = format!("{text}&schedule={cuts}");
         let parted = Scenario::parse(&settings).expect("a scenario");
         for id in 0..5 {
             let variables = last_call(&parted, u64::MAX, Some(id)).expect("a call").variables;
@@ -267,18 +271,24 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
 /// Lamport: a proposer gets its own value chosen, unless a majority has accepted another one.
 #[test]
 fn in_paxos_the_scenario_chooses_who_proposes_what() {
-    let chosen = |requests| report(&format!("alg=paxos&n=5&do={requests}")).decisions;
-    assert_eq!(chosen("1-request-3('x')"), vec![Some("'x'".into()); 5]);
-    assert_eq!(chosen("1-request-1('x').2-request-3('y')"), vec![Some("'y'".into()); 5]);
-    assert_eq!(chosen("1-request-1('x').30000-request-3('y')"), vec![Some("'x'".into()); 5]);
+    let chosen = |requests| report(&format!("alg=paxos&n=5&schedule={requests}")).decisions;
+    assert_eq!(chosen("request-3-at-0.001ms('x')"), vec![Some("'x'".into()); 5]);
+    assert_eq!(
+        chosen("request-1-at-0.001ms('x'),request-3-at-0.002ms('y')"),
+        vec![Some("'y'".into()); 5]
+    );
+    assert_eq!(
+        chosen("request-1-at-0.001ms('x'),request-3-at-30ms('y')"),
+        vec![Some("'x'".into()); 5]
+    );
 }
 
 /// The timers of Raft never stop. A mere limit of time leaves termination open.
 #[test]
 fn raft_without_a_majority_ends_at_its_time_limit_or_at_its_deadline() {
     for (more, termination) in [("", Verdict::Open), ("&deadline=4s", Verdict::Violated)] {
-        let report = report(&format!("alg=raft&n=5&t=3&adv=silent&requests=on{more}"));
-        assert_eq!((report.fault(), report.verdict["termination"]), (None, termination), "{more}");
+        let report = report(&format!("alg=raft&n=5&t=3&strategy=silent&requests=on{more}"));
+        assert_eq!((report.error(), report.verdict["termination"]), (None, termination), "{more}");
     }
 }
 
@@ -295,7 +305,7 @@ fn one_of_two_generals_attacks_alone_if_the_last_message_is_lost_however_many_th
             if lost == messages {
                 expected[from as usize] = Some("a".into());
             }
-            let text = format!("{text}&do=drop-{from}-{to}-{}", lost.div_ceil(2));
+            let text = format!("{text}&schedule=drop-{from}-to-{to}-msg-{}", lost.div_ceil(2));
             assert_eq!(report(&text).decisions, expected, "{text}");
         }
     }
@@ -304,88 +314,71 @@ fn one_of_two_generals_attacks_alone_if_the_last_message_is_lost_however_many_th
 /// Pease, Shostak and Lamport 1980. Node 3 says b to node 1 and a to the others, so a counts.
 #[test]
 fn interactive_consistency_gives_all_honest_nodes_one_vector_with_their_inputs() {
-    let lies = "say=1-1-3-0-a.1-1-3-1-b.1-1-3-2-a.2-1-3-0-a.2-1-3-1-c";
-    let report = report(&format!("alg=consistency&n=4&bad=3&values=3&inputs=a.b.c.c&{lies}"));
+    let lies = "schedule=alter-3-to-0-round-1-phase-1-says-a,alter-3-to-1-round-1-phase-1-says-b,alter-3-to-2-round-1-phase-1-says-a,alter-3-to-0-round-2-phase-1-says-a,alter-3-to-1-round-2-phase-1-says-c";
+    let report = report(&format!("alg=consistency&n=4&faulty=3&values=3&inputs=a,b,c,c&{lies}"));
     assert_eq!(report.decisions[..3], vec![Some("('a', 'b', 'c', 'a')".into()); 3]);
 }
 
 /// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.
 #[test]
 fn pbft_replaces_a_faulty_primary() {
-    for (n, bad) in [(4, "0"), (7, "0.1")] {
+    for (n, faulty) in [(4, "0"), (7, "0,1")] {
         for seed in 1..=long::cases(300) {
-            let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate");
+            let settings = format!("alg=pbft&n={n}&faulty={faulty}&strategy=equivocate");
             let settings = with_faults(&settings, seed);
             let Report { verdict, output, .. } = report(&settings);
-            assert_eq!(output.expect("a program").fault, None, "{settings}");
+            assert_eq!(output.expect("a program").error, None, "{settings}");
             assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
         }
     }
 }
 
-/// A client spends twice, and then a program decides.
-fn after_gossip(program: &str, settings: &str) -> String {
-    let gossip = "alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course&until=3000000";
-    scenario(program, settings).replace("alg=program", &format!("{gossip}&then=program"))
-}
-
+/// A client spends twice, and then a program decides between the two versions.
 /// Seed row 52.
 #[test]
 fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
+    let gossip = "alg=gossip&n=7&t=1&strategy=honest&graph=complete&client=conflicting&payments=2";
+    let payments = (0..100).flat_map(|seed| report(&format!("{gossip}&seed={seed}")).payments);
+    let decisions: Vec<String> =
+        payments.filter_map(|mut it| it.decide.remove("program")).collect();
+    assert!(decisions.len() > 100);
     let failures = |file: &str| {
-        let program = read(file);
-        let text = |seed| after_gossip(&program, &format!("then_adv=equivocate&seed={seed}"));
-        let fails = |seed: &u32| report(&text(*seed)).verdict["agreement"] != Verdict::Held;
-        (0..100).filter(fails).collect::<Vec<_>>()
+        let more = format!("&strategy=equivocate&py={}", bivouac::scenario::escape(&read(file)));
+        let verdicts = decisions.iter().map(|text| report(&format!("{text}{more}")).verdict);
+        verdicts.filter(|verdict| verdict["agreement"] != Verdict::Held).count()
     };
-    assert_eq!(failures("www/programs/phase-king/program.py"), [0_u32; 0]);
-    assert!(!failures("crate/protocols/src/program/first.py").is_empty());
-}
-
-#[test]
-fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
-    let program = "def start(me):\n    print(me.payment, me.input, me.f, me.now)\n";
-    let run = Run::begin(&after_gossip(program, "then_f=2")).expect("valid").finish();
-    let Report { instances, output, .. } = run.report();
-    let printed = output.expect("a program").printed;
-    assert_eq!((instances.len(), printed.len()), (2, 14));
-    let held = instances[1].inputs[6].expect("a version");
-    assert_eq!(printed[13].text, format!("{} {held} 2 0.0", instances[1].id));
-    assert_eq!(last_call(run.scenario(), 2_999_999, None), None);
-    assert!(last_call(run.scenario(), 3_000_000, Some(3)).expect("a call").lines.contains(&2));
-
-    let wrong = report(&after_gossip("def start(me):\n    me.decide(7)\n", "seed=1"));
-    assert_eq!(wrong.output.and_then(|output| output.fault).map(|it| it.t), Some(3_000_000));
+    assert_eq!(failures("www/programs/phase-king/program.py"), 0);
+    assert_ne!(failures("crate/protocols/src/program/first.py"), 0);
 }
 
 #[test]
 fn an_observer_ends_a_run_whose_peers_hold_one_value() {
     let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
-    let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
+    let agreed = report(&scenario(program, "n=3&inputs=b,a,a&stop=agreed"));
     assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
-    let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
+    let cut_short = report(&scenario(program, "n=3&inputs=b,a,a&stop=agreed&rounds=2"));
     assert_eq!(cut_short.verdict["termination"], Verdict::Violated);
 }
 
 #[test]
 fn at_a_time_out_peers_decide_by_what_has_arrived() {
-    let text = "v=1&alg=program&n=3&inputs=b.a.a";
+    let text = "v=2&alg=program&n=3&inputs=b,a,a";
     assert_eq!(report(text).decisions[0], Some("a".into()));
-    assert_eq!(report(&format!("{text}&timeout=5")).decisions[0], Some("b".into()));
+    assert_eq!(report(&format!("{text}&until=0.005ms")).decisions[0], Some("b".into()));
 }
 
 #[test]
 fn settings_of_programs_are_refused_where_they_have_no_effect() {
     for (settings, key) in [
-        ("alg=gossip&then=majority&py=pass", "py"),
+        ("alg=gossip&py=pass", "py"),
         ("alg=program&messengers=own", "messengers"),
-        ("alg=program&problem=generals&end=agreed", "end"),
+        ("alg=program&problem=generals&stop=agreed", "stop"),
     ] {
-        assert_eq!(preview(&format!("v=1&n=4&{settings}"), Source::Link).errors[0].key, key);
+        assert_eq!(preview(&format!("v=2&n=4&{settings}"), Source::Link).errors[0].key, key);
     }
 }
 
 #[test]
 fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
-    assert!(report("v=1&alg=program&n=4&bad=3").decisions[3].is_some());
+    assert!(report("v=2&alg=program&n=4&faulty=3").decisions[3].is_some());
 }

@@ -33,7 +33,13 @@ fn what_is_heard_and_decided_does_not_depend_on_the_schedule() {
     for seed in 0..300 {
         let text = random_scenario(&mut Pick::new(seed));
         let plain = report(&text);
-        for other in ["&messengers=each", "&delay=77", "&jitter_pm=900", "&jitter_pm=0&delay=3"] {
+        for other in [
+            "&messengers=each",
+            "&delay=77us",
+            "&jitter=0.9",
+            "&network=p2psimpy",
+            "&jitter=0&delay=0.003ms",
+        ] {
             let moved = report(&format!("{text}{other}"));
             assert_eq!(plain.decisions, moved.decisions, "{text}{other}");
             assert_eq!(plain.messages.sent, moved.messages.sent, "{text}{other}");
@@ -53,8 +59,8 @@ fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
         let mut pick = Pick::new(seed);
         let m = pick.between(0, 2);
         let n = pick.between(3 * m + 1, if m == 2 { 8 } else { 7 });
-        let bad = pick.ids(n, m);
-        let text = random_script(&mut pick, n, m, &bad);
+        let faulty = pick.ids(n, m);
+        let text = random_script(&mut pick, n, m, &faulty);
         let answer = generals(&text).recursive;
         // A commander alone has no lieutenants who could agree.
         let agreement = if n == 1 { Verdict::Vacuous } else { Verdict::Held };
@@ -91,9 +97,10 @@ fn up_to_seven_generals_tolerate_every_table_of_one_traitor() {
 fn the_notebooks_tie_rule_lets_a_commander_split_five_generals_in_six_tables() {
     let split = |bits: u32| {
         let says = |to: u32| if bits >> (to - 1) & 1 == 1 { 'a' } else { 'r' };
-        let lies: Vec<String> = (1..5).map(|to| format!("0-{to}-{}", says(to))).collect();
-        let say = lies.join(".");
-        let text = format!("alg=om&n=5&m=1&bad=0&adv=scripted&tie=first&say={say}");
+        let lies: Vec<String> =
+            (1..5).map(|to| format!("alter-0-to-{to}-round-1-says-{}", says(to))).collect();
+        let say = lies.join(",");
+        let text = format!("alg=om&n=5&m=1&faulty=0&strategy=honest&tie=first&schedule={say}");
         generals(&text).flat.agreement == Verdict::Violated
     };
     assert_eq!((0..16).filter(|&bits| split(bits)).count(), 6);
@@ -105,7 +112,7 @@ fn random_lies_break_half_the_runs_at_six_generals_and_none_at_seven() {
     let runs = 600;
     let count = |n: u32| {
         let reports = (0..runs).map(|seed| {
-            generals(&format!("alg=om&n={n}&m=2&t=2&adv=random&seed={seed}")).recursive
+            generals(&format!("alg=om&n={n}&m=2&t=2&strategy=equivocate&seed={seed}")).recursive
         });
         reports.fold((0, 0), |(one, two), answer| {
             let agreement = u32::from(answer.agreement == Verdict::Violated);
@@ -126,11 +133,14 @@ fn the_closed_form_equals_the_run() {
         let mut pick = Pick::new(seed);
         let n = pick.between(1, 8);
         let m = pick.between(0, n.saturating_sub(2).min(4));
-        let bad = pick.between(0, n);
-        let bad = pick.ids(n, bad);
-        let adv = pick.one_of(&["honest", "retreat", "attack"]);
-        let (order, tie) = (pick.one_of(&["a", "r"]), pick.one_of(&["retreat", "first"]));
-        let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}&tie={tie}");
+        let faulty = pick.between(0, n);
+        let faulty = pick.ids(n, faulty);
+        let strategy = pick.one_of(&["honest", "retreat", "attack"]);
+        let (order, tie) =
+            (pick.one_of(&["attack", "retreat"]), pick.one_of(&["retreat", "first"]));
+        let text = format!(
+            "alg=om&n={n}&m={m}&faulty={faulty}&strategy={strategy}&order={order}&tie={tie}"
+        );
         let forecast = preview(&text, Source::File).valid.and_then(|valid| valid.forecast);
         let forecast = forecast.unwrap_or_else(|| panic!("no forecast: {text}"));
         let report = report(&text);
@@ -176,7 +186,7 @@ fn a_run_in_slices_equals_an_uninterrupted_one() {
 fn every_trace_is_consistent() {
     for seed in 0..300 {
         let mut pick = Pick::new(seed);
-        let fault = pick.one_of(&["", "&loss_pm=150", "&timeout=20000", "&timeout=1"]);
+        let fault = pick.one_of(&["", "&loss=0.15", "&until=20ms", "&until=1us", "&churn=0.5"]);
         let text = random_scenario(&mut pick) + fault;
         let run = finish(&text);
         let (rows, messages) = (run.trace().rows(), run.trace().messages());
@@ -201,8 +211,8 @@ fn every_trace_is_consistent() {
 #[test]
 fn a_second_traitor_does_not_change_the_lies_of_the_first() {
     for seed in 0..40 {
-        let messages_of_five = |bad: &str| {
-            let text = format!("alg=om&n=6&m=1&bad={bad}&adv=random&seed={seed}");
+        let messages_of_five = |faulty: &str| {
+            let text = format!("alg=om&n=6&m=1&faulty={faulty}&strategy=equivocate&seed={seed}");
             let run = finish(&text);
             let messages = run.trace().messages();
             let of_five = (0..messages.from.len()).filter(|&i| messages.from[i] == 5);
@@ -215,37 +225,23 @@ fn a_second_traitor_does_not_change_the_lies_of_the_first() {
             all.sort();
             all
         };
-        assert_eq!(messages_of_five("5"), messages_of_five("3.5"), "seed {seed}");
+        assert_eq!(messages_of_five("5"), messages_of_five("3,5"), "seed {seed}");
     }
 }
 
 /// Without an order, the lieutenants retreat, by both rules.
 #[test]
 fn with_a_silent_commander_everybody_retreats() {
-    let report = report("alg=om&n=5&m=1&bad=0&adv=silent");
+    let report = report("alg=om&n=5&m=1&faulty=0&strategy=silent");
     let said = report.generals.as_ref().expect("generals");
     assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
     assert_eq!(report.messages.sent, 12, "they relay the default to each other");
     assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));
 }
 
-/// Clients send messages but do not vote. If all peers change at once, the result of the vote is
-/// the same with and without clients.
-/// Seed row 55.
-#[test]
-fn clients_do_not_change_the_vote() {
-    for seed in 0..30 {
-        let text = format!("alg=neighbours&n=12&values=3&update=sync&t=2&seed={seed}");
-        let (alone, visited) = (report(&text), report(&format!("{text}&clients=4")));
-        assert_eq!(alone.decisions, visited.decisions[..12], "{text}");
-        assert_eq!(alone.rounds, visited.rounds, "{text}");
-        assert!(visited.messages.sent > alone.messages.sent, "{text}");
-    }
-}
-
 #[test]
 fn a_peer_without_neighbours_keeps_its_value() {
-    let run = finish("alg=neighbours&n=4&topo=edges&edges=0-1.1-2.0-2&inputs=a.a.a.b&rounds=9");
+    let run = finish("alg=neighbours&n=4&edges=0-1,1-2,0-2&inputs=a,a,a,b&rounds=9");
     let report = run.report();
     assert_eq!(report.measures[&"stuck_period"], 1, "nothing moves any more");
     assert_eq!(report.nodes[3].heard.values().sum::<u32>(), 0);
@@ -257,7 +253,7 @@ fn a_peer_without_neighbours_keeps_its_value() {
 /// Two peers that swap their values in every round repeat with period 2.
 #[test]
 fn two_peers_that_swap_values_repeat_with_period_two() {
-    let text = "alg=neighbours&n=2&topo=ring&inputs=a.b&update=sync";
+    let text = "alg=neighbours&n=2&graph=ring&inputs=a,b&update=sync";
     let report = report(text);
     let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
     assert_eq!(measures, [2, 0]);
@@ -268,10 +264,10 @@ fn two_peers_that_swap_values_repeat_with_period_two() {
 #[test]
 fn a_run_that_keeps_only_sums_comes_to_the_same() {
     for text in [
-        "alg=benor&n=7&t=1&adv=flip&seed=3",
-        "alg=benor&n=9&t=2&mode=seed&adv=cell&miss=2",
-        "alg=majority&n=9&t=2&values=4&adv=equivocate&loss_pm=100",
-        "alg=neighbours&n=20&t=3&values=3&stop=local",
+        "alg=ben-or&n=7&t=1&strategy=flip&seed=3",
+        "alg=ben-or&n=9&t=2&variant=course&strategy=course&miss=2",
+        "alg=majority&n=9&t=2&values=4&strategy=equivocate&loss=0.1",
+        "alg=neighbours&n=20&graph=random&t=3&values=3&stop=decided",
     ] {
         let scenario = Scenario::parse(text).expect("a valid text");
         let mut sums = Run::of(scenario, Record::Sums).expect("a run");
@@ -286,7 +282,7 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
 /// Its report does not claim that it repeats or that it had all its rounds.
 #[test]
 fn a_vote_out_of_messages_leaves_convergence_open() {
-    let text = "alg=neighbours&n=5000&topo=ring&update=sync&tie=random&rounds=1000";
+    let text = "alg=neighbours&n=5000&graph=ring&update=sync&tie=random&rounds=1000";
     let scenario = Scenario::parse(text).expect("a valid text");
     let mut run = Run::of(scenario, Record::Sums).expect("a run");
     while !run.advance(u32::MAX).done {}
@@ -299,8 +295,8 @@ fn a_vote_out_of_messages_leaves_convergence_open() {
 /// With `tie=own`, a peer keeps its value in every tie, also between other values.
 #[test]
 fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
-    let text = "alg=neighbours&n=3&t=0&values=3&topo=edges&edges=0-1.0-2&update=sync&tie=own\
-                &inputs=a.b.c";
+    let text = "alg=neighbours&n=3&t=0&values=3&edges=0-1,0-2&update=sync&tie=own\
+                &inputs=a,b,c";
     let holds = |text: &str| {
         let run = finish(text);
         let rows = run.trace().rows();
@@ -314,10 +310,10 @@ fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
 /// These votes repeat from round 0 or 1 on.
 #[test]
 fn a_vote_can_repeat_from_the_start() {
-    let still = "alg=neighbours&n=6&t=0&topo=ring&update=sync&tie=own&inputs=a.a.a.b.b.b";
+    let still = "alg=neighbours&n=6&t=0&graph=ring&update=sync&tie=own&inputs=a,a,a,b,b,b";
     let measures = report(still).measures;
     assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 0));
-    let later = "alg=neighbours&n=7&t=0&topo=ring&update=sync&tie=own&inputs=a.b.a.a.b.b.b";
+    let later = "alg=neighbours&n=7&t=0&graph=ring&update=sync&tie=own&inputs=a,b,a,a,b,b,b";
     let measures = report(later).measures;
     assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 1));
 }

@@ -23,19 +23,25 @@ fn survives_writing(text: &str) -> bool {
     let first = Scenario::read(text, Source::File);
     let Some(scenario) = first.scenario else { return false };
     let canonical = scenario.text();
-    let rest = canonical.strip_prefix("v=1&").expect("a version");
-    let signed = format!("v=1&c={}&{rest}", checksum(rest));
+    let rest = canonical.strip_prefix("v=2&").expect("a version");
+    let signed = format!("v=2&c={}&{rest}", checksum(rest));
     for written in [&canonical, &signed] {
         let again = Scenario::read(written, Source::File);
         assert!(again.errors.is_empty(), "{text}\n{written}\n{:?}", again.errors);
-        let cut = again.notices.iter().any(|notice| !matches!(notice, Notice::Unknown { .. }));
+        let cut = again
+            .notices
+            .iter()
+            .any(|notice| !matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. }));
         assert!(!cut, "{text}\n{written}\n{:?}", again.notices);
         let same = again.scenario.expect("a scenario");
         assert_eq!(same.text(), canonical, "{text}");
         assert!(written == &signed || meaning(&same) == meaning(&scenario), "{text}\n{written}");
     }
     let last = canonical.bytes().last().expect("a character");
-    assert!(last.is_ascii_alphanumeric() || last == b'=', "chat tools would cut {canonical}");
+    assert!(
+        last.is_ascii_alphanumeric() || b"=)".contains(&last),
+        "chat tools would cut {canonical}"
+    );
     first.errors.is_empty()
 }
 

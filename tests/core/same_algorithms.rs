@@ -33,8 +33,8 @@ fn check_digests(name: &str, found: &[String]) {
 /// A run of a scenario to its end.
 fn run(text: &str) -> Run {
     let run = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
-    let fault = run.report().output.and_then(|output| output.fault);
-    assert_eq!(fault, None, "{text}");
+    let error = run.report().output.and_then(|output| output.error);
+    assert_eq!(error, None, "{text}");
     run
 }
 
@@ -54,9 +54,10 @@ fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     for seed in 0..long::cases(1_000) {
         let (n, t) = (4 + seed % 9, seed % 3);
         let strategy = strategies[seed as usize % strategies.len()];
-        let settings = format!("n={n}&t={t}&pick=random&adv={strategy}&rounds=40&seed={seed}");
-        let own = format!("{settings}&end=quiet");
-        digests.push(same_digest(&program, &own, &format!("v=1&alg=benor&{settings}")));
+        let settings =
+            format!("n={n}&t={t}&faulty=random&strategy={strategy}&rounds=40&seed={seed}");
+        let own = format!("{settings}&stop=quiet");
+        digests.push(same_digest(&program, &own, &format!("v=2&alg=ben-or&{settings}")));
     }
     check_digests("ben-or", &digests);
 }
@@ -68,24 +69,33 @@ fn generals(seed: u32, with_silence: bool) -> (String, String) {
     let mut draws = Draws::new(seed.into(), Purpose::LIE, &[]);
     let mut below = |limit: usize| (draws.next_u64() >> 40) as usize % limit;
     let (n, order) = (3 + below(7), below(2));
-    let bad = BTreeSet::from([below(n), below(n)]);
+    let faulty = BTreeSet::from([below(n), below(n)]);
     let (mut lies, mut reports) = (Vec::new(), Vec::new());
-    for &from in &bad {
-        let (round, path) = if from == 0 { (1, "0".into()) } else { (2, format!("0-{from}")) };
+    for &from in &faulty {
+        let round = if from == 0 { 1 } else { 2 };
         for to in (1..n).filter(|&to| to != from) {
             let lie = below(if with_silence { 3 } else { 2 });
-            lies.push(format!("{round}-1-{from}-{to}-{}", ["a", "b", "x"][lie]));
-            reports.push(format!("{path}-{to}-{}", ["r", "a", "x"][lie]));
+            let entry = |phase, values: [&str; 2]| match values.get(lie) {
+                Some(value) => format!("alter-{from}-to-{to}-round-{round}{phase}-says-{value}"),
+                None => format!("drop-{from}-to-{to}-round-{round}{phase}"),
+            };
+            lies.push(entry("-phase-1", ["a", "b"]));
+            reports.push(entry("", ["r", "a"]));
         }
     }
-    let bad = bad.iter().map(ToString::to_string).collect::<Vec<_>>().join(".");
+    let faulty = faulty.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
     let (messengers, delay) = (["own", "each"][below(2)], 1 + below(50_000));
-    let both =
-        format!("n={n}&bad={bad}&adv=scripted&messengers={messengers}&delay={delay}&jitter_pm=0");
-    let inputs = vec![["a", "b"][order]; n].join(".");
+    let both = format!(
+        "n={n}&faulty={faulty}&strategy=honest&messengers={messengers}&delay={delay}us&jitter=0"
+    );
+    let inputs = vec![["a", "b"][order]; n].join(",");
     (
-        format!("{both}&problem=generals&inputs={inputs}&say={}", lies.join(".")),
-        format!("v=1&alg=om&m=1&order={}&{both}&say={}", ["r", "a"][order], reports.join(".")),
+        format!("{both}&problem=generals&inputs={inputs}&schedule={}", lies.join(",")),
+        format!(
+            "v=2&alg=om&m=1&order={}&{both}&schedule={}",
+            ["retreat", "attack"][order],
+            reports.join(",")
+        ),
     )
 }
 
@@ -146,11 +156,11 @@ fn majority_as_a_program_has_the_digest_of_the_built_in_algorithm() {
         let (n, t, values, loss) = (4 + seed % 7, seed % 3, 2 + seed % 5, 1 + seed * 37 % 400);
         let strategy = strategies[seed as usize % strategies.len()];
         let settings = format!(
-            "n={n}&t={t}&pick=random&adv={strategy}&values={values}&rounds=15&loss_pm={loss}\
+            "n={n}&t={t}&faulty=random&strategy={strategy}&values={values}&rounds=15&loss=0.{loss:03}\
              &seed={seed}"
         );
-        let own = format!("{settings}&end=agreed");
-        digests.push(same_digest(&program, &own, &format!("v=1&alg=majority&{settings}")));
+        let own = format!("{settings}&stop=agreed");
+        digests.push(same_digest(&program, &own, &format!("v=2&alg=majority&{settings}")));
     }
     check_digests("majority", &digests);
 }

@@ -1,5 +1,5 @@
-//! A run has the same verdicts in the checker, the command's text and JSON, a sweep, the badges of the
-//! page and a question of a lesson, with and without a fault model. The badges are those of the
+//! A run has the same verdicts in the checker, the command's text and JSON, a sweep, the badges of
+//! the page and a question of a lesson, with and without a fault model. The badges are those of the
 //! page's own code, under Node.
 
 use bivouac::check::Checker;
@@ -21,11 +21,11 @@ const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max=
 /// Built-in algorithms, each with faults that it tolerates only in some runs.
 const BUILT_IN: [&str; 6] = [
     "alg=om&n=4&t=2&m=1",
-    "alg=majority&n=5&t=2&stop=local&rounds=20",
-    "alg=neighbours&n=8&t=2&rounds=20",
-    "alg=benor&n=5&f=1&rounds=10",
-    "alg=gossip&n=5&t=1&produce_count=2&until=2000000",
-    "alg=lottery&n=4&t=1&topo=complete&confirm=2&produce_count=2&blocks=8",
+    "alg=majority&n=5&t=2&stop=decided&rounds=20",
+    "alg=neighbours&n=8&graph=random&t=2&rounds=20",
+    "alg=ben-or&n=5&f=1&rounds=10",
+    "alg=gossip&n=5&t=1&client=conflicting&payments=2",
+    "alg=lottery&n=4&t=1&client=honest&confirmations=2&payments=2&blocks=8",
 ];
 
 /// A scenario that the checker has made, and what it says about it.
@@ -82,7 +82,7 @@ fn compare(name: &str, runs: &[Checked]) {
         for field in ["verdict", "violations", "digest"] {
             assert_eq!(report[field], with_model[field], "{field} without the model: {text}");
         }
-        let (verdict, has_error) = (&report["verdict"], report["output"]["fault"].is_object());
+        let (verdict, has_error) = (&report["verdict"], report["output"]["error"].is_object());
         let violations = report["violations"].as_array().unwrap();
         match &runs[index / 2].1 {
             Some(found) if found.reason == ViolationReason::Error => assert!(has_error, "{text}"),

@@ -2,7 +2,7 @@
 
 use crate::support::command::{self, call};
 
-const SCENARIO: &str = "v=1&alg=benor&n=6&adv=random&seed=7";
+const SCENARIO: &str = "v=2&alg=ben-or&n=6&strategy=random&seed=7";
 const GRID: [&str; 4] = ["--vary", "t=0..1", "--seeds", "150"];
 
 fn sweep(more: &[&str]) -> command::Answer {
@@ -24,12 +24,16 @@ fn any_number_of_threads_gives_the_same_bytes() {
 #[test]
 fn the_fast_evaluation_and_the_engine_give_the_same_table() {
     for (scenario, vary, seeds) in [
-        ("v=1&alg=om&n=7&m=2&t=2&pick=random&order=random", "adv=random.flip.silent.split", "40"),
-        ("v=1&alg=om&n=4&t=random&rule=flat&tie=first", "n=3..8", "20"),
-        ("v=1&alg=om&n=5&m=1&t=1&adv=random", "loss_pm=0.200", "40"),
-        ("v=1&alg=majority&n=9&t=2&values=3", "adv=equivocate.crash.same", "70"),
-        ("v=1&alg=neighbours&n=20&t=3&topo_seed=5", "update=sync.in_place", "70"),
-        ("v=1&alg=neighbours&n=16&t=2&update=sync&topo=grid", "tie=first.own.random.lowest", "90"),
+        (
+            "v=2&alg=om&n=7&m=2&t=2&faulty=random&order=random",
+            "strategy=equivocate,random,flip,silent,split",
+            "40",
+        ),
+        ("v=2&alg=om&n=4&t=random&rule=flat&tie=first", "n=3..8", "20"),
+        ("v=2&alg=om&n=5&m=1&t=1&strategy=equivocate", "loss=0,0.2", "40"),
+        ("v=2&alg=majority&n=9&t=2&values=3", "strategy=equivocate,crash,same", "70"),
+        ("v=2&alg=neighbours&n=20&graph=random&t=3&graph_seed=5", "update=sync,in_place", "70"),
+        ("v=2&alg=neighbours&n=16&t=2&update=sync&graph=grid", "tie=first,own,random,lowest", "90"),
     ] {
         for format in ["csv", "json"] {
             let call = |more: &[&str]| {
@@ -45,11 +49,11 @@ fn the_fast_evaluation_and_the_engine_give_the_same_table() {
 
 #[test]
 fn a_cell_with_an_invalid_scenario_is_counted_as_refused() {
-    let answer = call(&["sweep", "v=1&alg=om&n=3", "--vary", "t=2..4", "--seeds", "5"], "");
+    let answer = call(&["sweep", "v=2&alg=om&n=3", "--vary", "t=2..4", "--seeds", "5"], "");
     let lines: Vec<&str> = answer.out.lines().collect();
     assert!(lines[1].starts_with("2,5,0,"), "{}", lines[1]);
     assert!(lines[3].starts_with("4,0,5,"), "{}", lines[3]);
-    let none = call(&["sweep", "v=1&alg=om&n=0", "--seeds", "5"], "");
+    let none = call(&["sweep", "v=2&alg=om&n=0", "--seeds", "5"], "");
     assert_eq!(none.code, 2);
     assert!(none.err.contains("n: “0”"), "{}", none.err);
 }
@@ -58,7 +62,7 @@ fn a_cell_with_an_invalid_scenario_is_counted_as_refused() {
 /// Seed row 23.
 #[test]
 fn a_list_of_cases_is_swept_like_a_grid() {
-    let arguments = ["sweep", "v=1&alg=om&n=4&rule=flat&tie=first", "--vary", "n-t=9-3.4-2"];
+    let arguments = ["sweep", "v=2&alg=om&n=4&rule=flat&tie=first", "--vary", "n-t=9-3,4-2"];
     let answer = call(&[&arguments, ["--seeds", "3", "--format", "json"].as_slice()].concat(), "");
     let rows: serde_json::Value = serde_json::from_str(&answer.out).expect("a table");
     for (row, n, attack, retreat) in [(&rows[0], "9", 463, 1_617), (&rows[1], "4", 5, 10)] {
@@ -80,7 +84,7 @@ fn a_wrong_grid_is_refused_with_what_is_allowed() {
         (["--shard", "3/2"], "allowed: I/N"),
         (["--seeds", "0"], "seeds: “0” is not allowed"),
     ] {
-        let answer = call(&[&["sweep", "v=1&alg=om&n=4"], arguments.as_slice()].concat(), "");
+        let answer = call(&[&["sweep", "v=2&alg=om&n=4"], arguments.as_slice()].concat(), "");
         assert_eq!(answer.code, 2, "{arguments:?}");
         assert!(answer.err.contains(said), "{arguments:?}: {}", answer.err);
     }
@@ -90,7 +94,7 @@ fn a_wrong_grid_is_refused_with_what_is_allowed() {
 /// that the page names for a verdict is that of the first run with it.
 #[test]
 fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
-    let cell = "v=1&alg=neighbours&n=15&t=3";
+    let cell = "v=2&alg=neighbours&n=15&graph=random&t=3";
     let chunks = [150..200, 0..150].map(|seeds| bivouac::sweep::sample(cell, seeds));
     let outcome = bivouac::sweep::outcome(cell, &chunks);
     let swept = |more: &[&str]| {
@@ -116,21 +120,23 @@ fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
 /// three of these runs do.
 #[test]
 fn a_share_counts_only_the_runs_to_which_the_rule_applies() {
-    let sweep = ["sweep", "v=1&alg=benor&n=6&adv=split", "--vary", "t=0..1", "--seeds", "200"];
+    let sweep =
+        ["sweep", "v=2&alg=ben-or&n=6&strategy=split", "--vary", "t=0..1", "--seeds", "200"];
     let measures = ["--format", "csv", "--measures", "validity_held"];
     let out = call(&[&sweep[..], &measures].concat(), "").out;
     let lines: Vec<&str> = out.lines().collect();
     let head = "t,runs,refused,errors,X,X_of,X_share,X_low,X_high";
     assert_eq!(lines[0], head.replace('X', "validity_held"));
     assert!(lines[1].starts_with("0,200,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
-    let never = ["sweep", "v=1&alg=benor&n=4&inputs=a.a.b.b", "--seeds", "5"];
+    let never = ["sweep", "v=2&alg=ben-or&n=4&inputs=a,a,b,b", "--seeds", "5"];
     let out = call(&[&never[..], &measures].concat(), "").out;
     assert_eq!(out.lines().nth(1), Some("5,0,0,0,0,,,"), "no run could be judged");
 }
 
 #[test]
 fn the_table_for_the_terminal_shows_the_chosen_measures() {
-    let sweep = ["sweep", "v=1&alg=benor&n=6&adv=split", "--vary", "t=0..1", "--seeds", "200"];
+    let sweep =
+        ["sweep", "v=2&alg=ben-or&n=6&strategy=split", "--vary", "t=0..1", "--seeds", "200"];
     let table =
         |more: &[&str]| call(&[&sweep, ["--format", "table"].as_slice(), more].concat(), "");
     let out = table(&[]).out;
@@ -167,7 +173,7 @@ fn the_table_for_the_terminal_tells_runs_without_an_end_from_violations() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_terminal_gets_the_table_for_the_terminal() {
-    let sweep = "sweep 'v=1&alg=benor&n=6&adv=split' --vary t=0..1 --seeds 200";
+    let sweep = "sweep 'v=2&alg=ben-or&n=6&strategy=split' --vary t=0..1 --seeds 200";
     let sweep = format!("{} {sweep}", env!("CARGO_BIN_EXE_bivouac"));
     for (no_color, heading) in
         [("1", "t  runs  agreement_held  "), ("", "\u{1b}[1magreement_held\u{1b}[0m  ")]
@@ -185,7 +191,7 @@ fn a_terminal_gets_the_table_for_the_terminal() {
 #[test]
 fn rounding_never_makes_all_or_none() {
     let measures = "--measures=validity_held,validity_violated";
-    let sweep = ["sweep", "alg=om&n=2&loss_pm=1", "--seeds=5000", measures];
+    let sweep = ["sweep", "alg=om&n=2&loss=0.001", "--seeds=5000", measures];
     assert!(call(&sweep, "").out.contains(",4993,5000,"));
     let table = call(&[&sweep[..], &["--format=table"]].concat(), "").out;
     assert!(table.contains("████░ 99.9 % (99.7–99.9)  █░░░░ 0.1 % (0.1–0.3)"), "{table}");
@@ -196,16 +202,36 @@ fn rounding_never_makes_all_or_none() {
 }
 
 #[test]
-fn commas_separate_values_that_contain_dots() {
-    let cells = |axis| {
-        let out = call(&["sweep", "alg=om&n=7", "--vary", axis, "--seeds=1"], "").out;
-        out.lines()
-            .skip(1)
-            .map(|line| line.split(',').next().unwrap().to_owned())
-            .collect::<Vec<_>>()
+fn commas_separate_values_and_a_list_has_brackets() {
+    let cells = |axis: &str| -> Vec<serde_json::Value> {
+        let out = call(&["sweep", "alg=om&n=7", "--vary", axis, "--seeds=1", "--format=json"], "");
+        let rows: Vec<serde_json::Value> = serde_json::from_str(&out.out).unwrap_or_default();
+        assert!(rows.iter().all(|row| row["runs"] == 1), "{axis}: {}", out.err);
+        rows.iter().map(|row| row["cell"][axis.split('=').next().unwrap()].clone()).collect()
     };
-    assert_eq!(cells("bad=0.1,5.6"), ["0.1", "5.6"]);
-    assert_eq!(cells("bad=0.1,"), ["0.1"]);
-    assert_eq!(cells("bad=,3"), ["", "3"]);
+    assert_eq!(cells("faulty=[0,1],[5,6]"), ["0,1", "5,6"]);
+    assert_eq!(cells("faulty=[],3"), ["", "3"]);
+    assert_eq!(cells("loss=0.1"), ["0.1"]);
+    let crashes = "crash-1-at-0.5ms,crash-2-at-1s";
+    assert_eq!(cells(&format!("schedule=[{crashes}],drop-0-to-1")), [crashes, "drop-0-to-1"]);
     assert!(cells("t=1,2&traitors=3").is_empty());
+}
+
+/// The program ends with its timer. Without jitter, the one order of a commander takes 10 ms.
+#[test]
+fn a_sweep_has_the_duration_of_all_runs_of_a_cell_or_of_none() {
+    let first = |words: &[&str]| -> serde_json::Value {
+        let out = call(&[&["sweep", "--seeds=1", "--format=json"], words].concat(), "").out;
+        serde_json::from_str(&out).expect(&out)
+    };
+    let timer = "alg=program&n=1&py=def start(me):me.wake_in(6.75)%0Adef wake(me,x):me.decide('a')";
+    assert_eq!(first(&[timer])[0]["measures"]["duration_ms"]["max"], 7);
+    assert_eq!(first(&[timer, "--each=run"])["duration_ms"], 7);
+    for generals in ["alg=om&n=2&jitter=0", "alg=om&n=2&jitter=0&until=1s"] {
+        assert_eq!(first(&[generals])[0]["measures"].get("duration_ms"), None);
+        assert_eq!(first(&[generals, "--each=run"]).get("duration_ms"), None);
+        let named = "--measures=duration_ms";
+        assert_eq!(first(&[generals, named])[0]["measures"]["duration_ms"]["max"], 10);
+        assert_eq!(first(&[generals, named, "--each=run"])["duration_ms"], 10);
+    }
 }

@@ -8,7 +8,7 @@ use std::fs;
 use crate::support::command::{self, call, reports};
 use crate::support::folder::Folder;
 
-const GENERALS: &str = "v=1&alg=om&n=4&adv=random&pick=random&order=random";
+const GENERALS: &str = "v=2&alg=om&n=4&strategy=equivocate&faulty=random&order=random";
 
 fn sweep(scenario: &str, more: &[&str]) -> command::Answer {
     let answer = call(&[&["sweep", scenario, "--each", "run"], more].concat(), "");
@@ -26,12 +26,12 @@ fn rows(scenario: &str, more: &[&str]) -> Vec<Value> {
 #[test]
 fn every_row_equals_the_report_of_its_scenario_and_seed() {
     for (scenario, vary, seeds) in [
-        (GENERALS, "n-t=3-1.6-2.7-3", "8"),
-        ("v=1&alg=majority&n=9&t=2&values=3", "adv=equivocate.crash.same", "8"),
-        ("v=1&alg=neighbours&n=20&t=3&stop=local", "update=sync.in_place", "8"),
-        ("v=1&alg=benor&n=6&adv=split", "t=0..1", "8"),
-        ("v=1&alg=gossip&n=9&then=lottery&until=4000000", "delay=1000.50000", "2"),
-        ("v=1&alg=lottery&n=5", "blocks=3.5", "2"),
+        (GENERALS, "n-t=3-1,6-2,7-3", "8"),
+        ("v=2&alg=majority&n=9&t=2&values=3", "strategy=equivocate,crash,same", "8"),
+        ("v=2&alg=neighbours&n=20&graph=random&t=3&stop=decided", "update=sync,in_place", "8"),
+        ("v=2&alg=ben-or&n=6&strategy=split", "t=0..1", "8"),
+        ("v=2&alg=lottery&n=9&client=conflicting&until=4s", "delay=1ms,50ms", "2"),
+        ("v=2&alg=lottery&n=5", "blocks=3,5", "2"),
     ] {
         let rows = rows(scenario, &["--vary", vary, "--seeds", seeds]);
         let text =
@@ -45,6 +45,12 @@ fn every_row_equals_the_report_of_its_scenario_and_seed() {
             }
             assert_eq!(row["messages"], report["messages"]["sent"], "{said}");
             assert_eq!(row["rounds"], report["rounds"], "{said}");
+            if let Some(duration) = row["duration_ms"].as_f64() {
+                assert!(
+                    (duration - report["duration_ms"].as_f64().unwrap()).abs() <= 0.5,
+                    "{said}"
+                );
+            }
             for (name, value) in report["measures"].as_object().expect("measures") {
                 assert_eq!(row[name].as_f64(), value.as_f64(), "{name} of {said}");
             }
@@ -82,7 +88,7 @@ fn the_rows_of_a_cell_add_up_to_its_row() {
 /// The grid has 18 blocks, so some of 25 shards are empty.
 #[test]
 fn the_shards_in_their_order_are_the_table_of_runs() {
-    let grid = ["--vary", "n-t=3-1.6-2", "--vary", "adv=flip.random.silent", "--seeds", "150"];
+    let grid = ["--vary", "n-t=3-1,6-2", "--vary", "strategy=flip,random,silent", "--seeds", "150"];
     for (format, shards) in [("csv", 4), ("csv", 25), ("json", 4)] {
         let arguments = [&["sweep", GENERALS, "--format", format], &grid[..]].concat();
         let with = |more: &str| call(&[&arguments[..], &[more]].concat(), "").out;
@@ -96,7 +102,7 @@ fn the_shards_in_their_order_are_the_table_of_runs() {
 /// Each shard has one of the two cells, and the cells have different properties.
 #[test]
 fn all_shards_have_a_column_for_each_property_of_any_cell() {
-    let (scenario, grid) = ("v=1&alg=om&n=4", ["--vary=alg=om.majority", "--seeds=1"]);
+    let (scenario, grid) = ("v=2&alg=om&n=4", ["--vary=alg=om,majority", "--seeds=1"]);
     let head = sweep(scenario, &grid).out;
     assert!(head.contains(",refused,agreement,validity,termination,convergence,rounds,"), "{head}");
     for (shard, own, other) in [
@@ -112,14 +118,14 @@ fn all_shards_have_a_column_for_each_property_of_any_cell() {
 /// consist of such rows alone.
 #[test]
 fn a_run_of_an_invalid_scenario_is_a_row_marked_as_refused() {
-    let rows = rows("v=1&alg=om&n=3", &["--vary", "t=3..4", "--seeds", "2"]);
+    let rows = rows("v=2&alg=om&n=3", &["--vary", "t=3..4", "--seeds", "2"]);
     let refused: Vec<&Value> = rows.iter().map(|row| &row["refused"]).collect();
     assert_eq!(refused, [false, false, true, true]);
     assert!(rows[2]["agreement"].is_null() && rows[2]["messages"].is_null());
     assert!(rows[2]["seed"].is_u64());
     let shard = ["--vary", "t=3..4", "--seeds", "2", "--shard", "2/2"];
-    assert_eq!(self::rows("v=1&alg=om&n=3", &shard), rows[2..]);
-    assert_eq!(call(&[&["sweep", "v=1&alg=om&n=0"], &shard[..]].concat(), "").code, 2);
+    assert_eq!(self::rows("v=2&alg=om&n=3", &shard), rows[2..]);
+    assert_eq!(call(&[&["sweep", "v=2&alg=om&n=0"], &shard[..]].concat(), "").code, 2);
 }
 
 #[test]
@@ -127,9 +133,9 @@ fn a_file_is_only_replaced_by_a_complete_one() {
     let folder = Folder::new("atomic");
     let path = folder.file("table");
     fs::write(&path, "old").expect("it can be written");
-    let none = call(&["sweep", "v=1&alg=om&n=0", "--seeds", "5", "--out", &path], "");
+    let none = call(&["sweep", "v=2&alg=om&n=0", "--seeds", "5", "--out", &path], "");
     assert_eq!((none.code, fs::read_to_string(&path).unwrap().as_str()), (2, "old"));
-    assert_eq!(call(&["sweep", "v=1&alg=om&n=3", "--seeds", "5", "--out", &path], "").code, 0);
+    assert_eq!(call(&["sweep", "v=2&alg=om&n=3", "--seeds", "5", "--out", &path], "").code, 0);
     assert!(fs::read_to_string(&path).unwrap().starts_with("runs,refused,"));
     assert_eq!(folder.names(), ["table"]);
     let nowhere = folder.file("none/table");
@@ -152,9 +158,8 @@ fn tables_have_the_columns_that_describe_names() {
     };
     let cell = list("cell");
     let cell: BTreeSet<String> = cell.iter().flat_map(family).collect();
-    for alg in ["om&n=4", "majority&n=4", "neighbours&n=9&t=1", "benor&n=4", "gossip&n=4&clients=1"]
-    {
-        let scenario = format!("v=1&alg={alg}");
+    for alg in ["om&n=4", "majority&n=4", "neighbours&n=9&t=1", "ben-or&n=4", "gossip&n=4"] {
+        let scenario = format!("v=2&alg={alg}");
         for (each, known) in [("run", &run), ("cell", &cell)] {
             let answer = call(&["sweep", &scenario, "--seeds", "1", "--each", each], "");
             let head = answer.out.lines().next().expect("a head").to_owned();
@@ -179,7 +184,7 @@ fn measures_name_every_algorithm_that_has_them() {
     let gallery = include_str!("../data/golden/digests.tsv").lines();
     let texts: Vec<String> = gallery
         .filter(|line| !line.contains("\t-\t"))
-        .filter_map(|line| line.split('\t').find(|field| field.starts_with("v=1&")))
+        .filter_map(|line| line.split('\t').find(|field| field.starts_with("v=2&")))
         .map(ToOwned::to_owned)
         .collect();
     assert!(texts.len() > 20);
@@ -200,11 +205,11 @@ fn contradicting_arguments_are_refused() {
         (&["--vary", "n=4..5", "--vary", "n=6..7"], "vary: “n” is not allowed"),
         (&["--each", "block"], "cell"),
     ] {
-        let answer = call(&[&["sweep", "v=1&alg=om&n=4"], more].concat(), "");
+        let answer = call(&[&["sweep", "v=2&alg=om&n=4"], more].concat(), "");
         assert_eq!(answer.code, 2, "{more:?}");
         assert!(answer.err.contains(said), "{more:?}: {}", answer.err);
     }
-    let noticed = call(&["sweep", "v=1&alg=om&n=4", "--vary", "colour=red.blue"], "");
+    let noticed = call(&["sweep", "v=2&alg=om&n=4", "--vary", "colour=red,blue"], "");
     assert!(noticed.err.contains("colour: this key is unknown"), "{}", noticed.err);
 }
 
@@ -213,9 +218,9 @@ fn contradicting_arguments_are_refused() {
 fn a_share_link_is_swept_like_its_text() {
     let grid = ["--vary", "t=1..2", "--seeds", "5"];
     let table = |text: &str| call(&[&["sweep", text], grid.as_slice()].concat(), "");
-    let plain = table("v=1&alg=om&n=7&adv=flip&seed=42");
-    let rest = "alg=om&n=7&adv=flip&seed=42";
-    let signed = format!("v=1&c={}&{rest}", bivouac::scenario::checksum(rest));
+    let plain = table("v=2&alg=om&n=7&strategy=flip&seed=42");
+    let rest = "alg=om&n=7&strategy=flip&seed=42";
+    let signed = format!("v=2&c={}&{rest}", bivouac::scenario::checksum(rest));
     for link in [signed.clone(), format!("https://host.example/page/?lang=en#{signed}")] {
         let answer = table(&link);
         assert_eq!((answer.out, answer.err.as_str()), (plain.out.clone(), ""), "{link}");
@@ -225,7 +230,8 @@ fn a_share_link_is_swept_like_its_text() {
     let mut swept = 0;
     for link in packed.filter(|link| bivouac::preview(link, bivouac::Source::Link).ok) {
         let answer = call(&["sweep", link, "--vary", "seed=1..2", "--seeds", "1"], "");
-        assert_eq!((answer.code, answer.err.as_str()), (0, ""), "{link}");
+        let notes = answer.err.lines().filter(|line| !line.contains("is from version 1"));
+        assert_eq!((answer.code, notes.count()), (0, 0), "{link}: {}", answer.err);
         swept += 1;
     }
     assert!(swept > 0, "no packed link among the golden ones");

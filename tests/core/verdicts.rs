@@ -8,7 +8,7 @@ use serde_json::json;
 use std::fmt::Write;
 
 fn finish(settings: &str) -> Run {
-    let run = Run::begin(&format!("v=1&{settings}"));
+    let run = Run::begin(&format!("v=2&{settings}"));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}")).finish()
 }
 
@@ -45,7 +45,7 @@ def wake(me, name):
 
 #[test]
 fn a_failure_has_its_moment_and_the_nodes_that_show_it() {
-    let run = program(IN_TURN, "n=5&inputs=a.a.a.a.a");
+    let run = program(IN_TURN, "n=5&inputs=a,a,a,a,a");
     assert_eq!(changes(&run, "agreement"), [(3000, Violated, vec![0, 2])]);
     assert_eq!(changes(&run, "validity"), [(3000, Violated, vec![2])]);
     assert_eq!(changes(&run, "termination"), [(4000, Violated, vec![4])]);
@@ -53,17 +53,18 @@ fn a_failure_has_its_moment_and_the_nodes_that_show_it() {
 
 #[test]
 fn the_decision_of_a_byzantine_node_does_not_count() {
-    let run = program(IN_TURN, "n=4&bad=2&adv=flip&inputs=a.a.b.a");
+    let run = program(IN_TURN, "n=4&faulty=2&strategy=flip&inputs=a,a,b,a");
     assert_eq!(changes(&run, "agreement"), [(4000, Held, vec![])]);
     assert_eq!(changes(&run, "validity"), [(4000, Held, vec![])]);
 }
 
 #[test]
 fn a_crashed_node_has_to_decide_only_if_it_restarts() {
-    let crashed = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2");
+    let crashed = program(IN_TURN, "n=4&inputs=a,a,a,a&schedule=crash-2-at-0.5ms");
     assert_eq!(changes(&crashed, "termination"), [(4000, Held, vec![])]);
     assert_eq!(changes(&crashed, "agreement"), [(4000, Held, vec![])]);
-    let restarted = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2.6000-restart-2");
+    let restarted =
+        program(IN_TURN, "n=4&inputs=a,a,a,a&schedule=crash-2-at-0.5ms,restart-2-at-6ms");
     assert_eq!(changes(&restarted, "termination"), [(9000, Held, vec![])]);
     assert_eq!(changes(&restarted, "agreement"), [(9000, Violated, vec![0, 2])]);
 }
@@ -74,7 +75,7 @@ fn the_input_of_a_node_that_only_crashes_counts_for_validity() {
     let source = "def start(me): me.broadcast(me.input)
 def receive(me, message):
     if message.value == 'b': me.decide('b')";
-    let run = program(source, "n=3&inputs=a.a.b&do=50000-crash-2");
+    let run = program(source, "n=3&inputs=a,a,b&schedule=crash-2-at-50ms");
     let verdict = serde_json::json!(run.report().verdict);
     assert_eq!([&verdict["agreement"], &verdict["validity"]], ["held", "vacuous"]);
 }
@@ -82,7 +83,7 @@ def receive(me, message):
 #[test]
 fn an_error_leaves_open_all_that_was_not_violated_before() {
     let verdict = |letters: &str| {
-        json!(program(&IN_TURN.replace("aaba", letters), "n=4&inputs=a.a.b.b").report().verdict)
+        json!(program(&IN_TURN.replace("aaba", letters), "n=4&inputs=a,a,b,b").report().verdict)
     };
     assert_eq!(
         verdict("aaa"),
@@ -95,11 +96,11 @@ fn an_error_leaves_open_all_that_was_not_violated_before() {
 #[test]
 fn a_node_counts_until_it_turns() {
     let verdict = |run: Run| run.report().verdict["agreement"];
-    assert_eq!(verdict(program(IN_TURN, "n=4&do=2500-turn-2")), Held);
-    assert_eq!(verdict(program(IN_TURN, "n=4&do=3500-turn-2")), Violated);
-    let split = "alg=om&n=3&m=0&bad=0&adv=split&jitter_pm=0";
-    assert_eq!(verdict(finish(&format!("{split}&do=1-turn-2"))), Held);
-    assert_eq!(verdict(finish(&format!("{split}&do=900000-turn-2"))), Violated);
+    assert_eq!(verdict(program(IN_TURN, "n=4&schedule=corrupt-2-at-2.5ms")), Held);
+    assert_eq!(verdict(program(IN_TURN, "n=4&schedule=corrupt-2-at-3.5ms")), Violated);
+    let split = "alg=om&n=3&m=0&faulty=0&strategy=split&jitter=0";
+    assert_eq!(verdict(finish(&format!("{split}&schedule=corrupt-2-at-0.001ms"))), Held);
+    assert_eq!(verdict(finish(&format!("{split}&schedule=corrupt-2-at-900ms"))), Violated);
 }
 
 #[test]
@@ -111,17 +112,17 @@ fn nothing_is_demanded_without_a_loyal_lieutenant() {
 #[test]
 fn what_must_happen_eventually_says_by_when() {
     let end = |run: Run| run.report().violations[0].end;
-    let swapping = "alg=neighbours&n=2&topo=ring&inputs=a.b&update=sync";
+    let swapping = "alg=neighbours&n=2&graph=ring&inputs=a,b&update=sync";
     assert_eq!(end(finish(swapping)), Some(RunEnd::Cycle { period: 2 }));
-    let tossing = finish("alg=benor&n=4&f=0&inputs=a.a.b.b&rounds=1");
+    let tossing = finish("alg=ben-or&n=4&f=0&inputs=a,a,b,b&rounds=1");
     assert_eq!(end(tossing), Some(RunEnd::Rounds { rounds: 1, chance: true }));
     assert_eq!(
-        end(program(IN_TURN, "n=5&inputs=a.a.a.a.a&problem=agreement&bad=2")),
+        end(program(IN_TURN, "n=5&inputs=a,a,a,a,a&problem=agreement&faulty=2")),
         Some(RunEnd::Rest)
     );
     let waits = "def start(me): me.wake_in(1)\ndef wake(me, name): me.wake_in(1)";
     assert_eq!(end(program(waits, "n=1&deadline=9ms")), Some(RunEnd::Deadline { chance: false }));
-    for limit in ["", "&timeout=9ms", "&timeout=9ms&deadline=10ms"] {
+    for limit in ["", "&until=9ms", "&until=9ms&deadline=10ms"] {
         let verdict = program(waits, &format!("n=1{limit}")).report().verdict;
         assert_eq!(verdict["termination"], Open, "{limit}");
     }
@@ -129,7 +130,7 @@ fn what_must_happen_eventually_says_by_when() {
 
 #[test]
 fn gossip_fails_to_converge_at_its_end() {
-    let run = finish("alg=gossip&n=9&produce_count=1");
+    let run = finish("alg=gossip&n=9&client=conflicting");
     let stores: Vec<_> = rows(&run, ledger::STORE).into_iter().filter(|row| row.1 < 9).collect();
     let version = |node: u32| stores.iter().find(|row| row.1 == node).expect("it has one").2;
     let [(t, Violated, nodes)] = &changes(&run, "convergence")[..] else { panic!("one change") };
@@ -143,8 +144,7 @@ fn a_merchant_who_is_cheated_shows_a_double_spend() {
     let mut seen = Vec::new();
     for seed in 0..40 {
         let report = finish(&format!(
-            "alg=lottery&n=2&bad=1&power=6.4&adv=private&ship=1&client=plain&topo=complete\
-             &produce_count=1&blocks=30&seed={seed}"
+            "alg=lottery&n=2&faulty=1&power=6,4&strategy=private&confirmations=1&blocks=30&seed={seed}"
         ))
         .report();
         let is_cheated = report.violations.iter().any(|it| it.reason == ViolationReason::Merchant);
@@ -157,17 +157,17 @@ fn a_merchant_who_is_cheated_shows_a_double_spend() {
 #[test]
 fn a_partition_that_does_not_heal_leaves_two_chains() {
     let same_chain = |faults: &str| {
-        let text = format!("alg=lottery&n=4&clients=0&topo=complete&confirm=3&blocks=20{faults}");
+        let text = format!("alg=lottery&n=4&confirmations=3&blocks=20{faults}");
         finish(&text).report().verdict["same_chain"]
     };
-    assert_eq!([same_chain(""), same_chain("&do=0-partition-0-1")], [Held, Violated]);
+    assert_eq!([same_chain(""), same_chain("&schedule=isolate-0-1-at-0ms")], [Held, Violated]);
 }
 
 #[test]
 fn a_replaced_block_that_was_confirmed_violates_finality_for_good() {
     let run = finish(
-        "alg=lottery&n=6&mine_mean=100000&confirm=1&produce_count=4&blocks=40\
-         &part=0.1.2&part_from=500000&part_to=3000000&topo=complete&gossip=flood&seed=5",
+        "alg=lottery&n=6&block_time=100ms&confirmations=1&blocks=40\
+         &schedule=isolate-0-1-2-at-500ms,heal-at-3s&seed=5",
     );
     let (t, node, _) = rows(&run, ledger::REORGANISE)[0];
     let expected = [(0, Held, vec![]), (t, Violated, vec![node])];
@@ -176,31 +176,29 @@ fn a_replaced_block_that_was_confirmed_violates_finality_for_good() {
 
 #[test]
 fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
-    let votes = ["majority", "neighbours", "om", "benor", "lottery"].map(|then| {
-        format!("alg=gossip&n=5&t=1&adv=tamper&produce_count=2&until=2000000&then={then}")
-    });
-    let others = [
-        "alg=om&n=5&t=2&adv=random",
-        "alg=om&n=4&bad=0&loss_pm=300",
-        "alg=benor&n=5&t=2&adv=random&rounds=4",
-        "alg=majority&n=7&t=3&adv=random&stop=local&rounds=8",
-        "alg=neighbours&n=9&t=3&adv=random&after=3&rounds=8",
+    let all = [
+        "alg=om&n=5&t=2&strategy=equivocate",
+        "alg=om&n=4&faulty=0&loss=0.3",
+        "alg=ben-or&n=5&t=2&strategy=random&rounds=4",
+        "alg=majority&n=7&t=3&strategy=random&stop=decided&rounds=8",
+        "alg=neighbours&n=9&graph=random&t=3&strategy=random&stable=3&rounds=8",
         "alg=program&n=4&t=1",
-        "alg=program&n=4&t=1&end=agreed&rounds=5",
-        "alg=gossip&n=6&t=1&downtime=random&until=2000000",
-        "alg=gossip&n=4&clients=0&until=100000",
-        "alg=lottery&n=5&clients=0&mine_mean=20000&confirm=1&blocks=6",
-        "alg=lottery&n=5&t=1&mine_mean=200000&confirm=2&blocks=12",
+        "alg=program&n=4&t=1&stop=agreed&rounds=5",
+        "alg=gossip&n=6&t=1&churn=0.2&client=conflicting&payments=3",
+        "alg=gossip&n=6&t=1&network=p2psimpy&until=2s",
+        "alg=gossip&n=4&client=none&until=100ms",
+        "alg=lottery&n=5&client=none&block_time=20ms&confirmations=1&blocks=6",
+        "alg=lottery&n=5&t=1&client=conflicting&block_time=200ms&confirmations=2&blocks=12",
     ];
-    for settings in votes.iter().map(String::as_str).chain(others) {
+    for settings in all {
         for seed in 0..30 {
             let t = seed * seed * seed * 70;
             let faults = [
                 String::new(),
-                format!("&do={t}-crash-1"),
-                format!("&do={t}-crash-1.{}-restart-1", 2 * t),
-                format!("&do=crash-1-2-2.{t}-restart-1"),
-                format!("&do={t}-turn-1"),
+                format!("&schedule=crash-1-at-{t}us"),
+                format!("&schedule=crash-1-at-{t}us,restart-1-at-{}us", 2 * t),
+                format!("&schedule=crash-1-to-2-msg-2,restart-1-at-{t}us"),
+                format!("&schedule=corrupt-1-at-{t}us"),
             ];
             let text = format!("{settings}&seed={seed}{}", faults[seed % faults.len()]);
             let run = finish(&text);
@@ -216,7 +214,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
                 assert_eq!(found.last().map_or(Open, |last| last.1), *verdict, "{text}");
                 assert!(found.windows(2).all(|two| two[0].0 < two[1].0 && two[0].1 != two[1].1));
             }
-            if !text.contains("then=") && report.verdict.get("termination").is_some() {
+            if report.verdict.get("termination").is_some() {
                 let loyal = report
                     .nodes
                     .iter()
@@ -246,7 +244,7 @@ def end_round(me, number):
         me.decide('a')
     elif me.id == 0:
         me.send(1, 'a')";
-    let run = program(source, "n=2&delay=1000&jitter_pm=0");
+    let run = program(source, "n=2&delay=1ms&jitter=0");
     assert_eq!(run.rounds().iter().map(|span| span.to).collect::<Vec<_>>(), [1000, 2000, 3000]);
 }
 

@@ -15,50 +15,38 @@ fn parse(text: &str) -> Scenario {
 }
 
 #[rustfmt::skip]
-const STRATEGIES_OF_VOTERS: [&str; 10] = [
+const STRATEGIES_OF_VOTERS: [&str; 9] = [
     "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
-    "scripted",
 ];
 
 /// Random rules and a random strategy. All combinations are allowed.
 fn rules_of_votes(pick: &mut Pick) -> String {
     let rule = pick.one_of(&["strict", "plurality", "plurality", "two_thirds"]);
     let tie = pick.one_of(&["first", "own", "random", "lowest"]);
-    let (stop, stable) = (pick.one_of(&["oracle", "oracle", "local"]), pick.between(1, 4));
-    let (after, rounds) = (pick.between(0, 3), pick.between(1, 30));
-    let adv = pick.one_of(&STRATEGIES_OF_VOTERS);
-    format!(
-        "rule={rule}&tie={tie}&stop={stop}&stable={stable}&after={after}&rounds={rounds}&adv={adv}"
-    )
+    let (stop, stable) = (pick.one_of(&["agreed", "agreed", "decided"]), pick.between(0, 4));
+    let rounds = pick.between(1, 30);
+    let strategy = pick.one_of(&STRATEGIES_OF_VOTERS);
+    format!("rule={rule}&tie={tie}&stop={stop}&stable={stable}&rounds={rounds}&strategy={strategy}")
 }
 
-/// A random vote on a random graph, sometimes with listed lies.
+/// A random vote on a random graph.
 fn any_vote(seed: u64) -> String {
     let mut pick = Pick::new(seed);
     let n = pick.between(1, if seed.is_multiple_of(5) { 90 } else { 14 });
     let few = pick.between(0, n / 3);
     let traitors = [0, few, few, pick.between(0, n)][seed as usize % 4];
-    let bad = pick.ids(n, traitors);
+    let faulty = pick.ids(n, traitors);
     let rules = rules_of_votes(&mut pick);
     let values = if pick.between(0, 1) == 0 { 2 } else { pick.between(2, 8) };
-    let shared = format!("n={n}&bad={bad}&values={values}&seed={}&{rules}", pick.between(0, 9_999));
-    let liar = bad.split('.').next().unwrap_or_default();
-    let to = (0..n).find(|id| id.to_string() != liar).unwrap_or(0);
-    let says = pick.one_of(&["a", "b", "h", "x"]);
-    let lies = if liar.is_empty() || n == 1 || !seed.is_multiple_of(3) {
-        String::new()
-    } else {
-        format!("&say=1-1-{liar}-{to}-{says}.3-1-{liar}-{to}-a")
-    };
+    let shared =
+        format!("n={n}&faulty={faulty}&values={values}&seed={}&{rules}", pick.between(0, 9_999));
+    let network = pick.one_of(&["", "", "&network=p2psimpy", "&latency=1ms,9ms,50ms,2ms"]);
     if seed % 3 == 1 {
-        return format!("alg=majority&{shared}{lies}");
+        return format!("alg=majority&{shared}{network}");
     }
-    let topo = pick.one_of(&["er", "gnm", "ring", "grid", "star", "complete", "ws", "ba"]);
-    let topo = if n < 5 && (topo == "ws" || topo == "ba") { "er" } else { topo };
-    let (update, clients) = (pick.one_of(&["sync", "in_place"]), pick.between(0, 3));
-    let graph = format!("topo={topo}&p_pm={}&clients={clients}", pick.between(0, 1_000));
-    let links = if topo == "gnm" && n < 5 { "&links=0" } else { "" };
-    format!("alg=neighbours&{shared}&{graph}{links}&update={update}{lies}")
+    let graph = pick.one_of(&["random", "random", "ring", "grid", "complete"]);
+    let (update, p) = (pick.one_of(&["sync", "in_place"]), pick.between(0, 100));
+    format!("alg=neighbours&{shared}{network}&graph={graph}&p={p}%&update={update}")
 }
 
 /// Compares verdicts, rounds, messages and every measure.
@@ -68,32 +56,41 @@ fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
         let text = any_vote(seed);
         let scenario = parse(&text);
         assert!(evaluate(&scenario).is_some(), "not accepted: {text}");
-        assert_eq!(RunResult::of(scenario.clone()), RunResult::by_engine(scenario), "{text}");
+        let by_engine = RunResult::by_engine(scenario.clone());
+        assert_eq!(
+            RunResult::of(scenario),
+            by_engine.map(|it| RunResult { duration: None, ..it }),
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn a_vote_that_cannot_be_evaluated_is_not_accepted() {
-    let too_long = "alg=neighbours&n=5000&topo=ring&update=sync&tie=random&rounds=1000";
+    let too_long = "alg=neighbours&n=5000&graph=ring&update=sync&tie=random&rounds=1000";
     assert!(evaluate(&parse(too_long)).is_none());
-    assert!(evaluate(&parse("alg=neighbours&n=9&loss_pm=1")).is_none());
+    assert!(evaluate(&parse("alg=neighbours&n=9&graph=random&loss=0.001")).is_none());
 }
 
-/// A random network of gossip, with or without a vote after it, or of a lottery.
+/// A random network of gossip or of a lottery.
 fn any_network(seed: u64) -> String {
     let mut pick = Pick::new(seed);
     let algorithm = pick.one_of(&[
         "gossip",
-        "gossip&then=majority&then_rounds=9",
-        "gossip&then=benor&then_rounds=9",
-        "lottery&mine_mean=300000",
-        "lottery&mine_mean=300000&adv=two_blocks",
+        "gossip&client=conflicting",
+        "lottery&block_time=300ms&client=conflicting",
+        "lottery&block_time=300ms&strategy=private",
     ]);
     let service = pick.one_of(&["push", "pull", "ranged", "push_pull", "flood", "uniform_push"]);
-    let network = pick.one_of(&["loc=course", "downtime=random", "loss_pm=100", "part=0.1"]);
+    let network = pick.one_of(&[
+        "network=p2psimpy",
+        "churn=0.2",
+        "loss=0.1",
+        "schedule=isolate-0-1-at-300ms",
+    ]);
     let (n, t) = (pick.between(4, 12), pick.between(0, 1));
     format!(
-        "alg={algorithm}&n={n}&t={t}&gossip={service}&{network}&produce_count=3&until=2500000\
+        "alg={algorithm}&n={n}&t={t}&gossip={service}&{network}&payments=3&until=2.5s\
          &seed={seed}"
     )
 }

@@ -38,7 +38,7 @@ fn golden() -> Value {
 
 /// The vote among neighbours of the exercise: 25 peers on a random graph. Each run draws other
 /// faulty peers.
-const EXERCISE: &str = "v=1&alg=neighbours&n=25&pick=random&rounds=300";
+const EXERCISE: &str = "v=2&alg=neighbours&n=25&graph=random&faulty=random&rounds=300";
 
 /// Seed rows 50, 53.
 #[test]
@@ -73,7 +73,7 @@ fn majority_among_neighbours_converges_as_the_notebooks_cell_does() {
 /// Seed row 56.
 #[test]
 fn unanimity_is_lost_again_as_often_as_was_measured() {
-    let row = cell(&format!("{EXERCISE}&t=5&values=4&after=50"), "2000");
+    let row = cell(&format!("{EXERCISE}&t=5&values=4&stable=50"), "2000");
     let lost = histogram(&row["measures"]["lost_rounds"]["histogram"]);
     let runs: u64 = lost.values().sum();
     let kept = lost.get(&0).copied().unwrap_or(0);
@@ -95,7 +95,7 @@ fn without_faults_a_vote_that_does_not_converge_repeats_with_period_one_or_two()
 /// Seed row 56.
 #[test]
 fn a_local_stop_ends_every_run_and_is_sometimes_wrong() {
-    let scenario = format!("{EXERCISE}&t=5&values=4&stop=local&stable=2");
+    let scenario = format!("{EXERCISE}&t=5&values=4&stop=decided&stable=2");
     let runs =
         command::call(&["sweep", &scenario, "--seeds=500", "--each=run", "--format=json"], "");
     let rounds = |line| serde_json::from_str::<Value>(line).expect("a row")["rounds"].as_u64();
@@ -103,17 +103,17 @@ fn a_local_stop_ends_every_run_and_is_sometimes_wrong() {
     let row = cell(&scenario, "500");
     let wrong = histogram(&row["measures"]["wrong_stops"]["histogram"]);
     assert!(wrong.keys().any(|&stops| stops > 0), "{wrong:?}");
-    let patient = cell(&format!("{EXERCISE}&t=5&values=4&stop=local&stable=8"), "500");
+    let patient = cell(&format!("{EXERCISE}&t=5&values=4&stop=decided&stable=8"), "500");
     let patient = histogram(&patient["measures"]["wrong_stops"]["histogram"]);
     assert!(mean(&patient) < mean(&wrong), "more stable rounds: {patient:?} {wrong:?}");
 }
 
-const ASSEMBLY: &str = "v=1&alg=majority&n=25&t=5&rounds=200";
+const ASSEMBLY: &str = "v=2&alg=majority&n=25&t=5&rounds=200";
 
 /// Seed row 49.
 #[test]
 fn majority_among_all_takes_one_round_if_liars_tell_everybody_the_same() {
-    let row = cell(&format!("{ASSEMBLY}&values=4&adv=same"), "1000");
+    let row = cell(&format!("{ASSEMBLY}&values=4&strategy=same"), "1000");
     assert_eq!(rounds(&row), Histogram::from([(1, 1_000)]));
 }
 
@@ -122,7 +122,7 @@ fn majority_among_all_takes_one_round_if_liars_tell_everybody_the_same() {
 /// Seed rows 8, 49.
 #[test]
 fn majority_among_all_takes_about_two_rounds_if_liars_tell_peers_different_values() {
-    let ours = rounds(&cell(&format!("{ASSEMBLY}&values=4&adv=equivocate"), "2000"));
+    let ours = rounds(&cell(&format!("{ASSEMBLY}&values=4&strategy=equivocate"), "2000"));
     // Only the mean and the size of the measured sample are known. Its variance is assumed to be
     // that of ours.
     let errors_per_round = errors_apart(&ours, &shifted(&ours));
@@ -140,14 +140,15 @@ fn shifted(sample: &Histogram) -> Histogram {
 /// Seed rows 45, 49.
 #[test]
 fn two_thirds_are_reached_in_half_of_the_runs() {
-    let row = cell(&format!("{ASSEMBLY}&values=2&adv=equivocate&rule=two_thirds"), "1000");
+    let row = cell(&format!("{ASSEMBLY}&values=2&strategy=equivocate&rule=two_thirds"), "1000");
     assert!(shares_apart((count(&row, "convergence_held"), 1_000), (986, 2_000)) < 4.0, "{row}");
 }
 
 /// Seed rows 57, 59, 60.
 #[test]
 fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
-    let scenario = "v=1&alg=benor&n=25&t=4&pick=random&mode=seed&adv=cell&miss=4&rounds=2000";
+    let scenario =
+        "v=2&alg=ben-or&n=25&t=4&faulty=random&variant=course&strategy=course&miss=4&rounds=2000";
     let row = cell(scenario, "600");
     assert_eq!((count(&row, "agreement_held"), count(&row, "termination_held")), (600, 600));
     let ours = rounds(&row);
@@ -162,23 +163,23 @@ fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
 /// Seed rows 59, 60.
 #[test]
 fn textbook_random_agreement_takes_seven_rounds_where_the_cell_takes_eighteen() {
-    let ours = rounds(&cell("v=1&alg=benor&n=25&t=4&miss=4", "1000"));
+    let ours = rounds(&cell("v=2&alg=ben-or&n=25&t=4&miss=4", "1000"));
     let error = 1.0 / errors_apart(&ours, &shifted(&ours));
     assert!((mean(&ours) - 7.4).abs() < 4.0 * error + 0.1, "mean {}", mean(&ours));
 }
 
 #[test]
 fn peers_that_start_with_the_same_value_decide_in_round_one() {
-    let starts = "inputs=a.a.a.a.a.a.a.a.a.a.b";
-    for keys in ["mode=b&adv=equivocate", "mode=a&adv=crash&f=2"] {
-        let start = if keys.contains("mode=a") { "share_pm=1000.0" } else { starts };
-        let row = cell(&format!("v=1&alg=benor&n=11&t=1&{keys}&{start}"), "300");
+    let starts = "inputs=a,a,a,a,a,a,a,a,a,a,b";
+    for keys in ["variant=byzantine&strategy=equivocate", "variant=crash&strategy=crash&f=2"] {
+        let start = if keys.contains("variant=crash") { "shares=1000,0" } else { starts };
+        let row = cell(&format!("v=2&alg=ben-or&n=11&t=1&{keys}&{start}"), "300");
         assert_eq!(count(&row, "validity_held"), 300, "{keys}");
         assert_eq!(rounds(&row).keys().copied().collect::<Vec<_>>(), [1], "{keys}");
     }
 }
 
-const STRATEGIES: &str = "adv=honest.same.random.equivocate.flip.split.cell.crash.silent";
+const STRATEGIES: &str = "strategy=honest,same,random,equivocate,flip,split,course,crash,silent";
 
 /// Protocol B with n > 5f keeps agreement and validity in every run, whatever the traitors do. Each
 /// run draws other traitors and another order of messages.
@@ -186,7 +187,7 @@ const STRATEGIES: &str = "adv=honest.same.random.equivocate.flip.split.cell.cras
 fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
     let cells = [("n=6&t=1", 12_000), ("n=11&t=2", 12_000), ("n=25&t=4", 2_000)];
     for (size, seeds) in cells {
-        let scenario = format!("v=1&alg=benor&{size}&pick=random&jitter_pm=900");
+        let scenario = format!("v=2&alg=ben-or&{size}&faulty=random&jitter=0.9");
         let seeds = long::cases(seeds).to_string();
         for row in sweep(&[&scenario, "--vary", STRATEGIES, "--seeds", &seeds]) {
             let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
@@ -199,9 +200,10 @@ fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
 #[test]
 fn ben_or_a_tolerates_crashes_of_almost_half() {
     for size in ["n=3&t=1", "n=5&t=2", "n=9&t=4"] {
-        let scenario = format!("v=1&alg=benor&mode=a&{size}&pick=random&jitter_pm=900");
+        let scenario = format!("v=2&alg=ben-or&variant=crash&{size}&faulty=random&jitter=0.9");
         let seeds = long::cases(4_000).to_string();
-        for row in sweep(&[&scenario, "--vary", "adv=crash.silent.honest", "--seeds", &seeds]) {
+        for row in sweep(&[&scenario, "--vary", "strategy=crash,silent,honest", "--seeds", &seeds])
+        {
             let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
             assert_eq!(broken, 0, "{scenario} {}", row["cell"]);
             assert_eq!(count(&row, "termination_held"), row["runs"], "{scenario} {}", row["cell"]);
@@ -212,6 +214,6 @@ fn ben_or_a_tolerates_crashes_of_almost_half() {
 /// Beyond its bound, protocol B can break agreement.
 #[test]
 fn ben_or_b_disagrees_with_five_peers_and_a_traitor_who_splits_them() {
-    let row = cell("v=1&alg=benor&n=5&t=1&adv=split&jitter_pm=900&rounds=100", "500");
+    let row = cell("v=2&alg=ben-or&n=5&t=1&strategy=split&jitter=0.9&rounds=100", "500");
     assert!(count(&row, "agreement_violated") > 100, "{row}");
 }

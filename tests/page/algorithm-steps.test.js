@@ -28,7 +28,7 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
     ['recursive', 'fold'],
     ['flat', 'count'],
   ]) {
-    const run = runOf(`v=1&alg=om&n=4&bad=3&order=a&rule=${rule}`);
+    const run = runOf(`v=2&alg=om&n=4&faulty=3&order=attack&rule=${rule}`);
     const { messages, rows } = run.trace;
     const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
     assert.equal(algorithmStepAt(run, 0)?.step, 'order');
@@ -39,22 +39,15 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
 });
 
 test('a vote tells, chooses and stops; random agreement goes through both phases', () => {
-  const vote = runOf('v=1&alg=majority&n=7&t=1&values=2');
+  const vote = runOf('v=2&alg=majority&n=7&t=1&values=2');
   const last = vote.trace.rows.time[vote.trace.rows.length - 1];
   assert.equal(algorithmStepAt(vote, 1)?.step, 'tell');
   assert.equal(algorithmStepAt(vote, last)?.step, 'stop');
-  const coins = runOf('v=1&alg=benor&n=11&t=2&adv=split');
+  const coins = runOf('v=2&alg=ben-or&n=11&t=2&strategy=split');
   const { messages } = coins.trace;
   const second = messages.departed.findIndex((_, id) => messages.phase[id] === 2);
   assert.equal(algorithmStepAt(coins, 1)?.step, 'report');
   assert.equal(algorithmStepAt(coins, messages.departed[second])?.step, 'propose');
-});
-
-test('after gossip the algorithm that then decides is the one whose steps are lit', () => {
-  const run = runOf('v=1&alg=gossip&n=9&t=2&then=majority&produce_count=2');
-  const { rows } = run.trace;
-  assert.equal(algorithmStepAt(run, 1000000)?.algorithm, 'gossip');
-  assert.equal(algorithmStepAt(run, rows.time[rows.length - 1])?.algorithm, 'majority');
 });
 
 test('each step of each page is lit in some shipped run, and no other', () => {

@@ -114,7 +114,7 @@ test('a question may have a list before its choices', () => {
 
 // Questions on properties. The answers follow from the few lines of each program.
 
-const MODEL = 'v=1&alg=program&n=3&problem=agreement';
+const MODEL = 'v=2&alg=program&n=3&problem=agreement';
 const DECIDES = "def start(me):\n    me.count = 1\n    me.decide('a')\n";
 const WAITS = 'def start(me):\n    me.count = 1\n';
 
@@ -152,12 +152,12 @@ test('two logs that differ violate log agreement', () => {
 
 test('a question can be about the properties of a built-in algorithm', () => {
   const file = new URL('../../www/scenarios/double-spend.bivouac', import.meta.url);
-  const attack = `${readFileSync(file, 'utf8').trim()}&confirm=1`;
-  assert.equal(ask('termination', 'v=1&alg=om&n=4&t=1').answer, 'held');
+  const attack = withParams(readFileSync(file, 'utf8').trim(), { confirmations: 1 });
+  assert.equal(ask('termination', 'v=2&alg=om&n=4&t=1').answer, 'held');
   // The attacker's longer chain replaces a payment that was final after one block.
   assert.equal(ask('finality', attack).answer, 'violated');
-  assert.equal(ask('finality with adv=honest', attack).answer, 'held');
-  assert.equal(ask('delivery', 'v=1&alg=gossip&n=5&topo=complete').answer, 'held');
+  assert.equal(ask('finality with strategy=honest', attack).answer, 'held');
+  assert.equal(ask('delivery', 'v=2&alg=gossip&n=5&graph=complete').answer, 'held');
 });
 
 test('an unknown property lists those of the run', () => {
@@ -172,6 +172,6 @@ test('an unknown property lists those of the run', () => {
     programWith(DECIDES, 1, 1),
     /“invariant_big”.*Allowed: .*invariant_small/,
   );
-  refuses('finality', 'v=1&alg=om&n=4', /“finality”.*Allowed: .*termination/);
-  assert.equal(ask('invariant_election_safety', 'v=1&alg=raft&n=3').answer, 'held');
+  refuses('finality', 'v=2&alg=om&n=4', /“finality”.*Allowed: .*termination/);
+  assert.equal(ask('invariant_election_safety', 'v=2&alg=raft&n=3').answer, 'held');
 });

@@ -12,16 +12,17 @@ import { gallery } from './support/gallery.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
 
-const ALL = 'v=1&alg=lottery&topo=complete&gossip=flood&mine_mean=1000000&until=1000000000';
-const SELFISH = `${ALL}&n=3&bad=2&adv=selfish&follow_pm=500&clients=0&blocks=40&power=35.35.30`;
-const PRIVATE = `${ALL}&n=3&bad=2&adv=private&client=plain&produce_from=0&produce_count=1&blocks=30`;
+const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
+const SELFISH =
+  `${ALL}&n=3&faulty=2&strategy=selfish&gamma=0.5&client=none&blocks=40&power=35,35,30` + '&seed=2';
+const PRIVATE = `${ALL}&n=3&faulty=2&strategy=private&client=honest&payments=1&blocks=30`;
 const DOUBLE_SPEND = gallery().get('double-spend') ?? '';
 const RUNS = {
   'a selfish miner': SELFISH,
   'a double spend': DOUBLE_SPEND,
-  'an attacker that gives up': `${PRIVATE}&power=45.40.15&give_up=3`,
-  'an attacker without a lead': `${PRIVATE}&power=40.40.20&lead=0`,
-  'a miner that withholds': `${ALL}&n=4&bad=3&clients=0&blocks=15`,
+  'an attacker that gives up': `${PRIVATE.replace('blocks=30', 'blocks=90')}&power=45,45,10`,
+  'an attacker with a share of the power': `${PRIVATE}&power=0.2`,
+  'a miner that withholds': `${ALL}&n=4&faulty=3&client=none&blocks=15`,
   'honest forks': gallery().get('lottery-forks') ?? '',
 };
 const SIZES = [
@@ -87,7 +88,7 @@ test('the share of a selfish miner is the one that the core measures', () => {
 
 test('the ties are those of the states of Eyal and Sirer', () => {
   // Their model has no delay, so no two blocks are found at once.
-  const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=10&bandwidth=free`);
+  const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=0.01ms`);
   let [lead, isTie, won, all] = [0, false, 0, 0];
   for (const { miner, parent } of run.index.chain?.blocks ?? []) {
     if (isTie) {
@@ -118,7 +119,7 @@ test('an honest miner that extends the attacker’s block in a tie is named', ()
 });
 
 test('many miners share a disc, and the selected one has its own', () => {
-  const run = load(`${ALL}&n=25&clients=0&blocks=2`);
+  const run = load(`${ALL}&n=25&client=none&blocks=2`);
   const counts = (/** @type {object} */ state) =>
     placeTree(draw(sceneAt(run, state))).teams[0].discs.map(({ count }) => count);
   assert.deepEqual(counts({}), [25]);
@@ -130,7 +131,7 @@ test('a private chain is secret until it reverses the payment, which stays in th
   const shipped = run.index.milestones().find(({ kind }) => kind === 'ship')?.t ?? 0;
   const before = draw(sceneAt(run, { t: shipped - 50_000 }));
   assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
-  assert.match(describeNode(before, 7), /has 39\s% of the hash power, mines on its secret block/);
+  assert.match(describeNode(before, 7), /has 40\s% of the hash power, mines on its secret block/);
   const end = draw(sceneAt(run, { t: run.trace.header.ticks })).text;
   assert.doesNotMatch(end, /data-kind="secret"/);
   assert.match(end, /data-kind="stale".*>merchant<.*data-merchant="lost"/);
@@ -145,20 +146,20 @@ test('a verdict says whether the merchant is paid, also for a payment without an
     badge(DOUBLE_SPEND, Infinity)?.help ?? '',
     /The merchant has shipped the goods, but/,
   );
-  assert.equal(badge(`${PRIVATE}&power=50.49.1`, Infinity)?.verdict, 'held');
-  assert.equal(badge(`${PRIVATE}&power=15.15.70`, Infinity)?.verdict, 'violated');
+  assert.equal(badge(`${PRIVATE}&power=50,49,1`, Infinity)?.verdict, 'held');
+  assert.equal(badge(`${PRIVATE}&power=15,15,70`, Infinity)?.verdict, 'violated');
 });
 
 test('the end names all violated properties, and gives the first reason', () => {
-  const run = load(`${PRIVATE}&power=15.15.70&confirm=1`);
+  const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
   const { sentence } = narrationAt(run, run.trace.header.ticks);
   assert.match(sentence, /^Violated: finality, no double spend\. Node \d has replaced a confirmed/);
 });
 
-test('after gossip the tree is shown when the nodes begin to mine', () => {
-  const run = load(gallery().get('then-lottery') ?? '');
-  const t = run.trace.header.network?.phase ?? 0;
-  const states = [{ t: t - 1 }, { t }, { t, layout: 'network' }];
-  const shown = states.map((state) => sceneAt(run, state).isBlockTree);
-  assert.deepEqual(shown, [false, true, false]);
+test('a lottery is shown as its tree, unless the reader chooses the network', () => {
+  const run = load(SELFISH);
+  assert.deepEqual(
+    [{}, { layout: 'network' }].map((state) => sceneAt(run, state).isBlockTree),
+    [true, false],
+  );
 });

@@ -5,19 +5,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { answers, call, describe, parse, reportTree, run } from './support/core.js';
 
-const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
-const COSTLY = 'v=1&alg=om&n=30&m=10';
+const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3&order=attack';
+const COSTLY = 'v=2&alg=om&n=30&m=10';
 const UNSOUND = [
   '',
   '&',
   '=',
-  'v=1',
-  'v=1&alg=om&n=0',
-  'v=1&alg=om&n=4&bad=99',
+  'v=2',
+  'v=2&alg=om&n=0',
+  'v=2&alg=om&n=4&faulty=99',
   '%',
-  'v=1&alg=om&n=4%2',
-  'v=1&alg=nobody',
-  'v=1&alg=om&n=4&n=5',
+  'v=2&alg=om&n=4%2',
+  'v=2&alg=nobody',
+  'v=2&alg=om&n=4&n=5',
   'v=9&alg=om',
   '\u0000',
   'é=1',
@@ -62,7 +62,7 @@ test('a second run gives the same report and the same buffer', () => {
 });
 
 test('a question is answered for the node and the tick that it names', () => {
-  const { ticks } = run(SOUND).report;
+  const ticks = Math.round(run(SOUND).report.duration_ms * 1000);
   assert.deepEqual([answers(ticks, 1).node, answers(ticks + 0.7, 1).t], [1, ticks]);
 });
 

@@ -11,7 +11,7 @@ import { createStore } from '../../www/store/store.js';
 /** @import { Entry } from '../../www/app/browser-history.js' */
 /** @import { Opened } from '../../www/store/state.js' */
 
-const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
+const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
 const READY = {
   ...INITIAL_STATE,
@@ -55,20 +55,20 @@ test('the address is written seldom, and the page goes on if the browser refuses
   browser.refuse = false;
   seek(4);
   ring();
-  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=4`]);
+  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=0.004ms`]);
 });
 
 test('while the playhead moves, the address is written late, but it is written', () => {
   const { written, timers, seek, ring } = watched();
   seek(1);
   ring();
-  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=1`]);
+  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=0.001ms`]);
   seek(2);
   seek(3);
   ring();
   assert.deepEqual(written.slice(1), [], 'it has moved since');
   ring();
-  assert.deepEqual(written.slice(1), [`${PAGE}#${TEXT}&at=3`]);
+  assert.deepEqual(written.slice(1), [`${PAGE}#${TEXT}&at=0.003ms`]);
   let rings = 0;
   for (let t = 4; written.length === 2 && t < 90; t++) {
     seek(t);
@@ -90,34 +90,38 @@ function open(store, scenario, from) {
 test('opening a scenario first writes the last moment of the old one, then adds an entry', () => {
   const { store, written, seek } = watched();
   seek(5);
-  open(store, 'v=1&n=4', 'gallery');
-  open(store, 'v=1&n=5', 'gallery');
-  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=5`, `new ${PAGE}#v=1&n=4`, `new ${PAGE}#v=1&n=5`]);
+  open(store, 'v=2&n=4', 'gallery');
+  open(store, 'v=2&n=5', 'gallery');
+  assert.deepEqual(written, [
+    `${PAGE}#${TEXT}&at=0.005ms`,
+    `new ${PAGE}#v=2&n=4`,
+    `new ${PAGE}#v=2&n=5`,
+  ]);
 });
 
 test('successive changes share one entry, and Back adds none', () => {
   const { store, written, ring } = watched();
-  open(store, 'v=1&n=4', 'settings');
-  open(store, 'v=1&n=5', 'settings');
-  open(store, 'v=1&n=6', 'faults');
+  open(store, 'v=2&n=4', 'settings');
+  open(store, 'v=2&n=5', 'settings');
+  open(store, 'v=2&n=6', 'faults');
   ring();
-  assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#v=1&n=4`, `${PAGE}#v=1&n=6`]);
+  assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#v=2&n=4`, `${PAGE}#v=2&n=6`]);
   open(store, TEXT, 'link');
-  open(store, 'v=1&n=7', 'settings');
-  assert.equal(written.at(-1), `new ${PAGE}#v=1&n=7`);
+  open(store, 'v=2&n=7', 'settings');
+  assert.equal(written.at(-1), `new ${PAGE}#v=2&n=7`);
 });
 
 test('while another scenario is read its address is not overwritten', () => {
   const { store, written, seek, ring } = watched();
   seek(5);
-  store.dispatch({ type: 'open', text: 'v=1&n=4', from: 'link' });
+  store.dispatch({ type: 'open', text: 'v=2&n=4', from: 'link' });
   ring();
   assert.deepEqual(written, []);
 });
 
 test('a scenario that is too long for an address is stored in the history entry', () => {
   const { store, browser, written } = watched();
-  const text = `v=1&n=4&names=${'x'.repeat(LINK_MAX)}`;
+  const text = `v=2&n=4&names=${'x'.repeat(LINK_MAX)}`;
   open(store, text, 'file');
   assert.deepEqual([browser.text, written.at(-1)], [text, `new ${PAGE}`]);
 });
@@ -126,7 +130,7 @@ test('a lesson gets an entry, and its steps share it', () => {
   const { store, written, browser } = watched();
   const openStep = (/** @type {string} */ name, /** @type {number} */ step) => {
     store.dispatch({ type: 'lesson', change: { name, step } });
-    open(store, `v=1&n=${step + 3}`, 'lesson');
+    open(store, `v=2&n=${step + 3}`, 'lesson');
   };
   openStep('a', 0);
   openStep('a', 1);
@@ -140,8 +144,8 @@ test('a lesson gets an entry, and its steps share it', () => {
   // Back writes the address first, and then opens the lesson that it names.
   browser.address = `${PAGE}#lesson=a.2`;
   openStep('a', 1);
-  open(store, 'v=1&n=9', 'gallery');
-  assert.deepEqual(written.slice(4), [`new ${PAGE}#v=1&n=9`]);
+  open(store, 'v=2&n=9', 'gallery');
+  assert.deepEqual(written.slice(4), [`new ${PAGE}#v=2&n=9`]);
 });
 
 test('when a lesson closes, the address is that of its run', () => {
@@ -153,9 +157,9 @@ test('when a lesson closes, the address is that of its run', () => {
 
 test('a link keeps its moment while its run is computed', () => {
   const { store, browser, ring } = watched();
-  const link = `${PAGE}#v=1&alg=om&n=5&at=40`;
+  const link = `${PAGE}#v=2&alg=om&n=5&at=0.04ms`;
   browser.address = link;
-  open(store, 'v=1&alg=om&n=5', 'link');
+  open(store, 'v=2&alg=om&n=5', 'link');
   store.dispatch({ type: 'running' });
   ring();
   assert.equal(browser.address, link);

@@ -51,8 +51,8 @@ def receive(me, message):
         me.committed = len(me.log)
 `;
 const scenario = (n = 3) =>
-  `v=1&alg=program&n=${n}&jitter_pm=0&py=${encodeURIComponent(PROGRAM)}` +
-  `&do=550000-partition-2.600000-request-0('x').700000-heal.710000-crash-1`;
+  `v=2&alg=program&n=${n}&jitter=0&py=${encodeURIComponent(PROGRAM)}` +
+  `&schedule=isolate-2-at-550ms,request-0-at-600ms('x'),heal-at-700ms,crash-1-at-710ms`;
 const RUN = load(scenario());
 const at = (/** @type {number} */ t, run = RUN) => sceneAt(run, { t });
 /** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 844 px, after a change. */
@@ -117,7 +117,7 @@ test('five cards fit on each screen, and the actions cover none of them', () => 
 });
 
 test('on a desktop, the actions cover neither the tag below a card nor the legend', () => {
-  const scene = at(0, load('v=1&alg=raft&n=5'));
+  const scene = at(0, load('v=2&alg=raft&n=5'));
   const bar = { width: 450, height: 38 };
   // A lower stage has no space beside the two nodes in the middle.
   for (const [height, ids] of /** @type {const} */ ([
@@ -162,7 +162,7 @@ test('each request has a new command', () => {
 });
 
 test('after x, y and z, a request is not named like an input', () => {
-  const text = `v=1&alg=raft&n=3&do=${[...'xyz'].map((one) => `1000-request-0('${one}')`).join('.')}`;
+  const text = `v=2&alg=raft&n=3&schedule=${[...'xyz'].map((one) => `request-0-at-1ms('${one}')`).join(',')}`;
   assert.equal(
     nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, t: 2000 }),
     'p',
@@ -171,7 +171,7 @@ test('after x, y and z, a request is not named like an input', () => {
 
 /** @param {string} source @param {string} [settings] */
 const program = (source, settings = 'n=4') =>
-  load(`v=1&alg=program&jitter_pm=0&${settings}&py=${encodeURIComponent(source)}`);
+  load(`v=2&alg=program&jitter=0&${settings}&py=${encodeURIComponent(source)}`);
 
 test('a tally counts the answers that agree, against the quorum', () => {
   const texts = {
@@ -361,7 +361,7 @@ for (const [name, ends] of Object.entries(ENDS)) {
     const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
     parseLesson(readFileSync(file, 'utf8')).steps.forEach(({ scenario, heading }, step) => {
       const run = load(scenario);
-      assert.deepEqual(run.report.interventions?.filter(({ missed }) => missed) ?? [], [], heading);
+      assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], heading);
       const cards = Array.from({ length: run.trace.header.n }, (_, id) => summary(run, id));
       if (step < ends.length) assert.equal(cards.join(', '), ends[step], heading);
     });

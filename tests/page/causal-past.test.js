@@ -26,7 +26,10 @@ function load(text) {
 const set = (flags) => Array.from(flags, (on, i) => (on ? i : -1)).filter((i) => i >= 0);
 
 test('a message led to a general’s decision if it was relayed to that general', () => {
-  for (const text of ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=6&m=3&bad=0.4&adv=split']) {
+  for (const text of [
+    'v=2&alg=om&n=7&t=2&rule=flat',
+    'v=2&alg=om&n=6&m=3&faulty=0,4&strategy=split',
+  ]) {
     const known = load(text);
     const {
       trace: { messages, header },
@@ -70,9 +73,9 @@ function before({ trace: { header, rows } }, row) {
 
 test('among nodes all that a node heard before led to what it holds', () => {
   for (const text of [
-    'v=1&alg=neighbours&n=9&t=2&update=sync&seed=4&rounds=20',
-    'v=1&alg=benor&n=6&t=1&adv=split',
-    'v=1&alg=majority&n=5&t=1&stop=local&rounds=9',
+    'v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&seed=4&rounds=20',
+    'v=2&alg=ben-or&n=6&t=1&strategy=split',
+    'v=2&alg=majority&n=5&t=1&stop=decided&rounds=9',
   ]) {
     const known = load(text);
     const { rows, header } = known.trace;
@@ -95,7 +98,7 @@ test('among nodes all that a node heard before led to what it holds', () => {
 });
 
 test('silence that a general noticed belongs to the past of its decision', () => {
-  const known = load('v=1&alg=om&n=5&t=1&adv=silent');
+  const known = load('v=2&alg=om&n=5&t=1&strategy=silent');
   const { rows, header } = known.trace;
   const past = causalPastOf(known, decisionRow(known, 1, header.ticks));
   const silent = set(past?.rows ?? new Uint8Array()).filter(
@@ -106,7 +109,7 @@ test('silence that a general noticed belongs to the past of its decision', () =>
 });
 
 test('for a node without a decision the question is why it holds its value now', () => {
-  const known = load('v=1&alg=neighbours&n=25&t=5&values=4&update=sync');
+  const known = load('v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync');
   const { header, rows } = known.trace;
   const asked = Array.from({ length: header.n }, (_, node) =>
     decisionRow(known, node, header.ticks),
@@ -119,19 +122,15 @@ test('for a node without a decision the question is why it holds its value now',
   assert.equal(decisionRow(known, 0, 0), null, 'what a node starts with has no past');
 });
 
-test('a question in a network names the payment, or is about all decisions', () => {
+test('a question in a network is about all decisions', () => {
   const question = (/** @type {string} */ text) => {
     const known = load(text);
     const row = decisionRow(known, 0, 0);
     assert.ok(row !== null);
     return plainText(questionOf(known, row));
   };
-  assert.match(
-    question('v=1&alg=gossip&n=7&t=0&produce_count=1&until=3000000&then=om'),
-    /^Why does node 0 decide version [AB] of payment 7_1\?$/,
-  );
   assert.equal(
-    question('v=1&alg=lottery&n=8&t=0&topo=complete&produce_from=0&produce_count=1&blocks=20'),
+    question('v=2&alg=lottery&n=8&client=conflicting&t=0&graph=complete&payments=1&blocks=20'),
     'What leads to the decisions of node 0?',
   );
 });

@@ -13,8 +13,9 @@ import { encode, kind } from './support/trace-buffer.js';
 /** @import { Ledger } from '../../www/trace/ledger.js' */
 
 const LOTTERIES = [
-  'v=1&alg=lottery&n=12&clients=1&loc=course&mine_mean=200000&until=9000000',
-  'v=1&alg=lottery&n=10&clients=1&valid=any&mine=slot&winners=2&mine_mean=300000&until=8000000',
+  'v=2&alg=lottery&n=12&client=conflicting&network=p2psimpy&block_time=200ms&until=9s',
+  'v=2&alg=lottery&n=10&client=conflicting&payments=9&draw=slots&winners=2' +
+    '&block_time=300ms&until=8s',
 ];
 
 const row = (
@@ -46,17 +47,9 @@ const FORK = {
     clients: 1,
     ticks: 100,
     values: ['a', 'b'],
-    network: {
-      places: [],
-      place: [],
-      until: 100,
-      phase: null,
-      then: null,
-      shop: 0,
-      ship: 1,
-      confirm: 2,
-      balance: 100,
-    },
+    regions: [],
+    region_of: [],
+    payments: { balance: 100, merchant: 0, confirmations: 1 },
   },
   hops: [],
   messages: [],
@@ -130,21 +123,6 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
   );
 });
 
-test('both versions of a payment conflict only in the same chain', () => {
-  const { chain } = fork();
-  assert.deepEqual(
-    chain.clashes.map(({ block: at, item, value, earlier }) => [
-      chain.blocks[at].id,
-      item,
-      value,
-      chain.blocks[earlier].id,
-    ]),
-    [[14, 70, 0, 12]],
-  );
-  const end = /** @type {number} */ (chain.positionOf(14));
-  assert.deepEqual(chain.depthIn(70, end), { block: chain.positionOf(12), value: 1, depth: 3 });
-});
-
 test('the merchant loses what it shipped if its chain does not hold the payment', () => {
   const { ledger } = fork();
   const entryAt = (/** @type {number} */ t) => ledger.entries(t)[0];
@@ -192,7 +170,5 @@ for (const text of LOTTERIES) {
     }
     const paid = chain.blocks.reduce((sum, one) => sum + one.payments.length, 0);
     assert.equal(paid, payments.length);
-    if (text.includes('valid=any')) assert.ok(chain.clashes.length > 0, 'both versions get in');
-    else assert.deepEqual(chain.clashes, []);
   });
 }

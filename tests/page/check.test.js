@@ -12,7 +12,7 @@ import { runCheck } from '../../www/worker/checker.js';
 import { call, memoryBytes, parse } from './support/core.js';
 
 const RUN =
-  'v=1&alg=program&n=4&bad=0&adv=flip&inputs=a.a.a.a&seed=9&loss_pm=100&problem=agreement';
+  'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
 
 /** @param {string} name of a wrong program @param {string} scenario the run on the page */
@@ -74,7 +74,7 @@ test('each built-in scenario of the gallery can be checked, if the page offers i
 });
 
 test('OM(1) fails among three, and its counterexample leaves the model as it was', async () => {
-  const base = 'v=1&alg=om&n=3&bad=0&order=r&adv=honest';
+  const base = 'v=2&alg=om&n=3&faulty=0&order=retreat&strategy=honest';
   const text = checkText(stateOf(base));
   const report = await runCheck(pool, text, 300);
   assert.equal(report.property, 'validity');

@@ -19,7 +19,7 @@ import { run } from './support/core.js';
  * @returns {{ trace: Trace, pass: (now: number) => number }} `pass` is the next frame, and returns
  *   the tick that it shows */
 function playing() {
-  const { buffer, report } = run('v=1&alg=om&n=7&t=2&rule=flat');
+  const { buffer, report } = run('v=2&alg=om&n=7&t=2&rule=flat');
   const trace = decode(buffer);
   /** @type {((now: number) => void)[]} */
   const frames = [];

@@ -21,21 +21,22 @@ import { load, narrationAt } from './support/store.js';
 
 const MOMENTS = 200;
 const GENERALS = [
-  'v=1&alg=om&n=7&t=2&rule=flat',
-  'v=1&alg=om&n=7&bad=0&m=2&adv=split',
-  'v=1&alg=om&n=6&t=2&adv=random&seed=4',
-  'v=1&alg=om&n=7&t=2&adv=silent&messengers=each',
+  'v=2&alg=om&n=7&t=2&rule=flat',
+  'v=2&alg=om&n=7&faulty=0&m=2&strategy=split',
+  'v=2&alg=om&n=6&t=2&strategy=equivocate&seed=4',
+  'v=2&alg=om&n=7&t=2&strategy=silent&messengers=each',
 ];
 const NETWORKS = [
-  'v=1&alg=gossip&n=12&loc=course&downtime=random&produce_count=6&until=3000000',
-  'v=1&alg=gossip&n=10&gossip=push&loc=course&bandwidth=free&until=2200000',
-  'v=1&alg=gossip&n=9&gossip=push_pull&part=0.1.2.3&part_from=1100000&part_to=1900000' +
-    '&produce_count=5&until=2500000',
+  'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0.2&payments=6&until=3s',
+  'v=2&alg=gossip&n=10&client=conflicting&gossip=push&network=p2psimpy&until=2.2s',
+  'v=2&alg=gossip&n=9&client=conflicting&gossip=push_pull' +
+    '&schedule=isolate-0-1-2-3-at-0ms,heal-at-500ms' +
+    '&payments=5&until=2.5s',
 ];
 const VOTES = [
-  'v=1&alg=neighbours&n=25&t=5&values=4&update=sync&p_pm=250',
-  'v=1&alg=neighbours&n=25&t=5&values=4&p_pm=200&seed=3',
-  'v=1&alg=benor&n=25&t=4&mode=seed&adv=cell&miss=4',
+  'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync&p=0.25',
+  'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&p=0.2&seed=3',
+  'v=2&alg=ben-or&n=25&t=4&variant=course&strategy=course&miss=4',
 ];
 
 /** Numbers below a bound, the same each time. @param {number} seed */
@@ -76,13 +77,11 @@ GENERALS.forEach((text, position) => {
   });
 });
 
-/** Who holds what at a moment, by a run that ends there: the versions with which the core would
- * settle them. @param {string} text @param {number} t @returns {Map<string, (string | null)[]>} */
+/** Who holds what at a moment, by a run that ends there.
+ * @param {string} text @param {number} t @returns {Map<string, (string | null)[]>} */
 function heldByCore(text, t) {
-  const { instances = [] } = compute(
-    withParams(text, { until: String(t + 1), then: 'majority' }),
-  ).report;
-  return new Map(instances.map(({ id, inputs }) => [id, inputs]));
+  const { payments = [] } = compute(withParams(text, { until: `${t + 1}us` })).report;
+  return new Map(payments.map(({ id, inputs }) => [id, inputs]));
 }
 
 /** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
@@ -123,7 +122,7 @@ NETWORKS.forEach((text, position) => {
   test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
     const items = /** @type {Items} */ (known.index.items);
-    const { until } = /** @type {{ until: number }} */ (known.trace.header.network);
+    const until = known.trace.header.ticks;
     const roll = dice(position + 11);
     let settled = 0;
     for (let i = 0; i < MOMENTS; i++) {

@@ -11,7 +11,7 @@ import { parse, run } from './support/core.js';
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/'];
 /** This document shows a scenario that is refused on purpose. */
-const REFUSED = 'v=1&alg=om&n=0';
+const REFUSED = 'v=2&alg=om&n=0';
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 
@@ -69,9 +69,9 @@ test('every file that is named is there', () => {
 });
 
 test('every scenario runs', () => {
-  // Where a moment has a name, the page finds its tick.
+  // Where a moment has a name, the page finds its tick. In a row of CSV, a comma ends the text.
   const texts = new Set(
-    found(/v=1&[^\s"'`),…]+/g).map(({ part }) =>
+    found(/(?<=,)v=2&[^\s,]+|v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>
       part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, ''),
     ),
   );

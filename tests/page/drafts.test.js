@@ -13,7 +13,7 @@ import { readFile } from '../../www/ui/open-file.js';
 import { describe, parse, run } from './support/core.js';
 import { createStorage, tabWith } from './support/storage.js';
 
-const RUN = 'v=1&alg=program&n=5&bad=0';
+const RUN = 'v=2&alg=program&n=5&faulty=0';
 const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('${value}')\n`);
 
 const engine = /** @type {any} */ ({
@@ -53,7 +53,7 @@ test('a program is one draft through runs, Back and reloads, with its settings',
   assert.equal(page.text(), first);
   assert.equal((await visit(tab, scenario)).text(), `${ONE}(`);
 
-  const later = await visit(tabWith(tab.localStorage), 'v=1&alg=om&n=4');
+  const later = await visit(tabWith(tab.localStorage), 'v=2&alg=om&n=4');
   await later.openProgram();
   assert.deepEqual([later.text(), programOf(later.state()), later.state().n], [`${ONE}(`, ONE, 5]);
   assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);
@@ -114,18 +114,18 @@ test('a file is known by its name, and is read without BOM and carriage returns'
 });
 
 test('an algorithm of the library keeps its name until an edited program runs', async () => {
-  const [tab, raft] = [tabWith(createStorage()), 'v=1&alg=raft&n=5&t=2&title=Raft'];
+  const [tab, raft] = [tabWith(createStorage()), 'v=2&alg=raft&n=5&t=2&title=Raft'];
   const page = await visit(tab, raft);
   assert.match(page.text(), /^# Raft/m);
   await page.runProgram();
   assert.equal(page.state().scenario, raft);
   page.typeProgram(ONE);
-  assert.match((await visit(tab, 'v=1&alg=paxos&n=5')).text(), /^# Paxos/m);
+  assert.match((await visit(tab, 'v=2&alg=paxos&n=5')).text(), /^# Paxos/m);
   assert.equal((await visit(tab, raft)).text(), ONE);
   await page.runProgram();
   assert.match(
     page.state().scenario,
-    /^v=1&alg=program&n=5&t=2&adv=crash&timeout=4000000&requests=off&end=quiet&py=def[^&]*$/,
+    /^v=2&alg=program&n=5&t=2&strategy=crash&until=4s&stop=quiet&requests=off&py=def[^&]*$/,
   );
 });
 

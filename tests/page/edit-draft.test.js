@@ -9,7 +9,7 @@ import { createStore } from '../../www/store/store.js';
 import { formFor } from '../../www/ui/settings.js';
 import { describe, parse } from './support/core.js';
 
-const TEXT = 'v=1&alg=om&n=4';
+const TEXT = 'v=2&alg=om&n=4';
 const settle = () =>
   new Promise((resolve) => {
     setImmediate(resolve);
@@ -59,10 +59,10 @@ test('of two quick changes only the second runs, and a typed text waits', async 
 test('when a change is undone, the old scenario runs again', async () => {
   const { ran, edit, answer } = page();
   for (const n of ['5', 'x', '5']) {
-    edit(`v=1&alg=om&n=${n}`);
+    edit(`v=2&alg=om&n=${n}`);
     await answer();
   }
-  assert.deepEqual(ran, ['v=1&alg=om&n=5', 'v=1&alg=om&n=5']);
+  assert.deepEqual(ran, ['v=2&alg=om&n=5', 'v=2&alg=om&n=5']);
 });
 
 test('a draft that the reader has already run does not run again', async () => {

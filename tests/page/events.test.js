@@ -19,7 +19,7 @@ function runOf(text) {
   return { trace, index: indexTrace(trace), report };
 }
 
-const SEVEN = runOf('v=1&alg=om&n=7&t=2&rule=flat');
+const SEVEN = runOf('v=2&alg=om&n=7&t=2&rule=flat');
 const sentence = (/** @type {number} */ row) => plainText(eventText(SEVEN, row));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {

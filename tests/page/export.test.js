@@ -15,15 +15,15 @@ import * as stage from '../../www/views/stage/view.js';
 import { load, storeAt } from './support/store.js';
 
 const SIZE = { width: 900, height: 800 };
-const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
-const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';
-const SETTLED = 'v=1&alg=gossip&n=9&t=2&produce_count=3&loc=course&until=2500000&then=majority';
+const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat';
+const VOTE = 'v=2&alg=neighbours&n=9&graph=random&t=2&strategy=silent&loss=0.2';
+const SPREAD = 'v=2&alg=gossip&n=9&client=conflicting&t=2&payments=3&network=p2psimpy&until=2.5s';
 const MINED =
-  'v=1&alg=lottery&n=9&bad=8&adv=private&topo=complete&gossip=flood&ties=8' +
-  '&produce_from=0&produce_count=2&mine_mean=1000000&blocks=12';
+  'v=2&alg=lottery&n=9&faulty=8&strategy=private&graph=complete&gossip=flood' +
+  '&payments=2&block_time=1s&blocks=12';
 
 test('every event of a run is a line that reads back', () => {
-  for (const text of [GENERALS, VOTE, 'v=1&alg=benor&n=6&t=1']) {
+  for (const text of [GENERALS, VOTE, 'v=2&alg=ben-or&n=6&t=1']) {
     const { trace } = load(text);
     const { header, rows } = trace;
     const [keys, ...lines] = readBack(csvOf(trace));
@@ -42,14 +42,14 @@ test('every event of a run is a line that reads back', () => {
 test('any kind of message reads back, and none becomes a formula in a spreadsheet', () => {
   const kinds = ['a,"b"', '=1+1', '@x', '+1+1'];
   const py = `def start(me):\n    for kind in ${JSON.stringify(kinds)}: me.send(1, kind=kind)\n`;
-  const { trace } = load(`v=1&alg=program&n=2&py=${encodeURIComponent(py)}`);
+  const { trace } = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
   const [keys, ...lines] = readBack(csvOf(trace));
   const found = new Set(lines.map((line) => line[keys.indexOf('message_kind')]).filter(Boolean));
   assert.deepEqual([...found], ['a,"b"', "'=1+1", "'@x", "'+1+1"]);
 });
 
 test('the stage of every kind of run is a file with a caption', async () => {
-  for (const text of [GENERALS, VOTE, SETTLED, MINED]) {
+  for (const text of [GENERALS, VOTE, SPREAD, MINED]) {
     const picture = stage.picture(storeAt(text), SIZE);
     assert.ok(picture, text);
     const svg = await asSvg(picture, 'digest & "more"', LIGHT).text();

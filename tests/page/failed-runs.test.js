@@ -6,24 +6,21 @@ import { test } from 'node:test';
 import { runState } from '../../www/store/map.js';
 import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { itemResults } from '../../www/views/table/item-results.js';
 import { badges } from '../../www/views/verdicts.js';
 import { run, sample } from './support/core.js';
-import { load, storeAt } from './support/store.js';
+import { storeAt } from './support/store.js';
 
 const PROGRAM = encodeValue("def start(me):\n    me.decide('a')\n    1//0\n");
-const ALONE = `v=1&alg=program&n=1&py=${PROGRAM}`;
-const AFTER_GOSSIP = `v=1&alg=gossip&n=7&produce_count=1&then=program&py=${PROGRAM}`;
+const ALONE = `v=2&alg=program&n=1&py=${PROGRAM}`;
 
 test('the error has a badge and is the last sentence, and no property holds', () => {
-  for (const text of [ALONE, AFTER_GOSSIP]) {
+  for (const text of [ALONE, ALONE.replace('n=1', 'n=3')]) {
     const store = storeAt(text, 1);
     const shown = badges(store.run() ?? assert.fail(), store.state().t);
     assert.equal(shown.at(-1)?.name, 'error');
     assert.equal(shown.find(({ name }) => name === 'termination')?.verdict, 'open');
     assert.match(narrationOf(store.state(), store.run(), null).sentence, /Node 0 stopped.*line 3/);
   }
-  assert.deepEqual(itemResults(load(AFTER_GOSSIP), Infinity), []);
 });
 
 test('many runs count their errors, and a cell of the map opens the first', () => {
@@ -32,12 +29,12 @@ test('many runs count their errors, and a cell of the map opens the first', () =
   assert.ok(!('agreement_held' in outcome.verdicts));
   const { kind, shows } = runState({ outcome }, 'agreement');
   assert.equal(kind, 'error');
-  assert.ok(run(shows ?? '').report.output?.fault);
+  assert.ok(run(shows ?? '').report.output?.error);
 });
 
 test('an error in a property is not called an error of the program', () => {
   const py = "def start(me):\n    me.decide('a')\ndef invariant_odd(nodes):\n    return 1 // 0\n";
-  const store = storeAt(`v=1&alg=program&n=1&inputs=a&py=${encodeValue(py)}`, 1);
+  const store = storeAt(`v=2&alg=program&n=1&inputs=a&py=${encodeValue(py)}`, 1);
   const shown = badges(store.run() ?? assert.fail(), store.state().t);
   assert.deepEqual(shown.map(({ name, verdict }) => `${name} ${verdict}`).slice(2), [
     'termination held',

@@ -19,9 +19,9 @@ import { parse, run as compute } from './support/core.js';
 
 /** @typedef {import('../../www/store/fault-schedule.js').RunMoment} Now */
 
-const SEVEN = 'v=1&alg=om&n=7&bad=5&m=2&adv=flip';
-const VOTES = 'v=1&alg=majority&n=7&t=2&values=3&adv=same&rounds=6';
-const GOSSIP = 'v=1&alg=gossip&n=8&loc=course&until=2000000&t=1';
+const SEVEN = 'v=2&alg=om&n=7&faulty=5&m=2&strategy=flip';
+const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
+const GOSSIP = 'v=2&alg=gossip&n=8&client=conflicting&network=p2psimpy&until=2s&t=1';
 
 /** @param {string} text @param {number} t @returns {Now} */
 function at(text, t) {
@@ -31,7 +31,7 @@ function at(text, t) {
   return { run: { trace, index: indexTrace(trace), report }, scenario: valid.scenario, valid, t };
 }
 
-/** The events up to a moment, without interventions and row numbers. @param {Now} now */
+/** The events up to a moment, without faults and row numbers. @param {Now} now */
 function past({
   run: {
     trace: { rows, header },
@@ -66,7 +66,7 @@ function past({
 function opened(now, { text }) {
   const found = at(text, now.t);
   assert.deepEqual(past(found), past(now), text);
-  for (const done of found.run.report.interventions ?? []) assert.equal(done.missed, null, text);
+  for (const done of found.run.report.schedule ?? []) assert.equal(done.missed, null, text);
   return found;
 }
 
@@ -76,20 +76,20 @@ test('a general becomes a traitor at the playhead, not earlier', () => {
   const { traitor } = turned.run.index.faults;
   assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].loyal, false);
-  assert.deepEqual(turned.run.trace.header.bad, [3, 5]);
+  assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
   const back = opened(turned, toggleFaulty(turned, 3));
   assert.equal(back.run.index.faults.traitor(25000, 3), false);
-  assert.equal(paramsOf(back.scenario).do?.split('.').length, 2);
+  assert.equal(paramsOf(back.scenario).schedule?.split(',').length, 2);
 });
 
 test('at the start a general becomes a traitor for the whole run, at the same depth', () => {
-  const now = at('v=1&alg=om&n=7&t=1&say=0-6-1-a', 0);
+  const now = at('v=2&alg=om&n=7&t=1&schedule=alter-6-to-1-round-2-says-a', 0);
   const more = at(toggleFaulty(now, 3).text, 0);
-  assert.deepEqual(more.valid.bad, [3, 6]);
+  assert.deepEqual(more.valid.faulty, [3, 6]);
   assert.equal(more.valid.m, 1);
-  assert.equal(paramsOf(more.scenario).say, '0-6-1-a');
+  assert.equal(paramsOf(more.scenario).schedule, 'alter-6-to-1-round-2-says-a');
   const fewer = at(toggleFaulty(more, 6).text, 0);
-  assert.deepEqual([fewer.valid.bad, paramsOf(fewer.scenario).say], [[3], undefined]);
+  assert.deepEqual([fewer.valid.faulty, paramsOf(fewer.scenario).schedule], [[3], undefined]);
 });
 
 test('two faults at one moment have the same result in either order', () => {
@@ -135,7 +135,7 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
   const edited = opened(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
-  assert.equal(paramsOf(edited.scenario).do?.split('.').length, 1);
+  assert.equal(paramsOf(edited.scenario).schedule?.split(',').length, 1);
 });
 
 test('the reader can change only those messages of a traitor that are not yet sent', () => {
@@ -149,7 +149,7 @@ test('the reader can change only those messages of a traitor that are not yet se
   const targets = groups[0].lines.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
   const edited = setLies(first, 5, [targets[1]], 'x');
-  assert.equal(paramsOf(edited.text).say, '0-5-1-a.0-5-2-x');
+  assert.equal(paramsOf(edited.text).schedule, 'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2');
   const told = at(edited.text, 0);
   const heard = pendingMessages(told.run, 5, 0)[0].lines;
   assert.deepEqual(
@@ -157,20 +157,28 @@ test('the reader can change only those messages of a traitor that are not yet se
     ['a', 'x', 'r', 'r', 'r'],
   );
   assert.deepEqual(
-    heard.map(({ scripted }) => scripted),
+    heard.map(({ isChosen }) => isChosen),
     [true, true, false, false, false],
   );
   assert.deepEqual(pendingMessages(told.run, 5, told.run.trace.header.ticks), []);
   const undone = setLies(told, 5, targets, null);
-  assert.equal(paramsOf(undone.text).say, undefined);
+  assert.equal(paramsOf(undone.text).schedule, undefined);
+});
+
+test('from round 3 on a lie names its path, and it stays when a fault is added earlier', () => {
+  const now = at(SEVEN, 0);
+  const group = pendingMessages(now.run, 5, 0).find(({ path }) => path.join() === '0,1,5');
+  const told = at(setLies(now, 5, [group?.lines[0].target ?? ''], 'a').text, 1000);
+  const { schedule } = paramsOf(addFault(told, { kind: 'crash', node: 6 }).text);
+  assert.equal(schedule, 'alter-5-to-2-via-0-1-5-says-a,crash-6-at-1ms');
 });
 
 test('the reader chooses lies by round', () => {
   const now = at(VOTES, 0);
   const groups = pendingMessages(now.run, 6, 0);
   assert.equal(groups[0].lines.length, 6);
-  assert.equal(groups[0].lines[0].target, '1-1-6-0');
-  assert.ok(parse(setLies(now, 6, ['1-1-6-0'], 'b').text).ok);
+  assert.equal(groups[0].lines[0].target, '6-to-0-round-1');
+  assert.ok(parse(setLies(now, 6, ['6-to-0-round-1'], 'b').text).ok);
 });
 
 test('removing a fault keeps the others', () => {
@@ -178,12 +186,13 @@ test('removing a fault keeps the others', () => {
   const once = opened(now, toggleFaulty(now, 3));
   const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
   assert.equal(at(removeFault(twice, 1).text, 0).scenario, once.scenario);
-  assert.equal(paramsOf(removeFault(twice, 0).text).do, '25000-crash-1');
+  assert.equal(paramsOf(removeFault(twice, 0).text).schedule, 'crash-1-at-25ms');
 });
 
 test('a crash lasts until the restart, and a partition until it heals', () => {
   const { index, trace } = at(
-    `${GOSSIP}&topo=complete&do=10-crash-2.10-partition-0-1` + '.20-restart-2.20-heal',
+    `${GOSSIP}&graph=complete&schedule=crash-2-at-0.01ms,isolate-0-1-at-0.01ms` +
+      ',restart-2-at-0.02ms,heal-at-0.02ms',
     0,
   ).run;
   for (const t of [9, 10, 19, 20]) {
@@ -192,15 +201,19 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
     assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
     assert.equal(isCut(t, 0, 1), false);
   }
-  assert.deepEqual(trace.header.bad, [7]);
+  assert.deepEqual(trace.header.faulty, [7]);
 });
 
 test('duplicates and injected messages do not change the names of later messages', () => {
-  const now = at('v=1&alg=benor&n=4&do=duplicate-0-1-1-5.1-inject-9-1-0-1-a', 0);
+  const now = at(
+    'v=2&alg=ben-or&n=4&schedule=duplicate-0-to-1-msg-1-by-0.005ms' +
+      ',inject-0-to-1-round-9-says-a-at-0.001ms',
+    0,
+  );
   const { from, to, phase, queued } = now.run.trace.messages;
   const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
   const { text } = addFault({ ...now, t: queued[id] }, { kind: 'drop', message: id });
-  assert.match(text, /drop-0-1-2/);
+  assert.match(text, /drop-0-to-1-msg-2/);
   assert.equal(at(text, 0).run.index.faults.to(id)[0].kind, 'drop');
 });
 
@@ -208,7 +221,7 @@ test('a command reaches the program as it was typed, also after another change',
   const program = encodeURIComponent('def request(me, command):\n print(command)');
   const command = `a.b) 'ü" \\ 5%&`;
   const once = at(
-    addFault(at(`v=1&alg=program&n=3&py=${program}`, 5), {
+    addFault(at(`v=2&alg=program&n=3&py=${program}`, 5), {
       kind: 'request',
       node: 1,
       value: command,
@@ -223,6 +236,6 @@ test('a command reaches the program as it was typed, also after another change',
 });
 
 test('a faulty node that crashes is shown as crashed', () => {
-  const { trace, index } = at('v=1&alg=majority&n=5&t=1&adv=crash&after=6', 0).run;
+  const { trace, index } = at('v=2&alg=majority&n=5&t=1&strategy=crash&stable=6', 0).run;
   assert.equal(index.faults.crashed(trace.header.ticks, 4), true);
 });

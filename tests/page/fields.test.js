@@ -17,9 +17,9 @@ import { storeAt, inspect } from './support/store.js';
 
 /** @param {string} scenario */
 function open(scenario, share = 1) {
-  const store = storeAt(`v=1&${scenario}`, share);
+  const store = storeAt(`v=2&${scenario}`, share);
   const run = /** @type {Run} */ (store.run());
-  assert.equal(run.report.output?.fault ?? null, null);
+  assert.equal(run.report.output?.error ?? null, null);
   return { store, run, trace: run.trace };
 }
 
@@ -59,21 +59,16 @@ test('built-in protocols name their kinds, and the time to live falls with each 
   const kinds = (/** @type {string} */ scenario) =>
     open(scenario).trace.header.message_kinds.map(({ name }) => name);
   assert.deepEqual(kinds('alg=om&n=4&m=1'), ['order', 'relay']);
-  assert.deepEqual(kinds('alg=benor&n=6&t=1'), ['report', 'proposal']);
-  const { trace } = open('alg=gossip&n=6&gossip=push&ttl=2&produce_count=1');
+  assert.deepEqual(kinds('alg=ben-or&n=6&t=1'), ['report', 'proposal']);
+  const { trace } = open('alg=gossip&n=6&gossip=push&ttl=2&payments=1');
   const hops = Array.from(trace.messages.round).flatMap((hop, id) =>
     kindOf(trace, id) === 'item' ? `${hop}:${new Map(fieldsOf(trace, id)).get('ttl')}` : [],
   );
   assert.deepEqual([...new Set(hops)], ['1:2', '2:1', '3:0']);
 });
 
-test('a program after gossip may use a kind of the same name as gossip', () => {
-  const { run, trace } = open(
-    program(
-      "me.broadcast(kind='item', term=3)",
-      'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program',
-    ),
-  );
+test('a program may use a kind of the same name as gossip', () => {
+  const { run, trace } = open(program("me.broadcast(kind='item', term=3)", 'alg=program&n=3'));
   const last = trace.messages.length - 1;
   assert.deepEqual([kindOf(trace, last), messageTypeOf(trace, last)], ['item', 'vote']);
   assert.match(log(run), /“item”.*term=3/);
@@ -95,9 +90,14 @@ test('too many kinds and too long fields end the recording, not the run', () => 
 });
 
 test('altered, duplicated and injected messages have the kind and fields that arrive', () => {
-  const faults = "alter-0-1-1(kind='B', x=2).duplicate-1-0-1-5000.100-inject-2-1-1-0-b(kind='C')";
+  const faults =
+    "alter-0-to-1-msg-1(kind='B', x=2),duplicate-1-to-0-msg-1-by-5ms" +
+    ",inject-1-to-0-round-2-says-b-at-0.1ms(kind='C')";
   const { trace } = open(
-    program("me.broadcast(kind='A', x=1)", `alg=program&n=2&t=0&do=${encodeURIComponent(faults)}`),
+    program(
+      "me.broadcast(kind='A', x=1)",
+      `alg=program&n=2&t=0&schedule=${encodeURIComponent(faults)}`,
+    ),
   );
   const all = Array.from(
     trace.messages.from,

@@ -23,7 +23,7 @@ test('every event of every shipped run is a German sentence', () => {
 });
 
 test('the commander has an article in every case, a general has none', () => {
-  const events = eventsOf('v=1&alg=om&n=4&m=2&bad=2');
+  const events = eventsOf('v=2&alg=om&n=4&m=2&faulty=2');
   for (const sentence of [
     'General 2 hat vom Befehlshaber Angriff gehört, sagt General 3 aber Rückzug.',
     'General 2 hat von General 1 Angriff gehört, sagt General 3 aber Rückzug.',
@@ -37,7 +37,7 @@ test('the commander has an article in every case, a general has none', () => {
 test('the signers of a message are named in their order', () => {
   const program = encodeURIComponent(programIn('alg=signed-messages'));
   assert.match(
-    eventsOf(`v=1&alg=program&n=4&t=0&f=1&problem=broadcast&py=${program}`).join(),
+    eventsOf(`v=2&alg=program&n=4&t=0&f=1&problem=broadcast&py=${program}`).join(),
     /ist signiert von Knoten 0, dann von Knoten 2\./,
   );
 });

@@ -16,7 +16,7 @@ import { gallery } from './support/gallery.js';
 
 /** @import { GraphScene } from '../../www/views/graph/view.js' */
 
-const FOUR_TWO = 'v=1&alg=om&n=4&m=2&bad=2.3&order=a';
+const FOUR_TWO = 'v=2&alg=om&n=4&m=2&faulty=2,3&order=attack';
 const SIZES = [
   [320, 400],
   [340, 560],
@@ -56,7 +56,7 @@ test('(4,2) draws the notebook’s 15 arrows in 3 levels', () => {
 });
 
 test('no label of (4,1) and (4,2) covers a node or another label', () => {
-  for (const text of [FOUR_TWO, 'v=1&alg=om&n=4&m=1&bad=3&order=a']) {
+  for (const text of [FOUR_TWO, 'v=2&alg=om&n=4&m=1&faulty=3&order=attack']) {
     for (const size of SIZES) {
       const layout = layOutGraph(sceneOf(text).trace, size);
       const placed = layOutLabels(layout, layout.arcs, () => '2 R');
@@ -83,7 +83,7 @@ test('an arrow is faint before its message departs, and dashed red if the messag
 });
 
 test('many messages are drawn as bundles with counts, and the view says so', () => {
-  const scene = { ...sceneOf('v=1&alg=om&n=7&m=2&bad=5.6&order=a') };
+  const scene = { ...sceneOf('v=2&alg=om&n=7&m=2&faulty=5,6&order=attack') };
   const layout = layOutGraph(scene.trace, SIZES[2]);
   assert.ok(layout.bundled);
   assert.equal(layout.arcs.length, 6 + 6 * 5);

@@ -9,6 +9,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createHistoryCommands } from '../../www/store/commands/history.js';
 import { call } from './support/core.js';
+import { parseTime } from '../../www/trace/time.js';
 
 /** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
 /** @import { OpenRun } from '../../www/store/commands/open-run.js' */
@@ -64,10 +65,10 @@ function page() {
     store.dispatch({
       type: 'ready',
       n: 4,
-      bad: [],
+      faulty: [],
       ticks: 100,
       messages: 9,
-      at: Number(paramsOf(text).at ?? 0),
+      at: parseTime(paramsOf(text).at) ?? 0,
     });
     return true;
   }
@@ -82,18 +83,21 @@ test('an edit of the faults keeps the playhead, and so do its undo and redo', as
   openRun('alg=om&n=4');
   store.dispatch({ type: 'seek', t: 40 });
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
-  await openEdited({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', edit: CRASH });
+  await openEdited({ text: 'alg=om&n=4&schedule=crash-1-at-0.009ms&d=12345678', edit: CRASH });
   const edited = store.state();
   assert.deepEqual(
     [edited.scenario, edited.t, edited.selection, edited.playing],
-    ['alg=om&n=4&do=9-crash-1', 40, { kind: 'node', id: 1 }, false],
+    ['alg=om&n=4&schedule=crash-1-at-0.009ms', 40, { kind: 'node', id: 1 }, false],
   );
   store.dispatch({ type: 'seek', t: 60 });
   undo();
   assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 60]);
   assert.equal(store.state().history.steps.length, 2);
   redo();
-  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4&do=9-crash-1', 60]);
+  assert.deepEqual(
+    [store.state().scenario, store.state().t],
+    ['alg=om&n=4&schedule=crash-1-at-0.009ms', 60],
+  );
   const { opened } = store.state();
   redo();
   assert.equal(store.state().opened, opened, 'nothing is ahead');
@@ -114,18 +118,18 @@ test('an edited scenario is a step of the same history and has its own playhead'
 test('a changed run loses its title, unless the reader wrote it', async () => {
   const { store, openRun, openEdited } = page();
   openRun('alg=om&n=4&title=Four');
-  await openEdited({ text: 'alg=om&n=4&title=Four&do=9-crash-1', edit: CRASH });
-  assert.equal(store.state().scenario, 'alg=om&n=4&do=9-crash-1');
-  openRun('alg=om&n=4&do=9-crash-1&title=Mine', { from: 'settings' });
-  await openEdited({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', edit: CRASH });
-  assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&do=9-crash-2');
+  await openEdited({ text: 'alg=om&n=4&title=Four&schedule=crash-1-at-0.009ms', edit: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4&schedule=crash-1-at-0.009ms');
+  openRun('alg=om&n=4&schedule=crash-1-at-0.009ms&title=Mine', { from: 'settings' });
+  await openEdited({ text: 'alg=om&n=4&title=Mine&schedule=crash-2-at-0.009ms', edit: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&schedule=crash-2-at-0.009ms');
 });
 
 test('a fault schedule that the core refuses leaves the run as it is, and says why', async () => {
   const { store, openRun, openEdited } = page();
   openRun('alg=om&n=4');
-  const crashes = Array.from({ length: 4097 }, (_, tick) => `${tick}-crash-1`);
-  await openEdited({ text: withParams('alg=om&n=4', { do: crashes }), edit: CRASH });
+  const crashes = Array.from({ length: 20_001 }, (_, tick) => `crash-1-at-${tick}us`);
+  await openEdited({ text: withParams('alg=om&n=4', { schedule: crashes }), edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4');
-  assert.match(store.state().notices[0].message, /^do: .*4,?096/);
+  assert.match(store.state().notices[0].message, /^schedule: .*20,?000/);
 });

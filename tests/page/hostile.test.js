@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { hostile } from './support/hostile.js';
 import { parse, run } from './support/core.js';
 
-const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
+const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3&order=attack';
 const before = run(SOUND).report.digest;
 
 for (const { name, text, codes, opens } of hostile()) {

@@ -11,10 +11,9 @@ import { encode, kind, messageType } from './support/trace-buffer.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
 
-const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
+const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const CRASHES =
-  'v=1&alg=gossip&n=25&clients=1&loc=course&downtime=random&bandwidth=free' +
-  `&validate=off&overdraft=original&names=${NAMES}`;
+  'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2' + `&names=${NAMES}`;
 
 const HEADER = {
   algorithm: 'gossip',
@@ -24,17 +23,9 @@ const HEADER = {
   clients: 1,
   ticks: 100,
   values: ['a', 'b'],
-  network: {
-    places: [],
-    place: [],
-    until: 100,
-    phase: null,
-    then: null,
-    shop: null,
-    ship: 0,
-    confirm: 0,
-    balance: 100,
-  },
+  regions: [],
+  region_of: [],
+  payments: { balance: 100, merchant: null, confirmations: 0 },
 };
 const store = (
   /** @type {number} */ time,
@@ -202,7 +193,7 @@ test('a run without items gives no items, and a truncated buffer is refused', ()
 for (const text of [
   CRASHES,
   `${CRASHES}&gossip=push&seed=9`,
-  'v=1&alg=gossip&n=12&clients=2&client=plain&gossip=flood&until=3000000&t=3&adv=tamper',
+  'v=2&alg=gossip&n=12&client=honest&gossip=flood&until=3s&t=3&strategy=tamper',
 ]) {
   test(`the index agrees with the rows: ${text.slice(0, 60)} …`, () => {
     const trace = decode(run(text).buffer);
@@ -232,7 +223,7 @@ for (const text of [
         );
         falses += wrong;
       }
-      if (share === 1 && !text.includes('plain')) assert.ok(falses > 0, 'some cells are False');
+      if (share === 1 && !text.includes('honest')) assert.ok(falses > 0, 'some cells are False');
     }
   });
 }

@@ -59,7 +59,7 @@ test('if the core fails, the student is told, and can answer again', async () =>
 });
 
 test('tasks work on a packed share link, and on a run with a named moment', async () => {
-  for (const run of [`v=1&z=${pack(THREE.slice('v=1&'.length))}`, `${THREE}&at=first-lie`]) {
+  for (const run of [`v=2&z=${pack(THREE.slice('v=2&'.length))}`, `${THREE}&at=first-lie`]) {
     const tab = await openTab({ text: lessonText(question(run), goal(run)) });
     await tab.answer('a');
     assert.equal(tab.state().answer, 'r', run);
@@ -71,8 +71,8 @@ test('tasks work on a packed share link, and on a run with a named moment', asyn
 
 test('a student is not given tens of thousands of lies to choose from', async () => {
   const text = lessonText(
-    prose('v=1&alg=om&n=13&t=4&m=4'),
-    ':::lies{against="agreement" solution="say=0-1-r"}\n:::',
+    prose('v=2&alg=om&n=13&t=4&m=4'),
+    ':::lies{against="agreement" solution="schedule=alter-0-to-1-round-1-says-r"}\n:::',
   );
   assert.match((await openTab({ text, core: BROKEN })).state().problems[0].problem, /too large/);
 });
@@ -81,7 +81,7 @@ test('a lesson with Raft, PBFT and a longest program in many steps can be shared
   const [raft, pbft] = ['raft', 'pbft'].map((name) =>
     readFileSync(new URL(`../../www/programs/${name}/program.py`, import.meta.url), 'utf8'),
   );
-  const runOf = (/** @type {string} */ py) => withParams('v=1&alg=program&n=4', { py });
+  const runOf = (/** @type {string} */ py) => withParams('v=2&alg=program&n=4', { py });
   // These comments are hard to compress, and each of their characters needs an escape.
   let longest = raft;
   for (let next = raft; parse(runOf(next)).errors.length === 0;) {

@@ -52,29 +52,34 @@ test('each square opens the run that it stands for', () => {
 test('the formulas give the numbers of their papers', () => {
   // Rosenfeld, table 1.
   assert.equal(formulaOf(LOSSES, MERCHANT, {}), 156);
-  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '30.30.30.10', ship: '1' }), 200);
-  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '30.30.30.10', ship: '2' }), 56);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '0.1', confirmations: '1' }), 200);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '0.1', confirmations: '2' }), 56);
   // Eyal and Sirer, observation 1: at these thresholds the shares of blocks and power are equal.
-  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1.1.1' }), 33_333);
-  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '3.3.2', follow_pm: '500' }), 25_000);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1,1,1' }), 33_333);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '3,3,2', gamma: '0.5' }), 25_000);
 });
 
 test('there is no formula for runs that do not meet its assumptions', () => {
-  const others = { blocks: '12', power: '20.20.21.39', lead: '0', give_up: '2', delay: '100000' };
-  const more = { until: '20000000', topo: 'ring', client: 'conflicting', mine: 'slot' };
+  const others = { blocks: '12', power: '0.42', delay: '100ms', loss: '0.1' };
+  const more = { graph: 'ring', payments: '2', draw: 'slots', gossip: 'push' };
   for (const [key, value] of Object.entries({ ...others, ...more }))
     assert.equal(formulaOf(LOSSES, MERCHANT, { [key]: value }), undefined, key);
-  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1.1.2' }), undefined);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { blocks: '40', until: '20s' }), undefined);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1,1,2' }), undefined);
   assert.equal(formulaOf(LOSSES.replace('=1', '=0'), MERCHANT, {}), undefined);
 });
 
 test('the merchant needs three confirmations, by the runs and by the formula', () => {
   const { goal, scenario } = parseLesson(textOf('longest-chain')).steps[1];
-  for (const ship of [2, 3]) {
-    const found = ask(goal?.want ?? '', withParams(scenario, { ship }));
-    assert.equal(found.answer, ship === 3 ? 'yes' : 'no');
-    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 30, ship === 3);
-    assert.equal(measuresOf(found.scenario).shipped_lost, ship === 3 ? 0 : 1, 'the run shown');
+  for (const confirmations of [2, 3]) {
+    const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
+    assert.equal(found.answer, confirmations === 3 ? 'yes' : 'no');
+    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 30, confirmations === 3);
+    assert.equal(
+      measuresOf(found.scenario).shipped_lost,
+      confirmations === 3 ? 0 : 1,
+      'the run shown',
+    );
   }
 });
 
@@ -85,7 +90,7 @@ test('the shares of selfish miners are as the lessons say, and near the formula'
   ])) {
     const scenario = scenarioOf(name, step);
     const { answer, runs } = ask(BLOCKS, scenario);
-    assertStates(name, Number(answer), Number(paramsOf(scenario).power.split('.')[2]));
+    assertStates(name, Number(answer), Number(paramsOf(scenario).power.split(',')[2]));
     assert.ok(Math.abs(Number(answer) - (runs[0].formula?.mean_pm ?? NaN) / 1000) < 1.5);
   }
 });
@@ -104,14 +109,18 @@ test('the remarks on the merchant state the luck and the odds of the runs', () =
   const { index, own } = shownAfter('longest-chain', 0);
   const next = index.chain?.blocks.filter(({ tick }) => tick > 0 && tick <= (own[0].from ?? 0));
   const found = next?.filter(({ miner }) => miner === 3).length;
-  assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 17 of 100`));
+  assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 18 of 100`));
   const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
-  const odds = [1, 2, 3].map((ship) => ask(LOSSES, withParams(wait.scenario, { ship })).answer);
+  const odds = [1, 2, 3].map(
+    (confirmations) => ask(LOSSES, withParams(wait.scenario, { confirmations })).answer,
+  );
   for (const { text, settings } of [...wait.remarks.slice(1), ...last.remarks]) {
     const stated = [...text.matchAll(/(\d+) (?:if|of 100|against)/g)].map(([, count]) => count);
-    assert.deepEqual(stated, odds.slice(0, Number(settings.ship ?? 3)));
+    assert.deepEqual(stated, odds.slice(0, Number(settings.confirmations ?? 3)));
   }
-  const lost = [2, 3].map((ship) => measuresOf(withParams(last.scenario, { ship })).shipped_lost);
+  const lost = [2, 3].map(
+    (confirmations) => measuresOf(withParams(last.scenario, { confirmations })).shipped_lost,
+  );
   assert.deepEqual(lost, [1, 0]);
 });
 
@@ -123,8 +132,11 @@ test('the selfish miner loses the tie that the remark speaks of', () => {
 
 test('the liars withhold and change the messages that the remarks name', () => {
   const [one, two] = [0, 2].map((step) => shownAfter('own-rule', step).report);
-  assert.equal(paramsOf(one.scenario).do, 'drop-0-1-1');
-  assert.equal(paramsOf(two.scenario).do, 'alter-0-1-1-a.alter-0-2-1-a.alter-6-3-1-a');
+  assert.equal(paramsOf(one.scenario).schedule, 'drop-0-to-1-msg-1');
+  assert.equal(
+    paramsOf(two.scenario).schedule,
+    'alter-0-to-1-msg-1-says-a,alter-0-to-2-msg-1-says-a,alter-6-to-3-msg-1-says-a',
+  );
   assert.deepEqual(two.decisions.slice(1, 6), ['b', 'b', 'a', 'b', 'b']);
 });
 
@@ -144,8 +156,8 @@ test('the run without the missing line and the run with it end with different re
 });
 
 test('a selfish miner with a larger share of the blocks gets no more blocks per hour', () => {
-  const rateOf = (/** @type {string} */ adv) => {
-    const text = withParams(SELFISH, { power: '30.30.40', adv, blocks: '2000', until: 1e10 });
+  const rateOf = (/** @type {string} */ strategy) => {
+    const text = withParams(SELFISH, { power: '0.4', strategy, blocks: '2000' });
     const { faulty_blocks: own, blocks } = measuresOf(text);
     // All miners together find blocks at a fixed rate.
     return own / blocks;
@@ -158,5 +170,8 @@ test('after gossip all nodes have all payments, and a vote costs what the lesson
   const { payments, none_pm: missing } = measuresOf(scenario);
   assert.equal(missing, 0);
   assert.equal(payments, 1);
-  assertStates('gossip', measuresOf(`${scenario}&then=majority`).then_messages);
+  const vote = run(scenarioOf('gossip', 1)).report;
+  const [{ decide }] = run(scenario).report.payments ?? [];
+  assert.equal(paramsOf(vote.scenario).inputs, paramsOf(decide.majority).inputs);
+  assertStates('gossip', vote.messages.sent);
 });

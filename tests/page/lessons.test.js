@@ -177,7 +177,7 @@ test('mistakes in a lesson are reported with their lines', () => {
   assert.deepEqual(wrongLines(':::a\n'.repeat(3)), [1, 2, 3]);
 });
 
-const BEGIN = '# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=4"}\n\n';
+const BEGIN = '# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n';
 
 /** Each has a text, and the start of the error. @type {Record<string, [string, RegExp]>} */
 const SLOW = {
@@ -209,7 +209,7 @@ for (const [name, [text, message]] of Object.entries(SLOW)) {
 
 test('a part may have a space before its name', () => {
   const [step] = parseLesson(
-    `${BEGIN}::: lies{against="agreement" solution="say=0-1-r"}\nLie.\n:::`,
+    `${BEGIN}::: lies{against="agreement" solution="schedule=alter-0-to-1-round-1-says-r"}\nLie.\n:::`,
   ).steps;
   assert.equal(step.goal?.against, 'agreement');
 });
@@ -219,11 +219,11 @@ test('a refused run and an unreachable goal are reported with their lines', asyn
 
 ## One
 
-::run{scenario="v=1&alg=om&n=2000"}
+::run{scenario="v=2&alg=om&n=2000"}
 
 ## Two
 
-::run{scenario="v=1&alg=om&n=3&t=1"}
+::run{scenario="v=2&alg=om&n=3&t=1"}
 
 :::goal{want="breaks in 100 tries is no" solution="n=5"}
 Change it.
@@ -315,7 +315,7 @@ test('before the reader has guessed, the page shows no more of the run', () => {
 
 test('another run on the page closes the lesson', () => {
   const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
-  const text = 'v=1&alg=om&n=4';
+  const text = 'v=2&alg=om&n=4';
   assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
   assert.equal(reduce(open, { type: 'open', text, from: 'gallery' }).lesson, null);
 });
@@ -326,7 +326,7 @@ test('an address names a lesson and a step, and the address of a run names none'
   const { name, packed } = lesson;
   assert.deepEqual(lessonIn(lessonAddress(lesson)), { name, packed, step: 2 });
   assert.deepEqual(lessonIn('lesson=three-generals'), { name, packed, step: 0 });
-  assert.equal(lessonIn('v=1&alg=om&n=4'), null);
+  assert.equal(lessonIn('v=2&alg=om&n=4'), null);
 });
 
 test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {

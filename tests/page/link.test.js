@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
-import { encodeValue, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
+import { encodeValue, listOf, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
-const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
+const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
 const READY = {
   ...INITIAL_STATE,
@@ -42,24 +42,33 @@ test('a link longer than the limit is refused, one as long as it is read', () =>
 });
 
 test('the address has the run and its moment, but no moment at the start', () => {
-  assert.equal(linkText({ ...READY, t: 17 }), `${TEXT}&at=17`);
+  assert.equal(linkText({ ...READY, t: 17 }), `${TEXT}&at=0.017ms`);
   assert.equal(linkText(READY), TEXT);
-  assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, t: 17 }), `${PAGE}#${TEXT}&at=17`);
+  assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, t: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
   assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_MAX + 1) }), null);
 });
 
 test('parameters are changed in place, added and removed, and escaped by the grammar', () => {
   assert.equal(
-    withParams(TEXT, { n: '4', bad: null, seed: '18446744073709551615' }),
-    'v=1&alg=om&n=4&title=Six%20%26%20one&seed=18446744073709551615',
+    withParams(TEXT, { n: '4', faulty: null, seed: '18446744073709551615' }),
+    'v=2&alg=om&n=4&title=Six%20%26%20one&seed=18446744073709551615',
   );
   assert.equal(encodeValue("a'b(c)!*~"), 'a%27b%28c%29%21%2A~');
   assert.equal(withParams('', { __proto__x: null, n: '1' }), 'n=1');
-  assert.equal(withParams('n=4&bad=1&say=x', { n: 5, bad: [0, 2], say: [] }), 'n=5&bad=0.2');
+  assert.equal(
+    withParams('n=4&faulty=1&edges=x', { n: 5, faulty: [0, 2], edges: [] }),
+    'n=5&faulty=0,2',
+  );
   assert.deepEqual(paramsOf('title=a%20%26=b&n=%E0'), { title: 'a &=b', n: '%E0' });
 });
 
+test('an entry of a schedule keeps its parentheses, and the commas in them', () => {
+  const schedule = ["request-1-at-5ms('a,)')", 'alter-0-to-1-msg-1(value=(1,2))', 'heal-at-1s'];
+  assert.equal(withParams('', { schedule }), `schedule=${schedule}`);
+  assert.deepEqual(listOf(schedule.join(', ')), schedule);
+});
+
 test('title and moment do not change which run an address means', () => {
-  assert.ok(sameRun('v=1&alg=om&n=4&t=1&title=x', 'v=1&alg=om&t=1&n=4&at=3'));
-  assert.ok(!sameRun('v=1&alg=om&n=4', 'v=1&alg=om&n=5'));
+  assert.ok(sameRun('v=2&alg=om&n=4&t=1&title=x', 'v=2&alg=om&t=1&n=4&at=0.003ms'));
+  assert.ok(!sameRun('v=2&alg=om&n=4', 'v=2&alg=om&n=5'));
 });

@@ -20,7 +20,8 @@ const rows = table
   .map((row) => row.split('\t'));
 
 /** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
-const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED'].includes(code);
+const isHarmless = ({ code }) =>
+  ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED', 'CONVERTED'].includes(code);
 
 test('the table has its links', () => assert.ok(rows.length >= 50));
 
@@ -63,20 +64,20 @@ test('Share adds a checksum that the core accepts', () => {
       assert.match(signed, /&c=[0-9a-f]{4}/);
       const { notices, valid } = parse(signed);
       assert.ok(notices.every(isHarmless), signed);
-      assert.equal(valid.at, t ? String(t) : null);
+      assert.equal(valid.at, t || null);
       assert.equal(withParams(valid.scenario, { at: null }), shown(link, t).scenario);
     }
   }
 });
 
 test('an edited link opens with a warning', () => {
-  const signed = shareText(shown('v=1&alg=om&n=7&t=2', 0));
+  const signed = shareText(shown('v=2&alg=om&n=7&t=2', 0));
   const { errors, notices, valid } = parse(signed.replace('n=7', 'n=8'));
   assert.deepEqual([errors, valid.n], [[], 8]);
   assert.equal(notices[0].code, 'E_CUT');
 });
 
-const LONG = `v=1&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One.Two.Three.Four&x_long=${'the%20same%20again%20'.repeat(
+const LONG = `v=2&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One,Two,Three,Four&x_long=${'the%20same%20again%20'.repeat(
   20,
 )}`;
 
@@ -89,7 +90,7 @@ test('a long link is packed, and opens as the same run', () => {
 });
 
 test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
-  const text = withParams('v=1&alg=program&n=5&t=1&adv=equivocate', {
+  const text = withParams('v=2&alg=program&n=5&t=1&strategy=equivocate', {
     py: programIn('alg=phase-king'),
     title: 'Your own algorithm: Phase King',
   });
@@ -99,29 +100,29 @@ test('every shared link is valid, and ends with nothing that a chat tool would c
     assert.deepEqual([errors, notices], [[], []], link);
     assert.match(link, /[a-z\d]$/i);
   }
-  assert.match(shareText(shown('v=1&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
+  assert.match(shareText(shown('v=2&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
 });
 
 test('a link stays unpacked if packing does not help', () => {
-  const short = shown('v=1&alg=om&n=7&t=2', 0);
+  const short = shown('v=2&alg=om&n=7&t=2', 0);
   assert.match(shareText(short), /&alg=om&n=7&t=2$/);
   const noise = createHash('shake256', { outputLength: 400 }).digest('base64url');
-  assert.match(shareText(shown(`v=1&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
+  assert.match(shareText(shown(`v=2&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
 });
 
 test('a link that unpacks to a huge text is refused, and so is one packed twice', () => {
   const pack = (/** @type {string} */ text) => deflateRawSync(text).toString('base64url');
   const ofLength = (/** @type {number} */ length) =>
-    parse(`v=1&z=${pack('alg=om&n=4&x_a='.padEnd(length, 'a'))}`).errors;
+    parse(`v=2&z=${pack('alg=om&n=4&x_a='.padEnd(length, 'a'))}`).errors;
   assert.deepEqual(ofLength(LINK_MAX), []);
   assert.deepEqual(ofLength(LINK_MAX + 1)[0].allowed, { type: 'bytes', max: LINK_MAX });
-  const nested = parse(`v=1&z=${pack(`z=${pack('alg=om&n=4')}`)}`);
+  const nested = parse(`v=2&z=${pack(`z=${pack('alg=om&n=4')}`)}`);
   assert.equal(nested.errors[0].code, 'E_ZIP');
   assert.equal(nested.errors[0].allowed.type, 'unpacked_keys');
 });
 
 test('a link for a newer version says so', () => {
-  for (const text of ['v=1&req=future&alg=om&n=4', 'v=2&alg=om&n=4']) {
+  for (const text of ['v=3&alg=om&n=4', 'v=3&alg=om&n=4&x=1']) {
     assert.deepEqual(
       parse(text).errors.map((/** @type {any} */ { code }) => code),
       ['E_NEWER'],

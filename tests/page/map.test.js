@@ -33,7 +33,7 @@ const {
   algorithms: [FIRST],
 } = description;
 const OM = requestFor(null, FIRST);
-const NOBODY = { n: 4, bad: [3] };
+const NOBODY = { n: 4, faulty: [3] };
 
 test('values are ranges or lists, and what is neither is refused', () => {
   assert.deepEqual(readValues('4..7'), ['4', '5', '6', '7']);
@@ -45,10 +45,12 @@ test('values are ranges or lists, and what is neither is refused', () => {
 });
 
 test('cells keep the shared parameters', () => {
-  const scenario = 'v=1&alg=om&n=7&bad=0.3&m=2&rule=flat&adv=flip&say=0-1-a&seed=5&title=Seven';
-  const shared = 'v=1&alg=om&rule=flat&adv=flip&seed=5';
-  assert.equal(baseOf(scenario, OM, { n: 7, bad: [0, 3] }), shared);
-  const plan = planOf(OM, scenario, { n: 7, bad: [0, 3] });
+  const scenario =
+    'v=2&alg=om&n=7&faulty=0,3&m=2&rule=flat&strategy=flip' +
+    '&schedule=alter-0-to-1-round-1-says-a&seed=5&title=Seven';
+  const shared = 'v=2&alg=om&rule=flat&strategy=flip&seed=5';
+  assert.equal(baseOf(scenario, OM, { n: 7, faulty: [0, 3] }), shared);
+  const plan = planOf(OM, scenario, { n: 7, faulty: [0, 3] });
   assert.ok(plan);
   assert.equal(cellsOf(plan).length, 8 * 4);
   assert.deepEqual(cellsOf(plan)[6], { t: '2', n: '4' });
@@ -56,29 +58,38 @@ test('cells keep the shared parameters', () => {
   const depth = {
     ...OM,
     across: { key: 'm', values: '0..2' },
-    down: { key: 'delay', values: '5, 9' },
+    down: { key: 'delay', values: '5ms, 9ms' },
   };
   assert.equal(
-    baseOf(scenario, depth, { n: 7, bad: [0, 3] }),
-    'v=1&alg=om&n=7&bad=0.3&rule=flat&adv=flip&seed=5',
+    baseOf(scenario, depth, { n: 7, faulty: [0, 3] }),
+    'v=2&alg=om&n=7&faulty=0,3&rule=flat&strategy=flip&seed=5',
   );
 });
 
 test('no map keeps the lies and faults that were made for one run', () => {
-  const found = 'v=1&alg=benor&n=6&bad=5&adv=scripted&say=1-1-5-0-b&do=9-crash-1';
+  const found =
+    'v=2&alg=ben-or&n=6&faulty=5&strategy=honest' +
+    '&schedule=alter-5-to-0-round-1-phase-1-says-b,crash-1-at-0.009ms';
   const ofNetwork = {
     ...OM,
-    across: { key: 'loss_pm', values: '0, 9' },
-    down: { key: 'delay', values: '5, 9' },
+    across: { key: 'loss', values: '0, 0.1' },
+    down: { key: 'delay', values: '5ms, 9ms' },
   };
-  assert.equal(baseOf(found, OM, { n: 6, bad: [5] }), 'v=1&alg=benor');
-  assert.equal(baseOf(found, ofNetwork, { n: 6, bad: [5] }), 'v=1&alg=benor&n=6&bad=5');
-  const strategy = variable(description, 'benor').find(({ key }) => key === 'adv');
-  assert.doesNotMatch(strategy ? valuesFor(strategy, '') : 'scripted', /scripted/);
+  assert.equal(baseOf(found, OM, { n: 6, faulty: [5] }), 'v=2&alg=ben-or');
+  assert.equal(baseOf(found, ofNetwork, { n: 6, faulty: [5] }), 'v=2&alg=ben-or&n=6&faulty=5');
+  const values = (/** @type {string} */ key, /** @type {string} */ now) =>
+    readValues(
+      valuesFor(
+        variable(description, 'ben-or').find((one) => one.key === key) ?? assert.fail(),
+        now,
+      ),
+    );
+  assert.deepEqual(values('delay', '10ms'), ['1ms', '11ms', '21ms', '31ms', '41ms', '51ms']);
+  assert.deepEqual(values('loss', '0'), ['0', '0.1', '0.2', '0.3', '0.4', '0.5']);
 });
 
 test('the first map has the number of nodes on the page, unless it is too large', () => {
-  const benor = description.algorithms.find(({ name }) => name === 'benor') ?? FIRST;
+  const benor = description.algorithms.find(({ name }) => name === 'ben-or') ?? FIRST;
   const sizes = (/** @type {number} */ n) =>
     readValues(requestFor(null, benor, { n }).down.values)?.map(Number);
   assert.deepEqual(sizes(4), [4, 6, 8, 11, 13, 16]);
@@ -87,7 +98,7 @@ test('the first map has the number of nodes on the page, unless it is too large'
 
 test('an error with which a program ends is said, with the settings of its runs', async () => {
   const py = 'def start(me):\n    print([1][me.n - 4])\n';
-  const text = `v=1&alg=program&t=0&py=${encodeURIComponent(py)}`;
+  const text = `v=2&alg=program&t=0&py=${encodeURIComponent(py)}`;
   const pool = /** @type {any} */ ({
     /** @param {any[]} requests @param {any} options */
     async run(requests, { onAnswer = () => {} }) {
@@ -114,14 +125,14 @@ test('an error with which a program ends is said, with the settings of its runs'
 
 test('opening a run of the map does not redraw it, another rule does', () => {
   const plan = (/** @type {string} */ text) => planOf(OM, text, NOBODY);
-  const first = plan('v=1&alg=om&n=4&t=1&adv=flip');
+  const first = plan('v=2&alg=om&n=4&t=1&strategy=flip');
   assert.ok(first);
-  const opened = plan('v=1&alg=om&n=6&t=2&adv=flip&seed=17');
+  const opened = plan('v=2&alg=om&n=6&t=2&strategy=flip&seed=17');
   assert.equal(opened && samePlan(opened, first), true);
-  const other = plan('v=1&alg=om&n=4&t=1&rule=flat');
+  const other = plan('v=2&alg=om&n=4&t=1&rule=flat');
   assert.equal(other && samePlan(other, first), false);
-  assert.equal(planOf({ ...OM, seeds: '0' }, 'v=1&alg=om&n=4', NOBODY), null);
-  assert.equal(planOf({ ...OM, down: OM.across }, 'v=1&alg=om&n=4', NOBODY), null);
+  assert.equal(planOf({ ...OM, seeds: '0' }, 'v=2&alg=om&n=4', NOBODY), null);
+  assert.equal(planOf({ ...OM, down: OM.across }, 'v=2&alg=om&n=4', NOBODY), null);
 });
 
 test('every algorithm begins with a map whose cells are scenarios', () => {
@@ -129,7 +140,7 @@ test('every algorithm begins with a map whose cells are scenarios', () => {
     const { name } = algorithm;
     const request = requestFor(OM, algorithm);
     assert.equal(request.algorithm, name);
-    const { valid } = parse(`v=1&alg=${name}&n=9&t=2`);
+    const { valid } = parse(`v=2&alg=${name}&n=9&t=2`);
     const plan = planOf(request, valid.scenario, valid);
     assert.ok(plan, name);
     const sound = cellsOf(plan).filter((_, index) =>
@@ -143,7 +154,7 @@ test('every algorithm begins with a map whose cells are scenarios', () => {
 });
 
 test('runs are shares with their interval, means with a run in the middle', () => {
-  const text = 'v=1&alg=benor&n=6&t=1&adv=split';
+  const text = 'v=2&alg=ben-or&n=6&t=1&strategy=split';
   const outcome = sample(text, 50);
   const cell = { outcome };
   const agreed = runState(cell, 'agreement');
@@ -151,12 +162,12 @@ test('runs are shares with their interval, means with a run in the middle', () =
   assert.ok(agreed.share && agreed.share.low <= agreed.share.share);
   const rounds = runState(cell, 'rounds');
   assert.equal(rounds.kind, 'mean');
-  assert.match(rounds.shows ?? '', /alg=benor.*seed=\d+$/);
+  assert.match(rounds.shows ?? '', /alg=ben-or.*seed=\d+$/);
   assert.equal(runState(cell, 'blocks').kind, 'vacuous');
 });
 
 test('a map of runs names what the faulty do, and cells in which too few are honest', () => {
-  const text = 'v=1&alg=program&n=4&bad=3&adv=flip';
+  const text = 'v=2&alg=program&n=4&faulty=3&strategy=flip';
   const algorithm = description.algorithms.find(({ name }) => name === 'program') ?? FIRST;
   const request = { ...requestFor(null, algorithm), down: { key: 'n', values: '4' } };
   const plan = planOf(request, text, NOBODY);
@@ -200,13 +211,13 @@ test('arrow keys move from cell to cell and stop at the edges', () => {
 test('the picture of the map has its cells and bound', () => {
   const plan = planOf(
     { ...OM, across: { key: 't', values: '1, 2' }, down: { key: 'n', values: '4..6' } },
-    'v=1&alg=om&n=4',
+    'v=2&alg=om&n=4',
     NOBODY,
   );
   assert.ok(plan);
   const cells = cellsOf(plan).map((_, index) => ({ outcome: sample(cellText(plan, index), 20) }));
 
-  const preview = parse('v=1&alg=om&n=4');
+  const preview = parse('v=2&alg=om&n=4');
   const state = { ...INITIAL_STATE, preview, map: { ...INITIAL_STATE.map, plan, cells } };
   const made = sceneOf(state, 500, false);
   assert.ok(made);

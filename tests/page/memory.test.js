@@ -10,7 +10,7 @@ const MEBI = 1 << 20;
 const wasm = new URL('../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url);
 
 test('a hundred replays grow memory by a twentieth at most', () => {
-  for (const text of ['v=1&alg=om&n=8&m=3', 'v=1&alg=gossip&n=12&until=3000000']) {
+  for (const text of ['v=2&alg=om&n=8&m=3', 'v=2&alg=gossip&n=12&until=3s']) {
     run(text);
     const before = memoryBytes();
     for (let replay = 0; replay < 100; replay += 1) run(text);
@@ -19,7 +19,7 @@ test('a hundred replays grow memory by a twentieth at most', () => {
 });
 
 test('the longest traced run fits into the page’s memory limit with its trace', () => {
-  const { report, buffer } = run('v=1&alg=om&n=10&m=8');
+  const { report, buffer } = run('v=2&alg=om&n=10&m=8');
   assert.equal(report.messages.sent, 986409);
   assert.ok(buffer.byteLength > 90 * MEBI);
   assert.ok(memoryBytes() < 232 * MEBI, `${memoryBytes() / MEBI} MiB`);

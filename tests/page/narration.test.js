@@ -24,14 +24,14 @@ function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
   const run = { trace, index: indexTrace(trace), report };
-  const { n, bad, ticks } = trace.header;
+  const { n, faulty, ticks } = trace.header;
   /** @type {State} */
   const state = {
     ...INITIAL_STATE,
     phase: 'ready',
     preview: parse(text),
     n,
-    bad,
+    faulty,
     ticks,
     scenario: text,
   };
@@ -47,50 +47,50 @@ function endOf(text) {
 // Seed row 18.
 test('each kind of end has its own sentence', () => {
   assert.match(
-    endOf('v=1&alg=om&n=7&t=2&rule=flat'),
+    endOf('v=2&alg=om&n=7&t=2&rule=flat'),
     /loyal commander ordered attack, but .* to retreat\. With OM\(2\) the decision would be a/,
   );
   assert.match(
-    endOf('v=1&alg=om&n=4&t=1'),
+    endOf('v=2&alg=om&n=4&t=1'),
     /as the commander ordered\. General 1 heard attack twice and retreat once\.$/,
   );
   assert.match(
-    endOf('v=1&alg=om&n=3&t=1'),
+    endOf('v=2&alg=om&n=3&t=1'),
     /General 1 heard attack once and retreat once\. A tie means retreat\.$/,
   );
   assert.match(
-    endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
+    endOf('v=2&alg=om&n=4&m=0&faulty=0&strategy=split'),
     /General 1 heard only retreat\. General 2 heard only attack\.$/,
   );
-  assert.match(endOf('v=1&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
+  assert.match(endOf('v=2&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
   assert.match(
-    endOf('v=1&alg=om&n=7&bad=0&m=2&adv=split'),
+    endOf('v=2&alg=om&n=7&faulty=0&m=2&strategy=split'),
     /The commander is faulty\. If every .* they would disagree/,
   );
   const seeds = Array.from(
     { length: 20 },
-    (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`,
+    (_, seed) => `v=2&alg=om&n=6&t=2&strategy=equivocate&seed=${seed}`,
   );
   const parted = seeds.find((text) => compute(text).report.verdict.agreement === 'violated');
   assert.match(endOf(parted ?? ''), /^Violated: [^.]*agreement/);
   assert.match(
-    endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
+    endOf('v=2&alg=om&n=4&m=0&faulty=0&strategy=split'),
     /General 1 decides to retreat, but General 2 decides to attack\./,
   );
-  assert.match(endOf('v=1&alg=om&n=2&t=2'), /No loyal general/);
+  assert.match(endOf('v=2&alg=om&n=2&t=2'), /No loyal general/);
 });
 
 test('after a run the page suggests what to try next', () => {
   /** @param {string} text */
   const next = (text) => nextStepOf(parse(text).valid, compute(text).report.verdict)?.step;
-  assert.equal(next('v=1&alg=om&n=3&t=1'), 'general');
-  assert.equal(next('v=1&alg=om&n=4&t=1'), 'traitor');
-  assert.equal(next('v=1&alg=om&n=7&t=2&rule=flat'), 'rule');
-  assert.equal(next('v=1&alg=om&n=7&m=0&bad=0.6&adv=split'), 'relay');
+  assert.equal(next('v=2&alg=om&n=3&t=1'), 'general');
+  assert.equal(next('v=2&alg=om&n=4&t=1'), 'traitor');
+  assert.equal(next('v=2&alg=om&n=7&t=2&rule=flat'), 'rule');
+  assert.equal(next('v=2&alg=om&n=7&m=0&faulty=0,6&strategy=split'), 'relay');
 });
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
-  const { run, state } = open('v=1&alg=om&n=4&t=1');
+  const { run, state } = open('v=2&alg=om&n=4&t=1');
   assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
   for (const t of new Set(run.trace.rows.time)) {
     const { kicker, sentence } = narrationOf({ ...state, t }, run, null);
@@ -100,14 +100,14 @@ test('before the first message the page says what to look for, and no sentence i
 });
 
 test('when a traitor has just sent a lie, the sentence is about the lie', () => {
-  const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
+  const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
   const lie = run.index.milestones().find(({ kind }) => kind === 'first-lie');
   const told = eventOf(run, rowToNarrate(run, lie?.t ?? -1) ?? assert.fail());
   assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', lie?.node]);
 });
 
 test('while the run plays, each sentence stays long enough to be read', () => {
-  const { run, state } = open('v=1&alg=om&n=7&t=2');
+  const { run, state } = open('v=2&alg=om&n=7&t=2');
   const second = 1000 * playbackSpeedAt(run.trace, 0);
   const [one, other] = [9.1, 10.3].map(
     (seconds) =>
@@ -117,16 +117,16 @@ test('while the run plays, each sentence stays long enough to be read', () => {
 });
 
 test('a violation shows from the first wrong decision on', () => {
-  const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
+  const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
   const wrong = run.index.milestones().find(({ kind }) => kind === 'first-wrong-decision');
   assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').verdict, 'violated');
   assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').verdict, 'violated');
 });
 
 test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {
-  const long = open('v=1&alg=om&n=9&t=3').run.trace;
+  const long = open('v=2&alg=om&n=9&t=3').run.trace;
   assert.ok(long.header.ticks / playbackSpeedAt(long, 0) <= 90_001);
-  const short = open('v=1&alg=om&n=4&t=1').run.trace;
+  const short = open('v=2&alg=om&n=4&t=1').run.trace;
   assert.ok(short.header.ticks / playbackSpeedAt(short, 0) >= 3_000);
 });
 
@@ -149,9 +149,9 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
       assert.equal(playbackSpeedAt(trace, from), pace, name);
     }
   }
-  const settled = goldens().find(({ name }) => name === 'then-majority')?.scenario ?? '';
-  const [prelude, gossip, vote] = playbackSections(open(settled).run.trace);
-  assert.ok(prelude.pace > gossip.pace && gossip.pace > vote.pace);
+  const spread = goldens().find(({ name }) => name === 'crash-gossip')?.scenario ?? '';
+  const [prelude, gossip] = playbackSections(open(spread).run.trace);
+  assert.ok(prelude.pace > gossip.pace);
 });
 
 test('labels stay at their marks and inside the line, and never touch', () => {
@@ -187,7 +187,7 @@ test('the log shows its first and its last row, however many there are', () => {
 });
 
 test('every sentence about a general uses its given name', () => {
-  const { run, state } = open('v=1&alg=om&n=4&t=1&names=.Bob');
+  const { run, state } = open('v=2&alg=om&n=4&t=1&names=,Bob');
   const texts = Array.from(run.trace.rows.time, (t) =>
     plainText(narrationOf({ ...state, t }, run, null).sentence),
   ).join(' ');
@@ -198,13 +198,13 @@ test('every sentence about a general uses its given name', () => {
 });
 
 test('the title and the introduction count a node that will crash', () => {
-  const { run, state } = open('v=1&alg=majority&n=4&t=0&do=9-crash-2');
+  const { run, state } = open('v=2&alg=majority&n=4&t=0&schedule=crash-2-at-0.009ms');
   assert.match(titleOf(state), /4 nodes, 1 faulty$/);
   assert.match(narrationOf(state, run, null).sentence, /^4 nodes, 1 of them faulty/);
 });
 
 test('a run without rounds is narrated by the kinds of its messages', () => {
-  const { run, state } = open('v=1&alg=paxos&n=3');
+  const { run, state } = open('v=2&alg=paxos&n=3');
   const { header, messages } = run.trace;
   const id = messages.kind.findLastIndex((kind) => header.message_kinds[kind].name === 'prepare');
   const { sentence } = narrationOf({ ...state, t: messages.arrived[id] }, run, null);

@@ -10,20 +10,15 @@ import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
-const RING = 'v=1&alg=neighbours&n=6&topo=ring&inputs=a.b.a.b.a.b';
-const GROUPS =
-  'v=1&alg=neighbours&n=6&topo=edges&edges=0-1.0-2.1-2.2-3.3-4.3-5.4-5&inputs=a.a.a.b.b.b';
+const RING = 'v=2&alg=neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b';
+const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
 
 for (const update of ['sync', 'in_place']) {
-  for (const more of [
-    '',
-    '&t=3&after=2',
-    '&loss_pm=300',
-    '&clients=2&after=2',
-    '&t=2&adv=silent',
-  ]) {
+  for (const more of ['', '&t=3&stable=2', '&loss=0.3', '&stable=2', '&t=2&strategy=silent']) {
     test(`what a node hears explains its value: ${update}${more}`, () => {
-      const run = load(`v=1&alg=neighbours&n=14&values=3&rounds=8&update=${update}${more}`);
+      const run = load(
+        `v=2&alg=neighbours&n=14&graph=random&values=3&rounds=8&update=${update}${more}`,
+      );
       const { votes } = run.index;
       assert.ok(votes && votes.rounds > 1);
       for (const node of votes.loyal) {
@@ -60,8 +55,8 @@ test('a fixed point is explained by a node between the groups, or by the selecte
 });
 
 test('an edit changes one value or one edge, and nothing else', () => {
-  for (const graph of ['p_pm=500', 'topo=ws&degree=2&clients=1', 'topo=complete']) {
-    const text = `v=1&alg=neighbours&n=7&values=3&seed=5&${graph}`;
+  for (const graph of ['graph=random&p=0.5', 'graph=regular&degree=2', 'graph=complete']) {
+    const text = `v=2&alg=neighbours&n=7&values=3&seed=5&${graph}`;
     const run = load(text);
     const { inputs, edges, complete } = run.trace.header;
     assert.deepEqual(load(setInput(run, text, 3, 'c').text).trace.header.inputs, inputs.with(3, 2));

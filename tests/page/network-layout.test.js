@@ -11,7 +11,7 @@ const SIZES = [
   [708, 440],
   [1100, 620],
 ];
-const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off';
+const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
 test('the nodes of a real run stand inside the stage and apart, the same at every time', () => {
   const scene = sceneAt(realIndex(GOSSIP));

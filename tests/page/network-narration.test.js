@@ -18,16 +18,14 @@ import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
-const CRASHES =
-  'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off' +
-  '&overdraft=original';
-const THEN = 'v=1&alg=gossip&n=9&produce_count=3&then=majority';
-const LOTTERY = 'v=1&alg=lottery&n=6&mine_mean=200000&produce_count=2&blocks=40';
+const CRASHES = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
+const IDEAL = 'v=2&alg=gossip&n=9&payments=3';
+const LOTTERY = 'v=2&alg=lottery&n=6&client=conflicting&block_time=200ms&payments=2&blocks=40';
 
 /** @returns {Run} the small network, with a report that nobody asks */
 function small() {
   const { trace, index } = smallIndex();
-  return { trace, index, report: realIndex(THEN).report };
+  return { trace, index, report: realIndex(IDEAL).report };
 }
 
 /** The verdicts of the badges, by name. @param {Run} run @param {number} t */
@@ -35,7 +33,7 @@ const rowAt = (run, t) =>
   Object.fromEntries(badges(run, t).map(({ name, verdict }) => [name, verdict]));
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
-  for (const text of [CRASHES, THEN, LOTTERY]) {
+  for (const text of [CRASHES, IDEAL, LOTTERY]) {
     const run = realIndex(text);
     const { ticks } = run.trace.header;
     /** @type {import('../../www/store/state.js').State} */
@@ -75,22 +73,15 @@ test('the sentence about the end has the numbers of the run', () => {
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
-  assert.match(
-    endingOf(realIndex(THEN)),
-    /used a majority of all nodes\. Now they agree on 3 of 3 payments\./,
-  );
+  assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
   assert.match(endingOf(realIndex(LOTTERY)), /honest nodes have the same chain of \d+ blocks/);
 });
 
-test('the sentence about the end agrees with the table for every way to decide', () => {
-  const text =
-    'v=1&alg=gossip&n=7&t=2&adv=honest&produce_count=2&loc=course&until=3000000' +
-    '&then=om&then_adv=equivocate';
-  const run = realIndex(text);
+test('the sentence about the end of a lottery agrees with the table', () => {
+  const run = realIndex(LOTTERY);
   const { ticks } = run.trace.header;
   assert.equal(itemResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
-  assert.match(endingOf(run), /Now they agree on 2 of 2 payments\./);
-  assert.doesNotMatch(endingOf(run), /agree on 0 of 2/);
+  assert.match(endingOf(run), /2 of 2 payments are final/);
 });
 
 test('coverage never falls, and delivery is violated only at the end', () => {
@@ -106,32 +97,15 @@ test('coverage never falls, and delivery is violated only at the end', () => {
   );
 });
 
-test('in the second phase the verdicts are about the decisions', () => {
-  const run = realIndex(THEN);
-  const phase = run.index.roundBands()[1].from;
-  for (const name of ['agreement', 'validity', 'termination']) {
-    const shown = [phase - 1, phase, run.trace.header.ticks].map((t) => rowAt(run, t)[name]);
-    assert.deepEqual(shown, ['open', 'open', 'held'], name);
-  }
-});
-
 test('events that only long runs have also have sentences', () => {
   const { trace, index } = smallIndex();
   const row = Array.from(trace.rows.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
-  const { report } = realIndex(THEN);
+  const { report } = realIndex(IDEAL);
   const textAs = (/** @type {string} */ kind) => {
     const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
     return eventText({ trace: { ...trace, header }, index, report }, row);
   };
-  for (const kind of [
-    'reverse',
-    'ship',
-    'confirm',
-    'reorganise',
-    'partition_start',
-    'partition_end',
-    'cut',
-  ]) {
+  for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'cut']) {
     const text = plainText(textAs(kind));
     assert.match(text, /^[A-Z].*\.$/);
     assert.doesNotMatch(text, /undefined|null|NaN/);
@@ -142,7 +116,6 @@ test('events that only long runs have also have sentences', () => {
 test('every type and every outcome of a message has a sentence', () => {
   const { trace } = realIndex(CRASHES);
   for (const type of [
-    'vote',
     'hello',
     'ping',
     'pong',
@@ -164,13 +137,8 @@ test('every type and every outcome of a message has a sentence', () => {
 });
 
 // Seed row 51.
-test('a verdict and the end say if a chain holds both versions of a payment', () => {
-  const text = 'v=1&alg=lottery&n=8&clients=1&mine_mean=200000&produce_count=2&until=5000000';
-  const [strict, loose] = [text, `${text}&valid=any`].map((one) => realIndex(one));
-  assert.equal(rowAt(strict, strict.trace.header.ticks).no_double_spend, 'held');
-  assert.doesNotMatch(endingOf(strict), /both versions/);
-  const { ticks } = loose.trace.header;
-  assert.equal(rowAt(loose, 0).no_double_spend, 'held');
-  assert.equal(rowAt(loose, ticks).no_double_spend, 'violated');
-  assert.match(endingOf(loose), /The chain of node \d has both versions of a payment\./);
+test('no chain holds both versions of a payment', () => {
+  const run = realIndex(LOTTERY);
+  assert.equal(rowAt(run, run.trace.header.ticks).no_double_spend, 'held');
+  assert.doesNotMatch(endingOf(run), /both versions/);
 });

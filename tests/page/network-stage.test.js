@@ -10,7 +10,7 @@ import { contentOf } from '../../www/views/stage/dots/nodes.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from './support/stage.js';
 
-const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=on';
+const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
 test('every message of any type is drawn once while it is in transit', () => {
   const run = realIndex(GOSSIP);
@@ -118,9 +118,9 @@ test('waiting messages are drawn at the node, and lost ones are marked for a mom
 });
 
 test('a cut is drawn while it lasts', () => {
-  const run = smallIndex({ part: [0, 1], partFrom: 2000, partTo: 3000 });
-  assert.match(draw(sceneAt(run, { t: 2500 })).text, />network split</);
-  assert.doesNotMatch(draw(sceneAt(run, { t: 3000 })).text, />network split</);
+  const run = realIndex('v=2&alg=gossip&n=5&schedule=isolate-0-1-at-2ms,heal-at-3ms');
+  assert.match(draw(sceneAt(run, { t: 2500 })).text, />connection cut</);
+  assert.doesNotMatch(draw(sceneAt(run, { t: 3000 })).text, />connection cut</);
 });
 
 test('an item has a flag; pings and items that are not followed are drawn faintly', () => {
@@ -138,7 +138,9 @@ test('an item has a flag; pings and items that are not followed are drawn faintl
 });
 
 test('in a lottery every node shows how high its chain is', () => {
-  const run = realIndex('v=1&alg=lottery&n=6&mine_mean=60000&produce_count=2&blocks=12');
+  const run = realIndex(
+    'v=2&alg=lottery&n=6&client=conflicting&block_time=60ms&payments=2&blocks=12',
+  );
   const t = run.trace.header.ticks;
   const { chain } = run.index;
   for (const id of run.net.loyal) {
@@ -153,20 +155,18 @@ test('in a lottery every node shows how high its chain is', () => {
 });
 
 test('thousands of nodes are drawn as a field, and their messages in transit are counted', () => {
-  const run = realIndex('v=1&alg=gossip&n=400&topo=gnm&links=900&until=1200000');
+  const run = realIndex('v=2&alg=gossip&n=400&graph=regular&gossip=flood&until=1.2s');
   const { drawn, text } = draw(sceneAt(run, { t: 5000 }));
   assert.deepEqual(drawn, []);
   assert.match(text, /400 nodes, one square each/);
 });
 
-for (const then of ['majority', 'om&t=2&then_adv=equivocate']) {
-  test(`after the decision a node shows the version it decided for: ${then}`, () => {
-    const run = realIndex(`v=1&alg=gossip&n=9&produce_count=3&then=${then}`);
-    const shown = (/** @type {number} */ t) =>
-      run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { t }), id)));
-    const { ticks } = run.trace.header;
-    assert.equal(run.report.verdict.agreement, 'held');
-    assert.equal(new Set(shown(ticks)).size, 1);
-    assert.ok(new Set(shown((run.net.info.phase ?? 0) - 1)).size > 1);
-  });
-}
+test('once a payment is confirmed, a node shows the version in its chain', () => {
+  const run = realIndex('v=2&alg=lottery&n=9&graph=ring&client=conflicting');
+  const { ticks } = run.trace.header;
+  const state = { layout: 'network', followedItem: run.net.list[0].id };
+  const shown = (/** @type {number} */ t) =>
+    new Set(run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, t }), id))))
+      .size;
+  assert.deepEqual([shown(200_000), shown(ticks)], [2, 1]);
+});

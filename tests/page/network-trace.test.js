@@ -12,7 +12,7 @@ import {
 import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 
-const CRASHES = 'v=1&alg=gossip&n=12&loc=course&downtime=random&bandwidth=free&validate=on';
+const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0.2';
 
 test('a node is offline from its crash until it returns, and at the end if it never does', () => {
   const { net } = smallIndex();
@@ -77,15 +77,6 @@ test('what a node holds is counted by version, and a client holds what it made',
   assert.deepEqual(net.holds(2599, 0), { count: 0, values: new Map() });
   assert.deepEqual(net.holds(2600, 0), { count: 1, values: new Map([[0, 1]]) });
   assert.deepEqual(net.holds(1000, 4), { count: 1, values: new Map([[1, 1]]) });
-});
-
-test('a cut lasts from one tick to the other', () => {
-  const { net } = smallIndex({ part: [0, 1], partFrom: 2000, partTo: 3000 });
-  assert.deepEqual(
-    [1999, 2000, 2999, 3000].map((t) => net.parted(t)),
-    [false, true, true, false],
-  );
-  assert.equal(smallIndex().net.parted(0), false);
 });
 
 test('every type of message belongs to a class, and its contents are known', () => {

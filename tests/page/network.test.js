@@ -14,23 +14,14 @@ const SIZES = [
   [708, 480],
   [1100, 680],
 ];
-const NETWORKS = [
-  'topo=er',
-  'topo=ring',
-  'topo=grid',
-  'topo=star',
-  'topo=ws',
-  'topo=ba',
-  'topo=complete',
-  'topo=er&clients=3',
-];
+const NETWORKS = ['graph=random', 'graph=ring', 'graph=grid', 'graph=regular', 'graph=complete'];
 
 /** @param {string} text */
 const sceneOf = (text) => sceneAt(load(text));
 
 test('nodes are inside and apart, and each is found where it is drawn', () => {
   for (const network of NETWORKS) {
-    const scene = sceneOf(`v=1&alg=neighbours&n=25&t=5&rounds=3&${network}`);
+    const scene = sceneOf(`v=2&alg=neighbours&n=25&t=5&rounds=3&${network}`);
     for (const [width, height] of SIZES) {
       const frame = draw(scene, { width, height });
       const r = frame.layout.outline.rx;
@@ -44,7 +35,7 @@ test('nodes are inside and apart, and each is found where it is drawn', () => {
 });
 
 test('the same network is laid out the same twice', () => {
-  const text = 'v=1&alg=neighbours&n=40&t=5&rounds=3';
+  const text = 'v=2&alg=neighbours&n=40&graph=random&t=5&rounds=3';
   const [one, other] = [sceneOf(text), sceneOf(text)].map((scene) => draw(scene).text);
   assert.equal(one, other);
 });
@@ -52,9 +43,9 @@ test('the same network is laid out the same twice', () => {
 // Seed row 63.
 test('every message in flight is drawn once, and no other', () => {
   for (const text of [
-    'v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4',
-    'v=1&alg=benor&n=6&t=1',
-    'v=1&alg=neighbours&n=12&t=2&adv=silent&rounds=4',
+    'v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4',
+    'v=2&alg=ben-or&n=6&t=1',
+    'v=2&alg=neighbours&n=12&graph=random&t=2&strategy=silent&rounds=4',
   ]) {
     const scene = sceneOf(text);
     const { departed, arrived, outcome } = scene.trace.messages;
@@ -75,7 +66,7 @@ test('every message in flight is drawn once, and no other', () => {
 });
 
 test('the bar under the network says how many of the loyal hold each value', () => {
-  const scene = sceneOf('v=1&alg=majority&n=25&t=5&values=4');
+  const scene = sceneOf('v=2&alg=majority&n=25&t=5&values=4');
   const { text } = draw(scene);
   const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
     Number(count),
@@ -87,22 +78,25 @@ test('the bar under the network says how many of the loyal hold each value', () 
 });
 
 test('the legend names Byzantine nodes', () => {
-  const scene = { ...sceneOf('v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4'), t: 4000 };
+  const scene = {
+    ...sceneOf('v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4'),
+    t: 4000,
+  };
   assert.ok(draw(scene).text.includes('Byzantine'));
 });
 
 test('a node that only crashes has a cross and no mask, and the legend says which is which', () => {
   const MASK = 'M-11 -7Q0 -11 11 -7';
   const marks = (/** @type {string} */ settings, share = 1) => {
-    const scene = sceneOf(`v=1&${settings}`);
+    const scene = sceneOf(`v=2&${settings}`);
     const { text } = draw({ ...scene, t: share * scene.trace.header.ticks });
     return [MASK, '>Byzantine<', 'data-crashed', '>crashed<'].filter((mark) => text.includes(mark));
   };
-  assert.deepEqual(marks('alg=benor&n=6&t=1&adv=flip'), [MASK, '>Byzantine<']);
+  assert.deepEqual(marks('alg=ben-or&n=6&t=1&strategy=flip'), [MASK, '>Byzantine<']);
   for (const settings of [
-    'alg=benor&n=6&t=1&adv=crash',
+    'alg=ben-or&n=6&t=1&strategy=crash',
     'alg=floodset&n=4&t=1',
-    'alg=om&n=4&m=1&t=0&do=5000-crash-2',
+    'alg=om&n=4&m=1&t=0&schedule=crash-2-at-5ms',
   ]) {
     assert.deepEqual(marks(settings), ['data-crashed', '>crashed<'], settings);
     assert.ok(!marks(settings, 0).includes(MASK), settings);
@@ -110,7 +104,9 @@ test('a node that only crashes has a cross and no mask, and the legend says whic
 });
 
 test('thousands of nodes are a field of squares, and the picture says so', () => {
-  const scene = sceneOf('v=1&alg=neighbours&n=1000&topo=gnm&links=3000&t=9&rounds=2&update=sync');
+  const scene = sceneOf(
+    'v=2&alg=neighbours&n=1000&graph=regular&degree=6&t=9&rounds=2&update=sync',
+  );
   const { text, drawn } = draw({ ...scene, t: 5000 });
   assert.deepEqual(drawn, []);
   assert.match(text, /1,000 nodes, one square each/);
@@ -118,7 +114,7 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
 });
 
 test('tens of thousands of votes are only counted', () => {
-  const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
+  const scene = sceneOf('v=2&alg=majority&n=160&t=9&values=3&strategy=equivocate');
   const { text } = draw({ ...scene, t: 5000 });
   assert.match(text, /25,440 messages on the way, too many to draw/);
   assert.doesNotMatch(text, /NaN|undefined/);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dataText, fieldsText } from '../../www/trace/fields.js';
-import { hasStates, statesAt } from '../../www/trace/node-state.js';
+import { hasStates, stateAt } from '../../www/trace/node-state.js';
 import { valueName } from '../../www/trace/votes.js';
 import { logOf } from '../../www/trace/node-state.js';
 import { call } from './support/core.js';
@@ -14,10 +14,10 @@ import { load, storeAt, inspect } from './support/store.js';
 
 /** @param {string} text */
 const program = (text, settings = 'alg=program&n=2&t=0') =>
-  `v=1&${settings}&py=${encodeURIComponent(text)}`;
+  `v=2&${settings}&py=${encodeURIComponent(text)}`;
 
 /** @param {Run} run @returns {string} the state of node 0 */
-const shown = ({ trace }, t = Infinity) => fieldsText([...statesAt(trace, t, 0)[0].fields]);
+const shown = ({ trace }, t = Infinity) => fieldsText([...(stateAt(trace, t, 0)?.fields ?? [])]);
 
 /** @param {string} scenario @returns {string} the card of node 0 */
 function card(scenario, share = 1) {
@@ -68,7 +68,7 @@ def receive(me, message):
   for (const t of new Set(trace.changes.time)) {
     for (const node of [0, 1, 2]) {
       const variables = call({ program_call: { t, node } })?.variables ?? [];
-      const { fields } = statesAt(trace, t, node)[0];
+      const { fields } = stateAt(trace, t, node) ?? assert.fail();
       for (const name of ['role', 'term', 'log', 'committed']) {
         const replayed = variables.find((one) => one.name === name)?.value;
         assert.equal(dataText(fields.get(name) ?? null), replayed, `${name} of ${node} at ${t}`);
@@ -78,12 +78,12 @@ def receive(me, message):
 });
 
 test('the recorded values of built-in voters are those of the rows', () => {
-  for (const text of ['alg=benor&n=6&t=1', 'alg=neighbours&n=9&t=2']) {
-    const { trace, index } = load(`v=1&${text}`);
+  for (const text of ['alg=ben-or&n=6&t=1', 'alg=neighbours&n=9&graph=random&t=2']) {
+    const { trace, index } = load(`v=2&${text}`);
     for (const [at, t] of trace.changes.time.entries()) {
       const node = trace.changes.node[at];
       assert.equal(
-        statesAt(trace, t, node)[0].fields.get('value'),
+        stateAt(trace, t, node)?.fields.get('value'),
         valueName(trace.header, index.valueHeld(t, node)),
       );
     }
@@ -129,8 +129,8 @@ test('a program may have a helper with the name show', () => {
 });
 
 test('a cancelled timer does not fire, and no round waits for it', () => {
-  const { trace, report } = load(program(TIMERS));
-  assert.equal(report.ticks, 40_000);
+  const { trace } = load(program(TIMERS));
+  assert.equal(trace.header.ticks, 40_000);
   const { time, node, kind } = trace.changes;
   const ended = [...kind.keys()]
     .filter((at) => node[at] === 1)
@@ -143,26 +143,11 @@ test('a cancelled timer does not fire, and no round waits for it', () => {
     [30_000, 'timer_fired'],
     [40_000, 'timer_fired'],
   ]);
-  assert.deepEqual(statesAt(trace, 10_000, 0)[0].timers, [
+  assert.deepEqual(stateAt(trace, 10_000, 0)?.timers, [
     { name: 'beat', since: 0, due: 30_000 },
     { name: 'late', since: 10_000, due: 40_000 },
   ]);
   assert.match(card(program(TIMERS), 0.5), /Timer “late”<\/dt>\s*<dd>fires in 20 ms/);
-});
-
-test('after gossip, a program has one state for each payment', () => {
-  const { trace } = load(
-    program(
-      'def start(me): me.role = me.payment',
-      'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program',
-    ),
-  );
-  const [gossip, ...votes] = statesAt(trace, Infinity, 0);
-  assert.deepEqual([gossip.fields.get('payments'), gossip.timers], [2, []]);
-  assert.deepEqual(
-    votes.map(({ fields }) => fields.get('role')),
-    ['7_1', '7_2'],
-  );
 });
 
 test('too many changes end the recording, not the run', () => {
@@ -184,12 +169,12 @@ test('a crash cancels the timers, and a restart forgets the fields', () => {
       `def start(me): me.role = 'leader'; me.wake_in(50, 'beat')
 def recover(me): me.term = 2; me.wake_in(50, 'again')
 def wake(me, name): me.decide('a')`,
-      'alg=program&n=2&t=0&inputs=a.a&do=5000-crash-0.9000-restart-0.12000-fire-0',
+      'alg=program&n=2&t=0&inputs=a,a&schedule=crash-0-at-5ms,restart-0-at-9ms,timeout-0-at-12ms',
     ),
   );
   const timers = (/** @type {number} */ t) =>
-    statesAt(run.trace, t, 0)[0]
-      .timers.map(({ name }) => name)
+    stateAt(run.trace, t, 0)
+      ?.timers.map(({ name }) => name)
       .join();
   assert.deepEqual([4999, 5000, 9000, 12_000].map(timers), ['beat', '', 'again', '']);
   assert.equal(shown(run, 8999), "value='a', role='leader'");

@@ -14,7 +14,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 /** @typedef {import('../../www/store/state.js').Action} Action */
 /** @typedef {import('../../www/store/state.js').State} State */
 
-const LINK = 'v=1&alg=om&n=4';
+const LINK = 'v=2&alg=om&n=4';
 const PREVIEW = /** @type {any} */ ({ valid: { algorithm: 'om', names: [] } });
 
 /** @param {State} state @param {import('../../www/store/state.js').Opened['from']} from
@@ -35,19 +35,19 @@ const draft = (text) => ({ type: 'draft', text, autoRun: false, editedField: nul
 
 test('an edited text that never ran is kept when something else is opened', () => {
   const shown = opened(INITIAL_STATE, 'link', LINK);
-  const drafted = reduce(shown, draft(`${LINK}&bad=9`));
+  const drafted = reduce(shown, draft(`${LINK}&faulty=9`));
   for (const from of /** @type {const} */ (['link', 'file', 'gallery'])) {
-    const over = opened(drafted, from, 'v=1&alg=om&n=5');
-    assert.deepEqual([over.unsavedDraft, over.draft], [`${LINK}&bad=9`, null], from);
-    assert.equal(opened(over, 'link', LINK).unsavedDraft, `${LINK}&bad=9`);
+    const over = opened(drafted, from, 'v=2&alg=om&n=5');
+    assert.deepEqual([over.unsavedDraft, over.draft], [`${LINK}&faulty=9`, null], from);
+    assert.equal(opened(over, 'link', LINK).unsavedDraft, `${LINK}&faulty=9`);
   }
 });
 
 test('an unchanged text is not kept, nor one that the reader restored or discarded', () => {
   const shown = opened(INITIAL_STATE, 'link', LINK);
-  assert.equal(opened(shown, 'gallery', 'v=1&alg=om&n=5').unsavedDraft, null);
+  assert.equal(opened(shown, 'gallery', 'v=2&alg=om&n=5').unsavedDraft, null);
   const drafted = reduce(shown, draft(`${LINK}&seed=7`));
-  const over = opened(drafted, 'gallery', 'v=1&alg=om&n=5');
+  const over = opened(drafted, 'gallery', 'v=2&alg=om&n=5');
   const back = opened(over, 'settings', over.unsavedDraft ?? '');
   assert.deepEqual([back.scenario, back.unsavedDraft], [`${LINK}&seed=7`, null]);
   assert.equal(reduce(over, { type: 'discardDraft' }).unsavedDraft, null);

@@ -10,7 +10,7 @@ import { describe, parse, run } from './support/core.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
 
-const TEXT = 'v=1&alg=om&n=4&t=1';
+const TEXT = 'v=2&alg=om&n=4&t=1';
 const { digest } = run(TEXT).report;
 
 /** An engine that answers at once. */
@@ -58,12 +58,12 @@ test('a changed scenario no longer expects the digest of its link', async () => 
 });
 
 test('a truncated link opens with its valid part and a warning', async () => {
-  const { phase, codes, matchesLink } = await opened({ text: 'v=1&c=0000&alg=om&n=4' });
+  const { phase, codes, matchesLink } = await opened({ text: 'v=2&c=0000&alg=om&n=4' });
   assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_CUT'], false]);
 });
 
 test('a valid link with a title and a moment still opens the shared run', async () => {
-  const text = 'v=1&alg=lottery&n=3&topo=edges&edges=0-1&power=1.1.0&clients=0&blocks=3';
+  const text = 'v=2&alg=lottery&n=3&edges=0-1&power=1,1,0&client=none&blocks=3';
   const { phase, codes, notices, matchesLink } = await opened({ text });
   assert.deepEqual([phase, codes, matchesLink], ['ready', ['NO_BLOCKS'], true]);
   assert.match(notices[0]?.message ?? '', /^blocks: node 2 can neither mine nor receive a block/);
@@ -71,7 +71,7 @@ test('a valid link with a title and a moment still opens the shared run', async 
 
 test('of two scenarios that are opened at once the second is shown', async () => {
   const { store, openRun } = page();
-  const both = [openRun(TEXT), openRun('v=1&alg=om&n=5')];
+  const both = [openRun(TEXT), openRun('v=2&alg=om&n=5')];
   assert.deepEqual(await Promise.all(both), [false, true]);
   assert.deepEqual([store.state().phase, store.state().n], ['ready', 5]);
 });
@@ -97,7 +97,7 @@ test('the end of a run does not replace the text that the reader is writing', as
 });
 
 test('a link that a chat changed opens with a notice, and is the shared run', async () => {
-  const link = 'v=1&alg=om&n=4&t_pm=250';
+  const link = 'v=2&alg=om&n=4&t_max=1';
   const { scenario } = await opened({ text: link });
   for (const text of [
     link.replace('_', '\\_'),

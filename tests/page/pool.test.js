@@ -10,11 +10,11 @@ import { codeOf, controlledWorkers, settle } from './support/controlled-workers.
 import { threads } from './support/workers.js';
 
 const CELLS = [
-  'v=1&alg=om&n=4&t=1&adv=random&seed=3',
-  'v=1&alg=om&n=6&t=2&adv=random&pick=random',
-  'v=1&alg=om&n=3&t=4',
-  'v=1&alg=benor&n=6&t=1&adv=split',
-  'v=1&alg=neighbours&n=12&t=2',
+  'v=2&alg=om&n=4&t=1&strategy=equivocate&seed=3',
+  'v=2&alg=om&n=6&t=2&strategy=equivocate&faulty=random',
+  'v=2&alg=om&n=3&t=4',
+  'v=2&alg=ben-or&n=6&t=1&strategy=split',
+  'v=2&alg=neighbours&n=12&graph=random&t=2',
 ];
 
 /** @param {number} size @param {number} chunk @param {(worker: any) => void} [prepare] */

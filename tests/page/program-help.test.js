@@ -8,13 +8,12 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { python } from '@codemirror/lang-python';
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
-import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
+import { PROGRAM } from '../../www/scenarios/built-in.js';
 import { API, membersOf } from '../../www/views/editor/api.js';
 import { complete } from '../../www/views/editor/completion.js';
 import { parse, run } from './support/core.js';
 
-const withProgram = (/** @type {string} */ py) =>
-  `${PROGRAM_AFTER_GOSSIP}&py=${encodeURIComponent(py)}`;
+const withProgram = (/** @type {string} */ py) => `${PROGRAM}&n=2&py=${encodeURIComponent(py)}`;
 const sorted = (/** @type {object} */ members) => Object.keys(members).sort();
 
 test('the list has exactly the members that the core gives to me and to a message', () => {
@@ -24,7 +23,7 @@ def receive(me: Node, message: Message):
     print(*vars(me))
     print(*vars(message))
     me.nothing()`;
-  const { printed, fault } = /** @type {any} */ (run(withProgram(program)).report.output);
+  const { printed, error: fault } = /** @type {any} */ (run(withProgram(program)).report.output);
   const methods = fault.error.allowed.problem.known.split(', ');
   assert.deepEqual([...printed[0].text.split(' '), ...methods].sort(), sorted(API.me));
   assert.deepEqual(printed[1].text.split(' ').sort(), sorted(API.message));

@@ -11,8 +11,8 @@ const CASES = readFileSync(new URL('../data/program/mistakes.json', import.meta.
 
 for (const { program, settings, line, problem } of JSON.parse(CASES)) {
   test(`${problem.type} is the error of ${JSON.stringify(program)}`, () => {
-    const text = `v=1&alg=program&${settings}&py=${encodeURIComponent(program)}`;
-    const error = parse(text).errors[0] ?? run(text).report.output?.fault?.error;
+    const text = `v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`;
+    const error = parse(text).errors[0] ?? run(text).report.output?.error?.error;
     assert.ok(error?.allowed.type === 'fault');
     assert.deepEqual(error.allowed.problem, { ...error.allowed.problem, ...problem });
     assert.equal(error.allowed.line, line);
@@ -22,11 +22,11 @@ for (const { program, settings, line, problem } of JSON.parse(CASES)) {
 }
 
 const scenarioOf = (/** @type {string} */ program) =>
-  `v=1&alg=program&n=1&py=${encodeURIComponent(program)}`;
+  `v=2&alg=program&n=1&py=${encodeURIComponent(program)}`;
 
 test('an exception in the library has the traceback of the program', () => {
   const program = 'import math\ndef root(x):\n return math.sqrt(x)\ndef start(me):\n root(-1)';
-  const error = run(scenarioOf(program)).report.output?.fault?.error;
+  const error = run(scenarioOf(program)).report.output?.error?.error;
   assert.ok(error);
   assert.match(
     errorText(error),
@@ -43,7 +43,7 @@ function resultOf(program) {
   const text = scenarioOf(program);
   const [refusal] = parse(text).errors;
   const output = refusal ? null : run(text).report.output;
-  const allowed = (refusal ?? output?.fault?.error)?.allowed;
+  const allowed = (refusal ?? output?.error?.error)?.allowed;
   return allowed?.type === 'fault'
     ? { Err: allowed.exception }
     : { Ok: output?.printed.map((one) => `${one.text}\n`).join('') };

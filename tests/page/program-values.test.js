@@ -21,7 +21,7 @@ function open(scenario) {
 }
 
 test('the stage, the counts and the CSV show values as Python writes them', () => {
-  const { store, run } = open('v=1&alg=leader&n=3&inputs=[(1,2),2.5,2.5]');
+  const { store, run } = open('v=2&alg=leader&n=3&inputs=[(1,2),2.5,2.5]');
   const drawn = picture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);
@@ -33,21 +33,23 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
 });
 
 test('a string is never read as markup, and a long one is cut', () => {
-  const { run } = open(`v=1&alg=floodset&n=2&inputs=['}{r}','${'x'.repeat(150)}']`);
+  const { run } = open(`v=2&alg=floodset&n=2&inputs=['}{r}','${'x'.repeat(150)}']`);
   const log = Array.from(run.trace.rows.kind, (_, row) => plainText(eventText(run, row))).join();
   assert.ok(log.includes("'}{r}'"));
   assert.match(log, /'x{22}…/);
 });
 
 test('a lie and an altered message get the value that was chosen', () => {
-  const now = open("v=1&alg=leader&n=2&bad=0&adv=honest&domain=[1,2,3,4,5,6,7,8,'a','x.y']");
+  const now = open(
+    "v=2&alg=leader&n=2&faulty=0&strategy=honest&values=[1,2,3,4,5,6,7,8,'a','x.y']",
+  );
   for (const [index, expected] of /** @type {const} */ ([
     [8, 'a'],
     [9, "'x.y'"],
   ])) {
     const value = valueNames(now.run.trace.header)[index];
     const altered = addFault(now, { kind: 'alter', message: 0, value });
-    for (const { text } of [altered, setLies(now, 0, ['1-1-0-1'], value)]) {
+    for (const { text } of [altered, setLies(now, 0, ['0-to-1-round-1'], value)]) {
       assert.equal(open(text).run.report.decisions[1], expected);
     }
   }

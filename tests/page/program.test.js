@@ -7,7 +7,6 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { errorText } from '../../www/i18n/core.js';
 import { LIBRARY } from '../../www/programs/index.js';
-import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { endingOf } from '../../www/views/narration/ending.js';
@@ -15,7 +14,6 @@ import { algorithmPage } from '../../www/views/algorithm/view.js';
 import { uncalledFunctions } from '../../www/views/editor/view.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { picture } from '../../www/views/stage/view.js';
-import { itemResults } from '../../www/views/table/item-results.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { storeAt, inspect } from './support/store.js';
@@ -28,14 +26,14 @@ const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({ galleryE
 
 /** @param {string} lines of the function `start` @param {string} settings */
 const scenario = (lines, settings) =>
-  `v=1&alg=program&${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
+  `v=2&alg=program&${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
 
 /** @param {Run} run @returns {string[]} the sentences of the log */
 const log = (run) =>
   Array.from({ length: run.trace.rows.length }, (_, row) => plainText(eventWithOutput(run, row)));
 
 test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
-  const store = storeAt('v=1&alg=program&n=4&t=2', 1);
+  const store = storeAt('v=2&alg=program&n=4&t=2', 1);
   const text = markupOf(algorithmPage(store.state(), store, SERVICES));
   assert.match(text, /should tolerate 2 faulty nodes \(f\)\. In this run 2 nodes are faulty\./);
   assert.match(text, /What it should guarantee/);
@@ -43,9 +41,13 @@ test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
 });
 
 test('a lie is another value than the one to send, whatever the node holds', () => {
-  const store = storeAt(scenario("me.broadcast('b')", 'n=4&t=1&adv=flip&inputs=a.a.a.a'), 0.5, {
-    selection: { kind: 'node', id: 3 },
-  });
+  const store = storeAt(
+    scenario("me.broadcast('b')", 'n=4&t=1&strategy=flip&inputs=a,a,a,a'),
+    0.5,
+    {
+      selection: { kind: 'node', id: 3 },
+    },
+  );
   const run = /** @type {Run} */ (store.run());
   assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
   const drawn = picture(store, { width: 900, height: 700 });
@@ -61,12 +63,12 @@ test('a decision that is not valid stands beside what the nodes started with', (
     const run = /** @type {Run} */ (store.run());
     return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
   };
-  for (const text of said('inputs=b.b.b'))
+  for (const text of said('inputs=b,b,b'))
     assert.match(text, /decided A, but all honest nodes have started with B/);
-  for (const text of said('inputs=b.a.a&problem=broadcast')) {
+  for (const text of said('inputs=b,a,a&problem=broadcast')) {
     assert.match(text, /decided A, but node 0 is correct and has ordered B/);
   }
-  for (const text of said('inputs=a.b.a&problem=commit')) {
+  for (const text of said('inputs=a,b,a&problem=commit')) {
     assert.match(text, /decided A, which commits, but node 1 has started with B/);
   }
 });
@@ -85,11 +87,11 @@ test('an error of a program names its line, and ends like a sentence', () => {
   const [error] = parse(scenario('me.broadcast(', 'n=4')).errors;
   assert.match(errorText(error), /^Program, line \d+, column \d+: .*[^?.]\.$/);
   const { report } = /** @type {Run} */ (storeAt(scenario('while True: pass', 'n=4')).run());
-  assert.match(errorText(/** @type {any} */ (report.output).fault.error), /[^?.]\.$/);
+  assert.match(errorText(/** @type {any} */ (report.output).error.error), /[^?.]\.$/);
 });
 
 test('a faulty node can become honest, not loyal', () => {
-  const store = storeAt('v=1&alg=program&n=4&t=1', 0);
+  const store = storeAt('v=2&alg=program&n=4&t=1', 0);
   const card = inspect(store, { kind: 'node', id: 3 });
   assert.match(card, /Make it honest/);
   assert.doesNotMatch(card, /loyal/i);
@@ -100,8 +102,8 @@ test('a commander need not decide, and the others hold no value before they do',
     new URL('../data/program/oral-messages.py', import.meta.url),
     'utf8',
   );
-  const settings = 'n=4&bad=3&problem=generals&inputs=b.a.a.a';
-  const store = storeAt(`v=1&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
+  const settings = 'n=4&faulty=3&problem=generals&inputs=b,a,a,a';
+  const store = storeAt(`v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
   const run = /** @type {Run} */ (store.run());
   const heldAfter = (/** @type {number} */ round) =>
     [0, 1, 2].map((node) => run.index.votes?.heldAfter(round, node));
@@ -112,14 +114,14 @@ test('a commander need not decide, and the others hold no value before they do',
       [1, 1, 1],
     ],
   );
-  assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
+  assert.deepEqual(run.index.votes?.counts(run.trace.header.ticks), [0, 3]);
   assert.ok(log(run).includes('Node 1 decides B in round 2.'));
   assert.match(plainText(endingOf(run)), /^All correct nodes agree on B/);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
   const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
-  const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a.b'), 1).run());
+  const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a,b'), 1).run());
   assert.deepEqual(log(run), [
     'Node 0 starts with value A. Node 0 prints “early”.',
     'Node 1 starts with value B. Node 1 prints “early”. Node 0 prints “late”. ' +
@@ -127,13 +129,8 @@ test('the log has each printed line once, also if nothing else happens at its mo
   ]);
 });
 
-test('after gossip, what nodes only hold is no decision, and a step is one event', () => {
-  const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
-  const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { view: 'editor' });
+test('beside the editor, a step is one event', () => {
+  const store = storeAt(scenario("me.broadcast('a')", 'n=3'), 1, { view: 'editor' });
   const run = /** @type {Run} */ (store.run());
-  assert.deepEqual(
-    itemResults(run, run.report.ticks).map(({ state }) => state),
-    ['undecided', 'undecided'],
-  );
-  assert.equal(stepFrom(store, -1), run.index.previousTick(run.report.ticks));
+  assert.equal(stepFrom(store, -1), run.index.previousTick(run.trace.header.ticks));
 });

@@ -15,18 +15,28 @@ const table = (heads, rows) =>
 /** @import { Param } from '../../www/pkg/types.js' */
 
 const DOCS = new URL('../../docs/scenarios.md', import.meta.url);
-const GROUPS = {
+/** @type {Record<Param['role'], string>} */
+const TITLES = {
+  size: 'The size',
+  faulty: 'Faulty nodes',
   algorithm: 'The algorithm',
-  generals: 'The nodes',
+  graph: 'The graph',
   network: 'The network',
+  fault: 'Other faults',
   model: 'The fault model',
-  run: 'The run',
+  code: 'Programs',
+  seed: 'The seed',
+  label: 'Labels',
   text: 'The text itself',
 };
 
 /** @param {Param} param @returns {string} what is so without the key */
-const otherwise = ({ default: { type, ...value } }) =>
-  'text' in value ? `\`${value.text}\`` : type === 'required' ? 'required' : '';
+function otherwise({ default: { type, ...value }, defaults_with: others }) {
+  const usual = 'text' in value ? `\`${value.text}\`` : type === 'required' ? 'required' : '';
+  return [usual, ...others.map(([key, is, text]) => `\`${text}\` with \`${key}=${is}\``)].join(
+    '; ',
+  );
+}
 
 /** @param {Param} param @returns {string} */
 function allowed({ kind, unit }) {
@@ -61,11 +71,11 @@ function builtInParams() {
 
 test('the documentation lists every key of a scenario', () => {
   const params = builtInParams();
-  const tables = Object.entries(GROUPS).map(
-    ([group, title]) =>
-      `\n## ${title}\n\n${table(
+  const tables = Object.entries(TITLES).map(
+    ([role, title]) =>
+      `\n### ${title}\n\n${table(
         ['key', 'for', 'may be', 'without it', 'what it does'],
-        params.filter((/** @type {Param} */ param) => param.group === group).map(row),
+        params.filter((/** @type {Param} */ param) => param.role === role).map(row),
       )}`,
   );
   const text = readFileSync(DOCS, 'utf8');

@@ -13,6 +13,7 @@ import * as stage from '../../www/views/stage/view.js';
 import { run } from './support/core.js';
 import { gallery } from './support/gallery.js';
 import { storeAt } from './support/store.js';
+import { paramsOf, withParams } from '../../www/trace/scenario.js';
 
 /** @import { Generals, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
@@ -33,29 +34,29 @@ const traceOf = (text) => decode(run(text).buffer);
 test('a random order is fair, and a loyal commander orders what is so', () => {
   const runs = 600;
   const orders = Array.from({ length: runs }, (_, seed) =>
-    generals(`v=1&alg=om&n=4&m=1&order=random&seed=${seed}`),
+    generals(`v=2&alg=om&n=4&m=1&order=random&seed=${seed}`),
   );
   const attacks = orders.filter(({ order }) => order === 'a').length;
   assert.ok(Math.abs(attacks / runs - 0.5) < margin(runs), `${attacks} of ${runs}`);
   for (const { order, plan } of orders) assert.equal(plan, order);
-  for (const order of ['a', 'r']) {
-    assert.equal(generals(`v=1&alg=om&n=4&order=${order}`).order, order);
+  for (const order of ['attack', 'retreat']) {
+    assert.equal(generals(`v=2&alg=om&n=4&order=${order}`).order, order[0]);
   }
 });
 
 // Seed rows 2, 18.
 test('alone there is nothing to send and no plan; without anybody there is no run', () => {
   for (const traitors of [0, 1]) {
-    const { messages, plan } = generals(`v=1&alg=om&n=1&t=${traitors}`);
+    const { messages, plan } = generals(`v=2&alg=om&n=1&t=${traitors}`);
     assert.deepEqual([messages.sent, plan], [0, null]);
   }
-  assert.throws(() => reportOf('v=1&alg=om&n=0'), /E_VALUE n=0/);
+  assert.throws(() => reportOf('v=2&alg=om&n=0'), /E_VALUE n=0/);
 });
 
 // Seed row 6.
 test('the commander records nothing of what it hears', () => {
   for (const t of [0, 2, 4]) {
-    const { nodes } = reportOf(`v=1&alg=om&n=6&t=${t}&m=3`);
+    const { nodes } = reportOf(`v=2&alg=om&n=6&t=${t}&m=3`);
     assert.deepEqual(nodes[0].heard, { a: 0, r: 0 });
     assert.equal(nodes[0].loyal, true);
     assert.deepEqual(
@@ -68,28 +69,28 @@ test('the commander records nothing of what it hears', () => {
 
 // Seed row 15.
 test('a run ends with its last message, a time-out loses what is still under way', () => {
-  const plain = traceOf('v=1&alg=om&n=7&t=2');
+  const plain = traceOf('v=2&alg=om&n=7&t=2');
   const { messages, rows, header } = plain;
   const last = Math.max(...messages.arrived);
   assert.ok(header.ticks >= last && rows.time[rows.length - 1] === header.ticks);
-  assert.equal(reportOf('v=1&alg=om&n=7&t=2').messages.dropped, 0);
-  const early = reportOf('v=1&alg=om&n=7&t=2&timeout=200000');
+  assert.equal(reportOf('v=2&alg=om&n=7&t=2').messages.dropped, 0);
+  const early = reportOf('v=2&alg=om&n=7&t=2&until=200ms');
   assert.ok(early.messages.dropped > 0 && early.messages.delivered > 0);
-  assert.equal(early.ticks, 200_000);
+  assert.equal(early.duration_ms, 200);
   assert.equal(early.verdict.termination, 'held', 'everybody decides on what it has');
 });
 
 // Seed row 24.
 test('with 3m generals, traitors who say retreat break validity and never agreement', () => {
   for (const m of [1, 2, 3]) {
-    const text = `v=1&alg=om&n=${3 * m}&t=${m}&m=${m}`;
-    for (const order of ['a', 'r']) {
+    const text = `v=2&alg=om&n=${3 * m}&t=${m}&m=${m}`;
+    for (const order of ['attack', 'retreat']) {
       const { recursive, flat } = generals(`${text}&order=${order}`);
-      const validity = order === 'a' ? 'violated' : 'held';
+      const validity = order === 'attack' ? 'violated' : 'held';
       assert.deepEqual([recursive.agreement, recursive.validity], ['held', validity], text);
       assert.deepEqual([flat.agreement, flat.validity], ['held', validity], text);
     }
-    const { recursive } = generals(`v=1&alg=om&n=${3 * m + 1}&t=${m}&m=${m}`);
+    const { recursive } = generals(`v=2&alg=om&n=${3 * m + 1}&t=${m}&m=${m}`);
     assert.deepEqual([recursive.agreement, recursive.validity], ['held', 'held']);
   }
 });
@@ -111,7 +112,7 @@ test('the course’s network: 25 nodes, a client with five or six ties, 21 items
     }
   }
   const ties = Array.from({ length: 60 }, (_, seed) => {
-    const text = `v=1&alg=gossip&n=25&produce_count=1&until=1100000&seed=${seed}`;
+    const text = `v=2&alg=gossip&n=25&network=p2psimpy&payments=1&until=1.1s&seed=${seed}`;
     return traceOf(text).header.edges.filter((edge) => edge.includes(25)).length;
   });
   assert.deepEqual([...new Set(ties)].sort(), [5, 6]);
@@ -124,7 +125,8 @@ test('two nodes in five are linked for every random seed', () => {
   const edges = Array.from(
     { length: graphs },
     (_, seed) =>
-      traceOf(`v=1&alg=gossip&n=25&clients=0&until=1000&seed=${seed}`).header.edges.length,
+      traceOf(`v=2&alg=gossip&n=25&graph=random&client=none&until=1ms&seed=${seed}`).header.edges
+        .length,
   );
   const share = edges.reduce((sum, count) => sum + count, 0) / (pairs * graphs);
   assert.ok(Math.abs(share - 0.4) < 4 * Math.sqrt(0.24 / (pairs * graphs)), String(share));
@@ -134,7 +136,7 @@ test('two nodes in five are linked for every random seed', () => {
  * @param {string} keys */
 function inboxTimes(keys) {
   const { messages, header } = traceOf(
-    `v=1&alg=gossip&n=12&gossip=push&bandwidth=free&until=2500000&overdraft=original&${keys}`,
+    withParams('v=2&alg=gossip&n=12&gossip=push&until=2.5s&network=p2psimpy', paramsOf(keys)),
   );
   const item = header.message_kinds.findIndex(({ name }) => name === 'item');
   const delivered = header.outcomes.indexOf('delivered');
@@ -152,11 +154,11 @@ function inboxTimes(keys) {
 test('a message is checked before it is handled: 1 ms its signature, 5 ms more its data', () => {
   const least = (/** @type {string} */ keys) =>
     Math.min(...inboxTimes(keys).map(({ waited }) => waited));
-  assert.ok(least('client=plain') > 100 && least('client=plain') < 1_000);
+  assert.ok(least('signatures=on') > 100 && least('signatures=on') < 1_000);
   assert.ok(least('client=conflicting') > 5_000 && least('client=conflicting') < 6_500);
-  assert.equal(least('validate=skip'), 0);
+  assert.equal(least('network=ideal'), 0);
   const last = new Map();
-  const read = inboxTimes('').toSorted((a, b) => a.handled - b.handled);
+  const read = inboxTimes('client=conflicting').toSorted((a, b) => a.handled - b.handled);
   for (const { to, handled } of read) {
     assert.ok(handled - (last.get(to) ?? -Infinity) > 5_000, 'one message at a time');
     last.set(to, handled);
@@ -166,7 +168,7 @@ test('a message is checked before it is handled: 1 ms its signature, 5 ms more i
 /** How long votes among neighbours take, on average. @param {string} keys */
 function meanRounds(keys) {
   const runs = 120;
-  const text = `v=1&alg=neighbours&n=25&pick=random&update=sync&rounds=100&${keys}`;
+  const text = `v=2&alg=neighbours&n=25&graph=random&faulty=random&update=sync&rounds=100&${keys}`;
   const rounds = Array.from({ length: runs }, (_, seed) => reportOf(`${text}&seed=${seed}`).rounds);
   return rounds.reduce((sum, one) => sum + one, 0) / runs;
 }
@@ -176,18 +178,22 @@ test('more values, fewer ties and more faulty nodes make a vote among neighbours
   const usual = meanRounds('values=4&t=5');
   assert.ok(meanRounds('values=2&t=5') < usual);
   assert.ok(meanRounds('values=8&t=5') > usual);
-  assert.ok(meanRounds('values=4&t=5&p_pm=200') > 2 * usual);
-  assert.ok(meanRounds('values=4&t=5&p_pm=800') < usual);
+  assert.ok(meanRounds('values=4&t=5&p=0.2') > 2 * usual);
+  assert.ok(meanRounds('values=4&t=5&p=0.8') < usual);
   assert.ok(meanRounds('values=4&t=0') < usual);
   assert.ok(meanRounds('values=4&t=8') > usual);
 });
 
 // Seed rows 60, 61.
 test('after the first decision of random agreement, all decide within a round', () => {
-  const modes = ['mode=seed&adv=cell&miss=4', 'mode=b&adv=same', 'mode=b&adv=equivocate'];
+  const modes = [
+    'variant=course&strategy=course&miss=4',
+    'variant=byzantine&strategy=same',
+    'variant=byzantine&strategy=equivocate',
+  ];
   for (const mode of modes) {
     for (let seed = 0; seed < 25; seed++) {
-      const { buffer, report } = run(`v=1&alg=benor&n=25&t=4&${mode}&seed=${seed}`);
+      const { buffer, report } = run(`v=2&alg=ben-or&n=25&t=4&${mode}&seed=${seed}`);
       const trace = decode(buffer);
       const votes = /** @type {VoteHistory} */ (indexTrace(trace).votes);
       const decided = votes.loyal.map((node) => votes.decidedIn(node) ?? Infinity);
@@ -211,10 +217,10 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
   const wrong = ending(text);
   assert.deepEqual([wrong.convergence, wrong.validity], ['held', 'violated']);
   const capped = ending(
-    'v=1&alg=majority&n=25&t=5&values=2&adv=equivocate&rule=two_thirds' + '&rounds=2&seed=2',
+    'v=2&alg=majority&n=25&t=5&values=2&strategy=equivocate&rule=two_thirds' + '&rounds=2&seed=2',
   );
   assert.equal(capped.convergence, 'violated');
-  const split = ending('v=1&alg=benor&n=5&t=1&adv=split&jitter_pm=900&rounds=100&seed=0');
+  const split = ending('v=2&alg=ben-or&n=5&t=1&strategy=split&jitter=0.9&rounds=100&seed=0');
   assert.equal(split.agreement, 'violated');
   const all = [wrong, capped, split].map(({ told }) => told);
   assert.equal(new Set(all.map((told) => told.replace(/\d+/g, '#'))).size, 3, all.join(' / '));

@@ -7,13 +7,10 @@ import { plainText } from '../../www/ui/values.js';
 import { describe } from './support/core.js';
 import { tellEverything } from './support/sentences.js';
 
-/** This event needs a run that is too long for this test. Another test covers it with a row of its
- * own. */
-const RARE = ['reverse'];
-
 test('every event of every shipped run is a sentence', () => {
   const { kinds } = tellEverything();
-  assert.deepEqual([...kinds, ...RARE].sort(), [...describe().kinds].sort());
+  // A number that is no longer used has no name.
+  assert.deepEqual([...kinds].sort(), describe().kinds.filter(Boolean).sort());
 });
 
 test('a name that looks like markup is shown as text', () => {

@@ -13,7 +13,7 @@ import { storeAt } from './support/store.js';
 /** @import { Store } from '../../www/store/store.js' */
 
 const PROGRAM = programIn('alg=signed-messages');
-const SIGNED = `v=1&alg=program&n=4&t=0&f=1&problem=broadcast&py=${encodeURIComponent(PROGRAM)}`;
+const SIGNED = `v=2&alg=program&n=4&t=0&f=1&problem=broadcast&py=${encodeURIComponent(PROGRAM)}`;
 
 /** @param {Store} store @returns {string} the animation */
 function drawn(store) {

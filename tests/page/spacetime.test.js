@@ -16,8 +16,8 @@ import { run } from './support/core.js';
 /** @import { TimeScaleKind } from '../../www/trace/time-scale.js' */
 
 const SIZE = { width: 520, height: 700 };
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
-const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
+const VOTE = 'v=2&alg=neighbours&n=9&graph=random&t=2&strategy=silent&loss=0.2';
 
 /** @param {string} text */
 function sceneOf(text) {
@@ -45,7 +45,7 @@ function draw(scene, layout) {
 }
 
 test('later moments are never above earlier ones, and a height leads back to its moment', () => {
-  for (const text of [SEVEN, VOTE, 'v=1&alg=benor&n=6&t=1', 'v=1&alg=om&n=1&t=0']) {
+  for (const text of [SEVEN, VOTE, 'v=2&alg=ben-or&n=6&t=1', 'v=2&alg=om&n=1&t=0']) {
     const scene = sceneOf(text);
     const { ticks } = scene.trace.header;
     for (const by of TIME_SCALES) {
@@ -105,7 +105,7 @@ test('only what is in the window is drawn', () => {
 });
 
 test('100,000 messages are counted, and drawn as arrows after zooming in', () => {
-  const scene = sceneOf('v=1&alg=om&n=13&t=4&rule=flat');
+  const scene = sceneOf('v=2&alg=om&n=13&t=4&rule=flat');
   assert.ok(scene.trace.messages.length > 100_000);
   const layout = whole(scene, 'events');
   assert.equal(messagesIn(scene, layout), null);
@@ -116,7 +116,7 @@ test('100,000 messages are counted, and drawn as arrows after zooming in', () =>
 });
 
 test('a message that is on its way at the end is not crossed out', () => {
-  const scene = sceneOf('v=1&alg=paxos&n=5');
+  const scene = sceneOf('v=2&alg=paxos&n=5');
   const { header, messages } = scene.trace;
   assert.ok(messages.outcome.includes(header.outcomes.indexOf('cut')));
   assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT.violated));
@@ -170,7 +170,7 @@ test('a message with a kind has a label once it is sent, and equal labels do not
     if me.id == 0: me.broadcast(kind='ping')
 def receive(me, message):
     if me.id == 3: me.send(0, kind='pong')`;
-  const scene = sceneOf(`v=1&alg=program&n=4&py=${encodeURIComponent(py)}`);
+  const scene = sceneOf(`v=2&alg=program&n=4&py=${encodeURIComponent(py)}`);
   const labels = (/** @type {number} */ t) =>
     draw({ ...scene, t }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
   assert.deepEqual(labels(0), ['ping']);

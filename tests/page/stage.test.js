@@ -15,7 +15,7 @@ import { draw, sceneAt } from './support/stage.js';
 /** @import { Scene } from '../../www/views/stage/scene.js' */
 
 const SIZE = { width: 1060, height: 700 };
-const SEVEN = 'v=1&alg=om&n=7&m=2&bad=5.6&order=a';
+const SEVEN = 'v=2&alg=om&n=7&m=2&faulty=5,6&order=attack';
 
 /** @param {string} text @returns {Scene} */
 const sceneOf = (text) => sceneAt(load(text));
@@ -28,8 +28,8 @@ const moments = (scene, count) =>
   }));
 
 test('every message in flight is drawn once, and no other', () => {
-  for (const adv of ['retreat', 'silent', 'split']) {
-    for (const scene of moments(sceneOf(`${SEVEN}&adv=${adv}`), 25)) {
+  for (const strategy of ['retreat', 'silent', 'split']) {
+    for (const scene of moments(sceneOf(`${SEVEN}&strategy=${strategy}`), 25)) {
       const { drawn, text } = draw(scene);
       const { departed, arrived, outcome } = scene.trace.messages;
       const silent = scene.trace.header.outcomes.indexOf('withheld');
@@ -51,7 +51,7 @@ test('every message in flight is drawn once, and no other', () => {
 
 test('the same scene always gives the same picture, without invalid numbers', () => {
   for (const n of [3, 4, 9, 13]) {
-    const scene = { ...sceneOf(`v=1&alg=om&n=${n}&m=1&bad=2&order=a`), t: 15000 };
+    const scene = { ...sceneOf(`v=2&alg=om&n=${n}&m=1&faulty=2&order=attack`), t: 15000 };
     assert.equal(draw(scene).text, draw(scene).text);
     assert.doesNotMatch(draw(scene).text, /NaN|undefined|Infinity/);
   }
@@ -96,7 +96,7 @@ test('given names are shortened to the available room, or replaced by numbers', 
     assert.ok(text.includes(name), name);
   }
   assert.ok(!text.includes('Alexander<'));
-  const crowd = draw({ ...sceneOf('v=1&alg=om&n=24&m=1&bad=2'), names: scene.names }).text;
+  const crowd = draw({ ...sceneOf('v=2&alg=om&n=24&m=1&faulty=2'), names: scene.names }).text;
   assert.ok(crowd.includes('>3<') && !crowd.includes('Maxi'));
 });
 
@@ -110,7 +110,7 @@ test('the legend explains shared messengers, but not those for one message', () 
 });
 
 test('silence is shown where a message should be', () => {
-  const scene = sceneOf(`${SEVEN}&adv=silent`);
+  const scene = sceneOf(`${SEVEN}&strategy=silent`);
   const silent = scene.trace.header.outcomes.indexOf('withheld');
   const id = scene.trace.messages.outcome.indexOf(silent);
   const { text } = draw({ ...scene, t: scene.trace.messages.queued[id] });
@@ -119,12 +119,12 @@ test('silence is shown where a message should be', () => {
 
 test('the number of messages in transit decides how they are drawn, and the stage says so', () => {
   const form = (/** @type {number} */ inFlight, /** @type {number} */ n, size = SIZE) =>
-    formFor(inFlight, draw(sceneOf(`v=1&alg=om&n=${n}&m=0&t=0`), size).layout);
+    formFor(inFlight, draw(sceneOf(`v=2&alg=om&n=${n}&m=0&t=0`), size).layout);
   assert.equal(form(40, 7), 'figures');
   assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
   assert.equal(form(20_000, 7), 'dots');
   assert.equal(form(20_001, 13), 'counted');
-  const scene = sceneOf('v=1&alg=om&n=10&m=3&bad=9&order=a&messengers=each');
+  const scene = sceneOf('v=2&alg=om&n=10&m=3&faulty=9&order=attack&messengers=each');
   const busiest = moments(scene, 60)
     .map((moment) => draw(moment))
     .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
@@ -133,7 +133,7 @@ test('the number of messages in transit decides how they are drawn, and the stag
 });
 
 test('once a general has decided by OM(2), its blocks are the votes of that decision', () => {
-  const store = storeAt('v=1&alg=om&n=7&bad=0&m=2&adv=split', 1);
+  const store = storeAt('v=2&alg=om&n=7&faulty=0&m=2&strategy=split', 1);
   // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
   assert.deepEqual(store.run()?.index.heard(store.state().t, 1), [11, 15]);
   assert.deepEqual(store.run()?.report.votes?.[1], [3, 3]);
@@ -147,7 +147,7 @@ test('once a general has decided by OM(2), its blocks are the votes of that deci
 
 test('a block stands for one, two or five times a power of ten', () => {
   const worth = (/** @type {number} */ mostHeard) => {
-    const scene = sceneOf('v=1&alg=om&n=4&m=1&bad=3&order=a');
+    const scene = sceneOf('v=2&alg=om&n=4&m=1&faulty=3&order=attack');
     return messagesPerBrick({ ...scene, index: { ...scene.index, mostHeard } });
   };
   assert.deepEqual([0, 16, 17, 33, 81, 161, 2000].map(worth), [1, 1, 2, 5, 10, 20, 200]);

@@ -14,7 +14,7 @@ import { createStore } from '../../www/store/store.js';
 const READY = /** @type {State} */ (
   reduce(
     { ...INITIAL_STATE, phase: 'running' },
-    { type: 'ready', ticks: 100, n: 4, bad: [3], at: 0 },
+    { type: 'ready', ticks: 100, n: 4, faulty: [3], at: 0 },
   )
 );
 
@@ -62,7 +62,7 @@ test('nothing plays unless there is a run', () => {
 });
 
 test('a link that names a moment opens there, without the large Play button', () => {
-  const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, bad: [], at: 40 });
+  const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, faulty: [], at: 40 });
   assert.deepEqual([state.t, state.notStarted, state.playing], [40, false, false]);
 });
 
@@ -70,7 +70,7 @@ test('a run that was requested with Play plays as soon as it arrives', () => {
   const state = after(
     INITIAL_STATE,
     { type: 'open', text: 'x', from: 'settings', play: true },
-    { type: 'ready', ticks: 9, n: 3, bad: [], at: 0 },
+    { type: 'ready', ticks: 9, n: 3, faulty: [], at: 0 },
   );
   assert.deepEqual([state.playing, state.notStarted], [true, false]);
 });

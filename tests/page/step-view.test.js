@@ -31,7 +31,7 @@ const stepsOf = (name) =>
     .steps;
 
 const [, , RULES, , SIX, PAIRS, , SEVEN] = stepsOf('three-generals');
-const OM = 'v=1&alg=om&messengers=each';
+const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
 const worldsWith = (choice) =>
@@ -98,8 +98,13 @@ test('after three rounds of passing on, the inbox opens a true answer that is ou
 
 test('the votes about each general are those of the report tree of the core', () => {
   for (const m of [1, 2]) {
-    for (const rest of ['adv=split', 'adv=silent', 'adv=random', 'adv=random&tie=first']) {
-      const run = load(`${OM}&n=6&bad=0.3&m=${m}&${rest}`);
+    for (const rest of [
+      'strategy=split',
+      'strategy=silent',
+      'strategy=random',
+      'strategy=random&tie=first',
+    ]) {
+      const run = load(`${OM}&n=6&faulty=0,3&m=${m}&${rest}`);
       const { ticks } = run.trace.header;
       const [order, direct] = reportTree(ticks, 1).levels;
       const votes = sourcesOf(run, 1, ticks).map(({ vote }) => vote);
@@ -192,7 +197,7 @@ test('only if they pass messages on twice do two generals know all that a traito
 test('the worst round leaves enough true proposals exactly if n > 5f', () => {
   for (let f = 0; f <= 4; f++) {
     for (let n = f + 1; n <= 25; n++) {
-      const { sure, needed } = worstCaseOf({ n, settings: { mode: 'b', f: String(f) } });
+      const { sure, needed } = worstCaseOf({ n, settings: { variant: 'byzantine', f: String(f) } });
       assert.equal(sure >= needed, n > 5 * f, `n=${n}, f=${f}`);
     }
   }
@@ -208,9 +213,9 @@ test('the chance of equal coins is that of counting all tosses', () => {
 });
 
 test('a node proposes a value exactly if it has counted as many as the tables name', () => {
-  for (const settings of ['n=7&t=2&mode=a&adv=crash', 'n=11&t=2&adv=split']) {
+  for (const settings of ['n=7&t=2&variant=crash&strategy=crash', 'n=11&t=2&strategy=split']) {
     for (let seed = 1; seed <= 5; seed++) {
-      const { trace, index } = load(`v=1&alg=benor&${settings}&seed=${seed}`);
+      const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
       const { header, messages, rows } = trace;
       const needed = thresholdsOf(header)?.propose ?? NaN;
       for (const node of index.votes?.loyal ?? []) {
@@ -244,11 +249,11 @@ test('the table of inboxes has the votes by which the core has decided', () => {
   for (let seed = 1; seed <= 10; seed++) {
     // Ben-Or (1983): more than f proposals in protocol A, and more than (n + f) / 2 in protocol B.
     for (const [settings, least] of Object.entries({
-      'n=5&t=2&mode=a&adv=crash': 3,
-      'n=6&t=1&adv=split': 4,
-      'n=11&t=2&adv=split': 7,
+      'n=5&t=2&variant=crash&strategy=crash': 3,
+      'n=6&t=1&strategy=split': 4,
+      'n=11&t=2&strategy=split': 7,
     })) {
-      const scenario = `v=1&alg=benor&${settings}&seed=${seed}`;
+      const scenario = `v=2&alg=ben-or&${settings}&seed=${seed}`;
       assert.equal(thresholdsOf(load(scenario).trace.header)?.decide, least);
       for (const { counts, decided } of countedIn(scenario))
         assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
@@ -257,7 +262,7 @@ test('the table of inboxes has the votes by which the core has decided', () => {
 });
 
 test('the table of rounds grows with the playhead, up to the last decision', () => {
-  const run = load('v=1&alg=benor&n=11&t=2&adv=split&coin=common&seed=4');
+  const run = load('v=2&alg=ben-or&n=11&t=2&strategy=split&coin=common&seed=4');
   const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
   assert.doesNotMatch(at(0), /all equal|all decide/);
   assert.match(at(run.trace.header.ticks), /all equal ?2(A ?){9} ?9×A ?all decide Circle/);
@@ -312,7 +317,7 @@ test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () =
 });
 
 test('only the messages to the followed node are drawn, whatever the algorithm', () => {
-  for (const scenario of [SIX.scenario, 'v=1&alg=majority&n=7']) {
+  for (const scenario of [SIX.scenario, 'v=2&alg=majority&n=7']) {
     const run = load(scenario);
     const t = run.trace.messages.departed[run.trace.messages.length - 1];
     const receivers = (/** @type {object} */ state) =>
@@ -323,7 +328,7 @@ test('only the messages to the followed node are drawn, whatever the algorithm',
 });
 
 test('a step hides ids unless it names them', () => {
-  const run = load('v=1&alg=gossip&n=25&loc=course&until=1000000');
+  const run = load('v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&until=1s');
   const has = (/** @type {string[]} */ parts) => {
     const { text } = draw(sceneAt(run, showing({ parts })));
     return text.includes('>24<');
@@ -347,7 +352,7 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
 });
 
 test('if the receipts stop early, the narration says that both generals retreat', () => {
-  const run = load('v=1&alg=two-generals&n=2&rounds=5&do=drop-0-1-2');
+  const run = load('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-2');
   assert.match(
     narrationAt(run, run.trace.header.ticks).sentence,
     /^The loyal generals decide to retreat\.$/,
@@ -382,10 +387,10 @@ test('what a step shows holds until the next run', async () => {
   );
 });
 
-test('a remark is shown from its tick on, in the runs that it is about, after the answer', async () => {
+test('a remark is shown from its time on, in its runs, after the answer', async () => {
   const { lesson } = await read(
-    '::remark[Early]{node="1" from="5"}',
-    '::remark[Gone]{node="3" from="0" until="4"}',
+    '::remark[Early]{node="1" from="5us"}',
+    '::remark[Gone]{node="3" from="0ms" until="0.004ms"}',
     '::remark[Late]{node="2"}',
     '::remark[Five]{node="4" with="n=5"}',
     '## B',
@@ -417,8 +422,9 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
     ['::remark[A]{with="rule=dice"}', /dice/],
+    ['::remark[A]{from="5"}', /“5”. Allowed: 0ms/],
     ['::remark[A]{rows="2"}', /Follow a general/],
-    ['::show{table="rounds"}', /alg=benor/],
+    ['::show{table="rounds"}', /alg=ben-or/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

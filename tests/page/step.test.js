@@ -18,10 +18,10 @@ const at = (store, t) => ({ ...store, state: () => ({ ...store.state(), t }) });
 const toldBy = (store) => narrationOf(store.state(), store.run(), null).sentence;
 
 for (const text of [
-  'v=1&alg=benor&n=6&t=1',
-  'v=1&alg=majority&n=7&t=2&adv=equivocate',
-  'v=1&alg=om&n=4&t=1',
-  'v=1&alg=gossip&n=9&t=1&adv=tamper',
+  'v=2&alg=ben-or&n=6&t=1',
+  'v=2&alg=majority&n=7&t=2&strategy=equivocate',
+  'v=2&alg=om&n=4&t=1',
+  'v=2&alg=gossip&n=9&t=1&strategy=tamper&payments=4',
 ]) {
   test(`each step has a new sentence, and steps back visit the same moments: ${text}`, () => {
     const store = storeAt(text, 0);
@@ -42,7 +42,7 @@ const GREETINGS = ['hello', 'ping', 'pong', 'bye', 'known', 'news'];
 
 test('a network plays from its first payment, not from its first ping', () => {
   for (const [name, text] of gallery()) {
-    if (!/alg=gossip&|&produce_/.test(text)) continue;
+    if (!/alg=gossip&.*p2psimpy/.test(text)) continue;
     const still = storeAt(text, 0);
     let state = { ...still.state(), playing: true };
     /** @type {((now: number) => void)[]} */

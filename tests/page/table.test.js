@@ -1,33 +1,25 @@
 // Compares the table of peers and items with the rows and the core's report: cells, sums and
-// verdicts agree, before and after the decision, for each way to decide.
+// verdicts agree, in gossip and in a lottery.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/store/commands/sweep.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { wilsonInterval } from '../../www/store/wilson-interval.js';
 import { decode } from '../../www/trace/decode.js';
-import { settlementOf } from '../../www/trace/settlement.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
 import { itemResults } from '../../www/views/table/item-results.js';
-import {
-  COLUMNS_MAX,
-  compareStores,
-  stageAt,
-  storeOf,
-  tableModel,
-} from '../../www/views/table/model.js';
+import { COLUMNS_MAX, compareStores, storeOf, tableModel } from '../../www/views/table/model.js';
 import { verdictSentence } from '../../www/views/table/view.js';
-import { describe, parse, run as compute, sample } from './support/core.js';
+import { parse, run as compute, sample } from './support/core.js';
 
 /** @import { TableSettings } from '../../www/store/state.js' */
 /** @import { Items } from '../../www/trace/items.js' */
 
-const BASE =
-  'v=1&alg=gossip&n=11&clients=1&loc=course&downtime=random&bandwidth=free&validate=off' +
-  '&until=3500000';
+const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
+
+const LOTTERY = 'v=2&alg=lottery&n=11&client=conflicting&payments=5';
 
 /** @param {string} text */
 function open(text) {
@@ -127,69 +119,44 @@ test('two stores side by side: what is in both, in which version, at which place
   assert.deepEqual(compareStores([], []).lines, []);
 });
 
-const METHODS = methodsOf(describe(), parse('v=1&alg=gossip&n=7').valid);
-for (const then of METHODS) {
-  // Seed row 47.
-  test(`decisions by ${then} agree with the report, and each item has a sentence`, () => {
-    const { run, items, trace, report } = open(`${BASE}&then=${then}`);
-    const { ticks, network } = trace.header;
-    const settlement = settlementOf(run);
-    const phase = /** @type {number} */ (network?.phase);
-    assert.ok(settlement && phase > 0 && (report.instances?.length ?? 0) > 0);
-    assert.equal(stageAt(run, phase - 1, settings()), 'before');
-    assert.equal(stageAt(run, phase, settings()), 'after');
-    assert.deepEqual(itemResults(run, phase - 1), []);
-    const found = itemResults(run, ticks);
-    assert.equal(found.length, items.list.length);
-    for (const { payment: about, decisions, verdict } of report.instances ?? []) {
-      const one = found.find(({ item }) => item.id === about);
-      const { agreement, termination, confirmation } = verdict;
-      const isAgreed = confirmation === 'held' || (agreement === 'held' && termination === 'held');
-      assert.equal(one?.state === 'agreed', isAgreed);
-      if (!isAgreed) continue;
-      decisions.slice(0, 11).forEach((name, node) => {
-        const position = /** @type {number} */ (one?.item.position);
-        const value = settlement.settled(ticks, node, position)?.value;
-        assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
-      });
-    }
-    for (const one of found) {
-      const text = plainText(verdictSentence(one));
-      assert.match(text, /^(All|No agreement).*\.$/);
-      assert.doesNotMatch(text, /undefined|null|NaN|[{}]/);
-    }
-    const model = tableModel(run, ticks, settings());
-    const recorded = found.filter(
-      ({ state, value, item }) => state === 'agreed' && value === item.record,
-    ).length;
-    assert.equal(model.cells - model.falses - model.nones >= 11 * recorded, true);
-  });
-}
+// Seed row 47.
+test('the decisions of a lottery agree with the report, and each item has a sentence', () => {
+  const { run, items, trace, report } = open(LOTTERY);
+  const { ticks } = trace.header;
+  const found = itemResults(run, ticks);
+  assert.equal(found.length, 5);
+  assert.equal(report.payments?.length, 5);
+  for (const { subject, decisions, verdict } of report.payments ?? []) {
+    const one = found.find(({ item }) => item.id === subject);
+    assert.deepEqual([one?.state, verdict.confirmation], ['agreed', 'held']);
+    decisions.slice(0, 11).forEach((name, node) => {
+      const value = items.settled(ticks, node, one?.item.position ?? -1)?.value;
+      assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
+    });
+  }
+  for (const one of found) assert.match(plainText(verdictSentence(one)), /^All [^{}]*\.$/);
+  const model = tableModel(run, ticks, settings({ stage: 'after' }));
+  assert.equal(model.falses, 11 * found.filter(({ value, item }) => value !== item.record).length);
+  assert.deepEqual(itemResults(open(BASE).run, Infinity), []);
+});
 
-test('before the decision an item is open, and its nodes decide one by one', () => {
-  const { run, trace } = open(`${BASE}&then=benor`);
-  const { ticks, network } = trace.header;
-  const begin = network?.phase ?? 0;
-  const moments = Array.from(
+test('before it is confirmed an item is open', () => {
+  const { run, trace } = open(LOTTERY);
+  const agreed = Array.from(
     { length: 40 },
-    (_, i) => begin + Math.floor((i * (ticks - begin)) / 39),
+    (_, i) =>
+      itemResults(run, (i * trace.header.ticks) / 39).filter(({ state }) => state === 'agreed')
+        .length,
   );
-  const agreed = moments.map(
-    (t) => itemResults(run, t).filter(({ state }) => state === 'agreed').length,
+  assert.deepEqual(
+    agreed,
+    agreed.toSorted((a, b) => a - b),
   );
-  assert.ok(
-    agreed.every((count, i) => i === 0 || count >= agreed[i - 1]),
-    `${agreed}`,
-  );
-  assert.ok(agreed[0] < agreed[39]);
-  assert.equal(run.index.network?.loyal.length, 11);
+  assert.deepEqual([agreed[0], agreed[39]], [0, 5]);
 });
 
 test('a large table is shown in parts, and its sums cover all of it', () => {
-  const { run, trace, items } = open(
-    'v=1&alg=gossip&n=5&clients=1&produce_every=10000&gossip=flood' +
-      '&client=plain&balance=100000&until=3000000',
-  );
+  const { run, trace, items } = open('v=2&alg=gossip&n=5&gossip=flood&payments=70');
   assert.ok(items.list.length > COLUMNS_MAX);
   const t = trace.header.ticks;
   const first = tableModel(run, t, settings());
@@ -213,24 +180,9 @@ test('a new run shows its table from the start, in the chosen form', () => {
   assert.deepEqual([table.show, table.column], ['balances', 0]);
 });
 
-// Seed row 44.
-test('every way to decide has a valid scenario without the keys of the others', () => {
-  const scenario = `${BASE}&then=lottery&confirm=3&at=90`;
-  assert.equal(withoutMethod(scenario), `${BASE}&confirm=3`);
-  for (const then of METHODS) {
-    const { ok, valid, errors } = parse(methodText(scenario, then, describe()));
-    assert.ok(ok, JSON.stringify(errors));
-    assert.equal(valid.values.then, then);
-    assert.equal(valid.scenario.includes('confirm=3'), then === 'lottery');
-  }
-});
-
-test('many runs of a way to decide count its items, and shares have the core’s interval', () => {
-  const way = methodText(BASE, 'neighbours', describe());
-  const row = sample(way, 5);
-  const { settled, about, valid } = settledOf(row);
+test('shares of many runs have the core’s interval', () => {
+  const row = sample(BASE, 5);
   assert.equal(row.runs, 5);
-  assert.ok(about >= settled && settled >= valid && valid > 0);
   for (const share of Object.values(row.verdicts)) {
     const { low, high } = wilsonInterval(share.count, share.of);
     assert.ok(Math.abs(low - share.low) < 1e-12 && Math.abs(high - share.high) < 1e-12);
@@ -239,24 +191,26 @@ test('many runs of a way to decide count its items, and shares have the core’s
 
 // Seed row 44.
 test('the page says what each way to decide needs, and where that is not given', () => {
-  const needs = (/** @type {string} */ more) =>
+  const conditionsOf = (/** @type {string} */ text) =>
     Object.fromEntries(
-      parse(`${BASE}&${more}`).valid.conditions.map((/** @type {any} */ { name, holds }) => [
-        name,
-        holds,
-      ]),
+      parse(text).valid.conditions.map((/** @type {any} */ { name, holds }) => [name, holds]),
     );
-  assert.deepEqual(needs('then=om&t=3'), { 'n>=3m+1': true, 'm>=traitors': true });
-  assert.deepEqual(needs('then=om&t=4'), { 'n>=3m+1': false, 'm>=traitors': true });
-  assert.deepEqual(needs('then=benor&t=3'), { 'n>=5f+1': false, 'f>=faulty': true });
-  assert.deepEqual(needs('then=majority&t=3'), { same_to_all: true });
-  assert.deepEqual(needs('then=majority&t=3&then_adv=split'), { same_to_all: false });
-  assert.deepEqual(needs('then=neighbours&t=3'), {});
-  assert.deepEqual(needs('then=lottery&t=3&mine_mean=9000'), {
+  const needs = (/** @type {string} */ name, /** @type {number} */ t) => {
+    const text = compute(`${BASE}&t=${t}&strategy=silent`).report.payments?.find(
+      ({ decide }) => decide.om,
+    )?.decide[name];
+    return conditionsOf(text ?? '');
+  };
+  assert.deepEqual(needs('om', 3), { 'n>=3m+1': true, 'm>=traitors': true });
+  assert.deepEqual(needs('om', 4), { 'n>=3m+1': false, 'm>=traitors': true });
+  assert.deepEqual(needs('ben-or', 3), { 'n>=5f+1': false, 'f>=faulty': true });
+  assert.deepEqual(needs('majority', 3), {});
+  assert.deepEqual(needs('neighbours', 3), {});
+  assert.deepEqual(conditionsOf(`${LOTTERY}&t=3&block_time=9ms`), {
     'honest_power>faulty_power': true,
     'block_gap>=10*delay': false,
   });
-  assert.deepEqual(needs('then=lottery&t=6&mine_mean=9000000'), {
+  assert.deepEqual(conditionsOf(`${LOTTERY}&t=6&block_time=9s`), {
     'honest_power>faulty_power': false,
     'block_gap>=10*delay': true,
   });

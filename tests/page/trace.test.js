@@ -20,7 +20,7 @@ const A = 1;
 const SMALL = {
   header: {
     n: 3,
-    bad: [2],
+    faulty: [2],
     ticks: 60,
     rounds: 2,
     verdicts: [
@@ -31,7 +31,7 @@ const SMALL = {
         verdict: 'violated',
         violation: {
           property: 'validity',
-          t: 60,
+          ms: 0.06,
           reason: 'not_order',
           nodes: [1],
           values: ['r', 'a'],
@@ -236,11 +236,11 @@ function slowly({ header, rows, messages }) {
 }
 
 const RUNS = [
-  'v=1&alg=om&n=4&m=2&bad=2.3&order=a',
-  'v=1&alg=om&n=7&m=2&bad=5.6&order=a&adv=split',
-  'v=1&alg=om&n=7&m=2&bad=3.6&order=a&adv=silent',
-  'v=1&alg=om&n=6&m=2&bad=4.5&order=a&messengers=each',
-  'v=1&alg=om&n=6&m=2&bad=4&order=a&loss_pm=200&seed=3',
+  'v=2&alg=om&n=4&m=2&faulty=2,3&order=attack',
+  'v=2&alg=om&n=7&m=2&faulty=5,6&order=attack&strategy=split',
+  'v=2&alg=om&n=7&m=2&faulty=3,6&order=attack&strategy=silent',
+  'v=2&alg=om&n=6&m=2&faulty=4,5&order=attack&messengers=each',
+  'v=2&alg=om&n=6&m=2&faulty=4&order=attack&loss=0.2&seed=3',
 ];
 
 for (const text of RUNS) {
@@ -264,7 +264,7 @@ for (const text of RUNS) {
 }
 
 test('the index of a large run is built in slices, and gives the same answers', async () => {
-  const trace = decode(run('v=1&alg=om&n=13&m=3').buffer);
+  const trace = decode(run('v=2&alg=om&n=13&m=3').buffer);
   const index = indexTrace(trace);
   let rests = 0;
   const sliced = await indexInSlices(trace, async () => {
@@ -276,7 +276,7 @@ test('the index of a large run is built in slices, and gives the same answers', 
 });
 
 test('at the end the index has the counts of the report', () => {
-  const { report, buffer } = run('v=1&alg=om&n=9&t=3&order=a&rule=flat&tie=first');
+  const { report, buffer } = run('v=2&alg=om&n=9&t=3&order=attack&rule=flat&tie=first');
   const trace = decode(buffer);
   const index = indexTrace(trace);
   assert.deepEqual(index.heard(trace.header.ticks, 1), [219, 41]);

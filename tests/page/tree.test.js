@@ -15,7 +15,7 @@ import { reportTree as folded, run } from './support/core.js';
 
 /** @import { TreeScene } from '../../www/views/tree/draw.js' */
 
-const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
+const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 const ROOM = { width: 540, height: 700 };
 
 /** @param {string} text @param {number} node @param {number} [share] of the run
@@ -74,9 +74,9 @@ test('the tree has a position for every report, each with its message and its se
 test('the root answers what the run decides, the flat count what the notebook’s rule does', () => {
   for (const text of [
     SEVEN,
-    'v=1&alg=om&n=9&t=3&tie=first',
-    'v=1&alg=om&n=5&bad=0.4&adv=split',
-    'v=1&alg=om&n=6&t=2&m=3&adv=silent',
+    'v=2&alg=om&n=9&t=3&tie=first',
+    'v=2&alg=om&n=5&faulty=0,4&strategy=split',
+    'v=2&alg=om&n=6&t=2&m=3&strategy=silent',
   ]) {
     const { n } = decode(run(text).buffer).header;
     for (let node = 1; node < n; node++) {
@@ -118,7 +118,7 @@ test('before the decision the inner nodes and the root’s bar are empty', () =>
 });
 
 test('while the reader asks about a decision, the reports that decided it have a frame', () => {
-  const scene = sceneOf('v=1&alg=om&n=4&m=1&bad=3&adv=split&order=a', 1);
+  const scene = sceneOf('v=2&alg=om&n=4&m=1&faulty=3&strategy=split&order=attack', 1);
   const framed = scene.reportTree.levels
     .flatMap(({ alone }) => [...alone])
     .filter((flagged) => flagged === '1').length;
@@ -128,7 +128,7 @@ test('while the reader asks about a decision, the reports that decided it have a
 });
 
 test('a tree of thousands of reports is only counted, and has the bars of both rules', () => {
-  const scene = sceneOf('v=1&alg=om&n=13&t=4', 1);
+  const scene = sceneOf('v=2&alg=om&n=13&t=4', 1);
   const all = scene.reportTree.levels.reduce((sum, { from }) => sum + from.length, 0);
   assert.ok(all > 9000 && all > NODES_MAX);
   const layout = layOutTree(scene.reportTree, ROOM);
@@ -136,7 +136,7 @@ test('a tree of thousands of reports is only counted, and has the bars of both r
   const text = draw(scene);
   assert.match(text, /9,032 messages in 5 levels.*Every message/s);
   assert.equal(nodeAt(layout, 0, 0), null);
-  assert.ok(draw(sceneOf('v=1&alg=om&n=13&t=4', 1, 0.3)).length > 0);
+  assert.ok(draw(sceneOf('v=2&alg=om&n=13&t=4', 1, 0.3)).length > 0);
 });
 
 test('every node is found where it is drawn, and the keys reach every report', () => {
@@ -176,7 +176,7 @@ test('every node is found where it is drawn, and the keys reach every report', (
 });
 
 test('the tree is that of the selected general, or else of the first loyal one', () => {
-  const { buffer, report } = run('v=1&alg=om&n=4&bad=1.3');
+  const { buffer, report } = run('v=2&alg=om&n=4&faulty=1,3');
   const trace = decode(buffer);
   const known = { trace, index: indexTrace(trace), report };
   const none = { selection: null, why: null, reportTree: null };

@@ -37,11 +37,11 @@ function open(text) {
 
 /** @param {string} source @param {string} settings */
 const program = (source, settings) =>
-  `v=1&alg=program&${settings}&py=${encodeURIComponent(source)}`;
+  `v=2&alg=program&${settings}&py=${encodeURIComponent(source)}`;
 
 test('the input of a node that crashes may be decided', () => {
   const { moments, shown, report } = open(
-    'v=1&alg=benor&mode=a&n=3&bad=2&f=1&adv=crash&inputs=a.a.b&seed=4',
+    'v=2&alg=ben-or&variant=crash&n=3&faulty=2&f=1&strategy=crash&inputs=a,a,b&seed=4',
   );
   assert.equal(report.decisions[0], 'b');
   for (const t of moments) assert.notEqual(shown(t).validity, 'violated', `at ${t}`);
@@ -53,7 +53,7 @@ test('IC1 and IC2 are shown at each moment as the decisions so far give them', (
   const seen = new Set();
   for (let seed = 1; seed <= 12; seed++) {
     const { moments, shown, index, trace } = open(
-      `v=1&alg=om&n=5&m=1&bad=3.4&adv=random&seed=${seed}`,
+      `v=2&alg=om&n=5&m=1&faulty=3,4&strategy=equivocate&seed=${seed}`,
     );
     for (const t of moments) {
       const values = [1, 2].flatMap((node) => index.decision(t, node) ?? []);
@@ -74,7 +74,7 @@ test('a program breaks validity at its first wrong decision, and the page names 
     program(
       'def start(me):\n    me.wake_in(me.id + 1)\n' +
         "def wake(me, name):\n    me.decide('aba'[me.id])",
-      'n=3&inputs=a.a.a',
+      'n=3&inputs=a,a,a',
     ),
   );
   assert.deepEqual(
@@ -105,7 +105,7 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
   const source = programIn('alg=raft');
   const invariants = source.match(/(?<=^def )invariant_\w+/gm) ?? [];
   assert.equal(invariants.length, 4);
-  const raft = open('v=1&alg=raft&n=3');
+  const raft = open('v=2&alg=raft&n=3');
   const names = ['log_agreement', 'validity', ...invariants];
   assert.deepEqual(Object.keys(raft.shown(0)), names);
   for (const name of invariants) assert.equal(raft.shown(raft.end)[name], 'held');
@@ -113,7 +113,7 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
   // Every election begins a new term.
   const added =
     '\ndef invariant_first_term(nodes):\n    return all(me.term == 0 for me in nodes)\n';
-  const changed = open(program(source + added, 'n=3&requests=off&timeout=1s'));
+  const changed = open(program(source + added, 'n=3&requests=off&until=1s'));
   const [first, last] = [0, changed.end].map((t) => badges(changed, t));
   assert.deepEqual(
     first.map(({ name }) => name),
@@ -127,23 +127,15 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
 
 test('every definition of a property has its sentence', () => {
   const problems = suffixesOf('check-model-problem.').map((it) => `alg=program&problem=${it}`);
-  const others = [
-    'om',
-    'benor',
-    'majority&stop=local',
-    'lottery',
-    'gossip',
-    'gossip&then=benor',
-    'raft',
-  ];
+  const others = ['om', 'ben-or', 'majority&stop=decided', 'lottery', 'gossip', 'raft'];
   const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
-    parse(`v=1&${text}&n=4`).valid.properties.map((/** @type {any} */ it) => it.definition),
+    parse(`v=2&${text}&n=4`).valid.properties.map((/** @type {any} */ it) => it.definition),
   );
   assert.deepEqual(new Set(definitions), new Set(suffixesOf('property-')));
 });
 
 test('before a run its properties are open', () => {
-  const state = storeAt('v=1&alg=neighbours&n=5').state();
+  const state = storeAt('v=2&alg=neighbours&n=5&graph=random').state();
   assert.deepEqual(markupOf(verdicts(state, null)).match(/(?<=data-verdict(-name)?=)\w+/g), [
     'convergence',
     'open',
@@ -154,7 +146,10 @@ test('before a run its properties are open', () => {
 
 test('a node that decides otherwise and crashes violates agreement, in badge and sentence', () => {
   const { shown, end, ending } = open(
-    program('def start(me):\n    me.decide(me.input)', 'n=3&inputs=a.b.b&end=quiet&do=5-crash-0'),
+    program(
+      'def start(me):\n    me.decide(me.input)',
+      'n=3&inputs=a,b,b&stop=quiet&schedule=crash-0-at-0.005ms',
+    ),
   );
   assert.equal(shown(end).agreement, 'violated');
   assert.match(ending, /^Violated: agreement\. Node 0 has decided A, and node \d has decided B\.$/);
@@ -163,7 +158,7 @@ test('a node that decides otherwise and crashes violates agreement, in badge and
 test('a false invariant is shown beside the properties of consensus', () => {
   const source =
     "def start(me):\n    me.decide('a')\ndef invariant_never(nodes):\n    return False";
-  const { shown, end, ending } = open(program(source, 'n=3&inputs=a.a.a&problem=consensus'));
+  const { shown, end, ending } = open(program(source, 'n=3&inputs=a,a,a&problem=consensus'));
   assert.deepEqual(shown(end), {
     agreement: 'held',
     validity: 'held',
@@ -175,17 +170,17 @@ test('a false invariant is shown beside the properties of consensus', () => {
 
 test('the last sentence claims nothing about inputs that differ or are tied', () => {
   const sent = open(
-    program("def start(me):\n    me.decide('a')", 'n=4&inputs=a.a.a.b&problem=broadcast'),
+    program("def start(me):\n    me.decide('a')", 'n=4&inputs=a,a,a,b&problem=broadcast'),
   );
   assert.equal(sent.ending, 'All correct nodes agree on A.');
-  const tied = open('v=1&alg=majority&n=6&t=0&inputs=a.a.a.b.b.b&rule=plurality&tie=lowest');
+  const tied = open('v=2&alg=majority&n=6&t=0&inputs=a,a,a,b,b,b&rule=plurality&tie=lowest');
   assert.equal(tied.shown(tied.end).validity, 'held');
   assert.equal(tied.ending, 'All correct nodes agree on A after 1 round.');
 });
 
 test('a mere limit leaves termination open, and a deadline after the last event decides it', () => {
   const waits = 'def start(me):\n    me.wake_in(500)\ndef wake(me, name):\n    me.wake_in(500)';
-  const [limited, late] = ['timeout=1200ms', 'deadline=1200ms'].map((limit) =>
+  const [limited, late] = ['until=1200ms', 'deadline=1200ms'].map((limit) =>
     open(program(waits, `n=2&${limit}`)),
   );
   assert.equal(limited.shown(limited.end).termination, 'open');
@@ -200,7 +195,7 @@ test('among generals the heading names the first round that still has a message 
     narration,
     trace: { messages },
     index,
-  } = open('v=1&alg=om&n=7&t=2');
+  } = open('v=2&alg=om&n=7&t=2');
   for (const t of moments.slice(1, -1)) {
     const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= t));
     assert.match(narration(t).kicker, new RegExp(`^Round ${round} of 3`), `at ${t}`);
@@ -216,7 +211,7 @@ test('in a vote the heading and the timeline name the round of the slowest node'
     trace: { messages },
     index,
     report,
-  } = open('v=1&alg=benor&n=6&f=1&t=0&inputs=a.a.a.b.b.b');
+  } = open('v=2&alg=ben-or&n=6&f=1&t=0&inputs=a,a,a,b,b,b');
   assert.ok(report.rounds > 1);
   for (const t of moments.slice(1, -1)) {
     const round = Math.min(
@@ -242,7 +237,7 @@ test('Raft has terms, so the page names no round', () => {
 });
 
 test('the bound is written with the sign that holds', () => {
-  const bound = (/** @type {string} */ size) => boundText(parse(`v=1&alg=om&t=2&${size}`).valid, 2);
+  const bound = (/** @type {string} */ size) => boundText(parse(`v=2&alg=om&t=2&${size}`).valid, 2);
   assert.equal(bound('n=7&m=2'), 'n = 7 ≥ 3·2 + 1');
   assert.equal(bound('n=6&m=2'), 'n = 6 < 3·2 + 1');
   assert.equal(bound('n=7&m=1'), 'n = 7 ≥ 3·1 + 1, but 2 traitors > m = 1');

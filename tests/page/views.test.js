@@ -10,14 +10,13 @@ import { activeView, TABS, viewInTab, VIEWS, viewsOf, viewTitle } from '../../ww
 import { parse } from './support/core.js';
 
 const RUNS = [
-  'v=1&alg=om&n=4',
-  'v=1&alg=majority&n=5',
-  'v=1&alg=benor&n=6&t=1',
-  'v=1&alg=gossip&n=5',
-  'v=1&alg=gossip&n=5&then=lottery',
-  'v=1&alg=lottery&n=5',
-  'v=1&alg=program&n=4',
-  'v=1&alg=program&n=4&py=def%20start%28me%29%3A%20me.log%20%3D%20%5B%5D',
+  'v=2&alg=om&n=4',
+  'v=2&alg=majority&n=5',
+  'v=2&alg=ben-or&n=6&t=1',
+  'v=2&alg=gossip&n=5',
+  'v=2&alg=lottery&n=5',
+  'v=2&alg=program&n=4',
+  'v=2&alg=program&n=4&py=def%20start%28me%29%3A%20me.log%20%3D%20%5B%5D',
 ];
 
 /** @param {string} text @param {string} [query] */
@@ -46,7 +45,7 @@ test('every run has five tabs, and Diagram and Code begin with what fits the alg
     ['lottery', 'table', 'algorithm'],
     ['program', 'votes', 'editor'],
   ]) {
-    assert.deepEqual(firstViews(`v=1&alg=${algorithm}&n=5`), [
+    assert.deepEqual(firstViews(`v=2&alg=${algorithm}&n=5`), [
       'inspector',
       diagram,
       code,

@@ -17,13 +17,13 @@ import { narrationAt } from './support/store.js';
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
 const RUNS = [
-  'v=1&alg=majority&n=9&t=2&values=3&adv=equivocate',
-  'v=1&alg=neighbours&n=25&t=5&values=4',
-  'v=1&alg=neighbours&n=12&t=2&update=sync&clients=2',
-  'v=1&alg=neighbours&n=12&t=0&update=sync&topo=ring&values=2',
-  'v=1&alg=benor&n=6&t=1',
-  'v=1&alg=benor&n=5&t=1&adv=split&rounds=6',
-  'v=1&alg=majority&n=7&t=1&stop=local',
+  'v=2&alg=majority&n=9&t=2&values=3&strategy=equivocate',
+  'v=2&alg=neighbours&n=25&graph=random&t=5&values=4',
+  'v=2&alg=neighbours&n=12&graph=random&t=2&update=sync',
+  'v=2&alg=neighbours&n=12&t=0&update=sync&graph=ring&values=2',
+  'v=2&alg=ben-or&n=6&t=1',
+  'v=2&alg=ben-or&n=5&t=1&strategy=split&rounds=6',
+  'v=2&alg=majority&n=7&t=1&stop=decided',
 ];
 
 /** @param {string} text */
@@ -97,12 +97,12 @@ for (const text of RUNS) {
 }
 
 test('rounds after the first unanimous one are counted too', () => {
-  const { votes, report } = open('v=1&alg=neighbours&n=25&t=5&update=sync&after=7');
+  const { votes, report } = open('v=2&alg=neighbours&n=25&graph=random&t=5&update=sync&stable=7');
   assert.equal(votes.rounds, report.rounds + 7);
 });
 
 test('a node that waits for all messages of a phase has heard nobody twice', () => {
-  const run = open('v=1&alg=benor&n=6&t=1');
+  const run = open('v=2&alg=ben-or&n=6&t=1');
   for (const t of moments(run)) {
     const ids = latestVotes(run.run, t, 0);
     const { from, round, phase } = run.run.trace.messages;
@@ -139,24 +139,28 @@ test('each algorithm has its own settings, and each topology its own keys', () =
   };
   assert.ok(keys('om', 'complete').includes('m'));
   assert.ok(!keys('om', 'complete').includes('values'));
-  assert.ok(keys('neighbours', 'er').includes('p_pm'));
-  assert.ok(!keys('neighbours', 'er').includes('attach'));
-  assert.ok(keys('neighbours', 'ba').includes('attach'));
-  assert.ok(!keys('neighbours', 'ba').includes('p_pm'));
-  assert.ok(keys('benor', 'complete').includes('coin'));
-  for (const algorithm of ['om', 'majority', 'neighbours', 'benor']) {
-    assert.equal(new Set(keys(algorithm, 'er')).size, keys(algorithm, 'er').length, algorithm);
+  assert.ok(keys('neighbours', 'random').includes('p'));
+  assert.ok(!keys('neighbours', 'random').includes('degree'));
+  assert.ok(keys('neighbours', 'regular').includes('degree'));
+  assert.ok(!keys('neighbours', 'regular').includes('p'));
+  assert.ok(keys('ben-or', 'complete').includes('coin'));
+  for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or']) {
+    assert.equal(
+      new Set(keys(algorithm, 'random')).size,
+      keys(algorithm, 'random').length,
+      algorithm,
+    );
   }
 });
 
 test('a change of algorithm keeps the number of participants, the faulty ones and the seed', () => {
-  const text = forAlgorithm('v=1&alg=om&n=7&bad=5.6&m=2&order=r&seed=9&title=X', 'benor');
-  assert.equal(text, 'v=1&alg=benor&n=7&bad=5.6&seed=9');
+  const text = forAlgorithm('v=2&alg=om&n=7&faulty=5,6&m=2&order=retreat&seed=9&title=X', 'ben-or');
+  assert.equal(text, 'v=2&alg=ben-or&n=7&faulty=5,6&seed=9');
   assert.equal(parse(text).ok, true);
 });
 
 test('the heading of Ben-Or’s algorithm never goes back in time', () => {
-  const { run } = open('v=1&alg=benor&n=6&t=1&adv=split&seed=3');
+  const { run } = open('v=2&alg=ben-or&n=6&t=1&strategy=split&seed=3');
   const { ticks } = run.trace.header;
   const places = Array.from({ length: 400 }, (_, i) => {
     const { kicker } = narrationAt(run, Math.max(1, Math.floor((ticks * i) / 400)));
@@ -171,7 +175,7 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
 });
 
 test('the badges follow the first line of an algorithm of the library', () => {
-  const { buffer, report } = compute('v=1&alg=reliable-broadcast&n=4&inputs=a.b.a.b');
+  const { buffer, report } = compute('v=2&alg=reliable-broadcast&n=4&inputs=a,b,a,b');
   const trace = decode(buffer);
   const [, validity] = badges({ trace, index: indexTrace(trace), report }, Infinity);
   assert.match(validity.help, /^If node 0 is correct, .* Here this is true\.$/);

@@ -21,6 +21,7 @@ import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
+import { convertOldDrafts } from '../store/old-drafts.js';
 import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
@@ -136,6 +137,7 @@ export function createPage(options) {
     .load()
     .catch(() => {});
   const documents = createDocuments(window);
+  convertOldDrafts(documents, client);
   const commands = createCommands({
     store,
     client,

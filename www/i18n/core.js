@@ -37,7 +37,6 @@ export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(
 export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 
-const TICKS_PER_MS = 1000;
 /** How many of the nodes that show a violation are listed. */
 const LISTED_MAX = 8;
 
@@ -54,15 +53,15 @@ export function modelText(model) {
     problem: model.problem && t(`check-model-problem.${model.problem}`),
     signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
     properties: model.properties.map(titleOfProperty).join(', '),
-    deadline: (model.deadline ?? 0) / TICKS_PER_MS,
-    grace: (model.grace ?? 0) / TICKS_PER_MS,
+    deadline: model.deadline_ms,
+    grace: model.grace_ms,
   };
   const codes = [
     'model',
     model.trusted.length > 0 && 'trusted',
     model.inputs && 'inputs',
     model.problem ? 'problem' : 'properties',
-    model.deadline && 'deadline',
+    model.deadline_ms && 'deadline',
     model.rounds && 'rounds',
     model.uses_chance && 'chance',
   ];
@@ -84,13 +83,12 @@ export function exhaustiveTexts(report) {
 export const storyText = (step) =>
   t(`core-story.${step.code}`, {
     ...fieldsOf(step),
-    ms: step.t / TICKS_PER_MS,
-    late: step.ticks / TICKS_PER_MS,
+    ms: step.ms,
+    late: step.late_ms,
   });
 
 /** @param {Violation} violation @returns {string} how the property is violated, and by when */
-export function violationText({ property, t: tick, reason, nodes, values, end, error }) {
-  const ms = tick / TICKS_PER_MS;
+export function violationText({ property, ms, reason, nodes, values, end, error }) {
   const text = t(`core-violation.${reason}`, {
     ms,
     name: titleOfProperty(property),
@@ -122,8 +120,3 @@ const CARD_BY_TITLE = new Map(suffixesOf('card-').map((name) => [inEnglish(`card
 /** @param {string} title in a scenario @returns {string} translated, if it is of the gallery */
 export const scenarioTitle = (title) =>
   CARD_BY_TITLE.has(title) ? t(`card-${CARD_BY_TITLE.get(title)}`) : title;
-
-/** Sentences name only built-in algorithms. One of the library brings its title.
- * @param {string | null | undefined} name @returns {string | null} null for all other names */
-export const libraryTitle = (name) =>
-  name && builtInName(name) !== name ? algorithmTitle(name) : null;

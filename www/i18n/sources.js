@@ -20,7 +20,7 @@ export const SOURCES = {
     'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
       'Computer Science 282(2), 2002.',
   ],
-  benor: [
+  'ben-or': [
     'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
     'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
       'JACM 32(2), 1985.',

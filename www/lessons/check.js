@@ -3,7 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
-import { withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
+import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
 import { viewNamed } from '../views/index.js';
 import { isTriangle } from '../views/worlds/facts.js';
@@ -49,7 +49,7 @@ export async function problemsOfRuns({ steps }, { preview }) {
 }
 
 /** @param {Preview['valid']} valid @returns {number} with the clients */
-const nodesIn = (valid) => (valid ? valid.n + Number(valid.values.clients ?? 0) : 0);
+const nodesIn = (valid) => (valid ? valid.n + valid.clients : 0);
 
 /** Whether the settings and the nodes that a remark names exist, in the step's run or in a world.
  * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
@@ -125,12 +125,11 @@ function tryLesson(text) {
   }
 }
 
-/** A share link has a checksum and may be packed, so its settings cannot be changed as text.
+/** A share link has a checksum and may be packed or old, so its settings cannot be changed as text.
  * @param {string} scenario @param {Pick<Core, 'preview'>} core
  * @returns {Promise<string>} the plain text */
 async function unpacked(scenario, { preview }) {
-  const { c, z } = paramsOf(scenario);
-  if (!c && !z) return scenario;
+  if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
   const { valid } = await preview(plain);
   return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });

@@ -12,6 +12,7 @@ import { violationIn } from '../views/worlds/facts.js';
 import { problemsOfAnswers, readLesson, reasonOf } from './check.js';
 import { worldScenario } from './show.js';
 import { answerTo, withSettings } from './tasks.js';
+import { parseTime } from '../trace/time.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -124,7 +125,7 @@ export function createOpener(store, { commands, loadLesson, progress }) {
 
 /** Plays from the tick at which a step begins. @param {Store} store @param {Step} step */
 function replay(store, { scenario }) {
-  store.dispatch({ type: 'seek', t: Number(paramsOf(scenario).at) || 0 });
+  store.dispatch({ type: 'seek', t: parseTime(paramsOf(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }
 

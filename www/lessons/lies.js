@@ -5,10 +5,10 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/names.js';
 import { orderLabel, orderNumber } from '../ui/values.js';
-import { pendingMessages } from '../store/fault-schedule.js';
+import { lieEntry, pendingMessages } from '../store/fault-schedule.js';
 import { subjectOf } from '../ui/fault-menus.js';
 import { answerButton } from './templates.js';
-import { listOf } from '../trace/scenario.js';
+import { lieIn, listOf } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -23,10 +23,10 @@ export function createLies(store, control) {
   let run = null;
 
   /** @param {string[]} lies @param {PendingMessage} message */
-  function flip(lies, { target, says, scripted }) {
-    const others = lies.filter((lie) => lie !== `${target}-${says}`);
-    const next = scripted ? others : [...lies, `${target}-${says === 'a' ? 'r' : 'a'}`];
-    control.change({ say: next.join('.') });
+  function flip(lies, { target, says, isChosen }) {
+    const others = lies.filter((lie) => lieIn(lie)?.target !== target);
+    const next = isChosen ? others : [...others, lieEntry(target, says === 'a' ? 'r' : 'a')];
+    control.change({ schedule: next.join(',') });
   }
 
   /** @param {Run} now @param {string[]} lies @param {MessageGroup} group */
@@ -34,7 +34,7 @@ export function createLies(store, control) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
     const buttons = group.lines.map((line) => {
       const label = html`<span>${name(line.to)}</span> ${orderLabel(orderNumber(line.says))}`;
-      return answerButton(label, { value: line.target, isChosen: line.scripted }, () =>
+      return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
         flip(lies, line),
       );
     });
@@ -48,8 +48,8 @@ export function createLies(store, control) {
     if (!run || !state.lesson) return nothing;
     const now = run;
     const { settings } = state.lesson;
-    const lies = listOf(settings.say);
-    const groups = now.trace.header.bad.flatMap((node) => pendingMessages(now, node, 0));
+    const lies = listOf(settings.schedule);
+    const groups = now.trace.header.faulty.flatMap((node) => pendingMessages(now, node, 0));
     return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };

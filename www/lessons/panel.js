@@ -16,6 +16,7 @@ import { answerButton, outcome } from './templates.js';
 import { LESSONS } from './list.js';
 import { runsPart } from './runs.js';
 import * as unplaced from './unplaced.js';
+import { amountOf, decodeValue } from '../trace/scenario.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
@@ -177,16 +178,20 @@ function questionPart(question, lesson, control, store) {
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
 function stepper({ key, range, label }, now, control) {
-  const { min, max } = /** @type {{ min: number, max: number }} */ (range);
-  const value = Number(now);
-  const by = (/** @type {number} */ step) => () => control.change({ [key]: String(value + step) });
+  const steps = range ?? [];
+  const amount = amountOf(now);
+  const less = steps.findLast((step) => amountOf(step) < amount);
+  const more = steps.find((step) => !(amountOf(step) <= amount));
+  const value = steps.find((step) => amountOf(step) === amount) ?? now;
+  const set = (/** @type {string | undefined} */ step) => () =>
+    step && control.change({ [key]: step });
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
     <span id="setting-${key}">${drawText(label)}</span>
     <button class="tool" data-step="${key}-less" aria-label=${t('lesson-less')}
-      ?disabled=${value <= min} @click=${by(-1)}>${icons.minus}</button>
+      ?disabled=${!less} @click=${set(less)}>${icons.minus}</button>
     <output class="stepper-value">${value}</output>
     <button class="tool" data-step="${key}-more" aria-label=${t('lesson-more')}
-      ?disabled=${value >= max} @click=${by(1)}>${icons.plus}</button></div>`;
+      ?disabled=${!more} @click=${set(more)}>${icons.plus}</button></div>`;
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
@@ -201,9 +206,9 @@ const choices = ({ key, choices: all }, now, control) =>
 
 /** Who is faulty now, because this can change with the settings. @param {State} state */
 function faultyNow(state) {
-  const { preview, bad, phase } = state;
-  if (phase !== 'ready' || bad.length === 0) return nothing;
-  const names = bad.map((node) => fullName(state, node)).join(', ');
+  const { preview, faulty, phase } = state;
+  if (phase !== 'ready' || faulty.length === 0) return nothing;
+  const names = faulty.map((node) => fullName(state, node)).join(', ');
   const id = preview?.valid?.capabilities.commander ? 'lesson-traitors' : 'lesson-faulty';
   return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
 }
@@ -214,7 +219,7 @@ function goalPart(goal, store, lesson, control, program) {
   const { preview } = store.state();
   const tried = Object.keys(lesson.settings).length > 0;
   const now = (/** @type {string} */ key) =>
-    lesson.settings[key] ?? preview?.valid?.values[key] ?? '';
+    lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
     ${program}
     ${goal.settings
@@ -309,7 +314,7 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
-    const fault = store.run()?.report.output?.fault;
+    const fault = store.run()?.report.output?.error;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
     return html`<div class="lesson-inner">${remarks}${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>

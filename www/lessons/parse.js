@@ -7,7 +7,7 @@ import { lineOf, readMarkdown } from '../markdown/parse.js';
 import { readSource, shortened } from '../markdown/source.js';
 import { SHOW_ALL } from '../store/lesson-state.js';
 import { remarkOf, withDirective } from './show.js';
-import { numberIn } from './tasks.js';
+import { numberIn, stepsOf } from './tasks.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
@@ -68,7 +68,7 @@ import { numberIn } from './tasks.js';
  * is missing in the run's program, which has neither.
  * @typedef {object} Setting
  * @property {string} key
- * @property {{ min: number, max: number } | null} range
+ * @property {string[] | null} range its steps
  * @property {PhrasingContent[]} label of a number
  * @property {Choice[]} choices
  */
@@ -299,10 +299,10 @@ function settingsOf(items) {
   /** @type {Map<string, Setting>} */
   const settings = new Map();
   for (const item of items) {
-    const [key, value] = item.value.split('=');
-    const range = /^(\d+)\.\.(\d+)$/.exec(value ?? '');
+    const [key, value] = item.value.split(/=(.*)/s);
+    const range = stepsOf(value ?? '');
     const setting = settings.get(key) ?? { key, range: null, label: item.label, choices: [] };
-    if (range) setting.range = { min: Number(range[1]), max: Number(range[2]) };
+    if (range) setting.range = range;
     else if (value !== undefined) setting.choices.push({ ...item, value });
     settings.set(key, setting);
   }

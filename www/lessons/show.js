@@ -6,6 +6,7 @@ import { SHOW_ALL, STEP_PARTS, STEP_TABLES } from '../store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { VIEWS } from '../views/index.js';
 import { withSettings } from './tasks.js';
+import { parseTime } from '../trace/time.js';
 
 /** @import { LeafDirective } from 'mdast-util-directive' */
 /** @import { Remark, Show, World } from '../store/lesson-state.js' */
@@ -42,14 +43,20 @@ function attributesOf(node, report) {
       report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
     return Number(got);
   };
+  /** @param {string} name @param {string} got */
+  const time = (name, got) => {
+    const ticks = parseTime(got);
+    if (ticks === null) report(t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
+    return ticks;
+  };
   const given = node.attributes ?? {};
   for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
-  return { given, oneOf, number };
+  return { given, oneOf, number, time };
 }
 
 /** @param {LeafDirective} node @param {(problem: string) => void} report @returns {Remark} */
 export function remarkOf(node, report) {
-  const { given, number } = attributesOf(node, report);
+  const { given, number, time } = attributesOf(node, report);
   const text = toString(node).trim();
   if (!text || text.length > REMARK_MAX)
     report(t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
@@ -62,8 +69,8 @@ export function remarkOf(node, report) {
     tally: given.tally ?? '',
     liars: given.liars ? number('liars', given.liars) : 0,
     settings: paramsOf(given.with ?? ''),
-    from: given.from ? number('from', given.from) : null,
-    until: given.until ? number('until', given.until) : null,
+    from: given.from ? time('from', given.from) : null,
+    until: given.until ? time('until', given.until) : null,
     line: node.position?.start.line ?? 1,
   };
 }

@@ -1,7 +1,8 @@
 // The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
-import { withParams, paramsOf } from '../trace/scenario.js';
+import { amountOf, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/index.js';
+import { parseTime, writeTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */
 /** @import { Goal, Question } from './parse.js' */
@@ -30,6 +31,31 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
   return withParams(changed, { py: before + indent + line.trim() + after });
 }
 
+/** The most steps from one end of a range to the other. */
+const STEPS_MAX = 20;
+
+/** @param {string} text such as `3..7`, `0%..50%` or `10ms..2s`
+ * @returns {string[] | null} its ends and round values between them; null if it is no range */
+export function stepsOf(text) {
+  const ends = /^(\d[\w.%]*?)\.\.(\d[\w.%]*)$/.exec(text)?.slice(1) ?? [];
+  const [min, max] = ends.map(amountOf);
+  if (!(min < max && Number.isFinite(max))) return null;
+  const isWhole = ends.every((end) => /^\d+$/.test(end)) || parseTime(ends[1]) !== null;
+  const least = Math.max((max - min) / STEPS_MAX, isWhole ? 1 : 1e-6);
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  const exact = (/** @type {number} */ amount) => Number(amount.toPrecision(12));
+  const write = (/** @type {number} */ amount) =>
+    parseTime(ends[1]) !== null
+      ? writeTime(amount)
+      : ends[1].endsWith('%')
+        ? `${exact(100 * amount)}%`
+        : String(amount);
+  const first = Math.floor(min / step);
+  const between = Array.from({ length: STEPS_MAX + 1 }, (_, i) => exact((first + i) * step));
+  return [min, ...between.filter((amount) => min < amount && amount < max), max].map(write);
+}
+
 /** Whether the reader can set every value of the solution.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal */
 export function isWithinReach({ solution, settings }) {
@@ -40,7 +66,7 @@ export function isWithinReach({ solution, settings }) {
     return (
       key === MISSING_LINE ||
       choices.some((choice) => choice.value === value) ||
-      (range && Number(value) >= range.min && Number(value) <= range.max)
+      range?.some((step) => amountOf(step) === amountOf(value))
     );
   });
 }

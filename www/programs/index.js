@@ -21,7 +21,7 @@ export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.
 
 /** @param {LibraryAlgorithm} algorithm @param {string} [key] of a scenario; else the first one */
 export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0]) =>
-  `v=1&alg=${name}&${scenarios[key].settings}`;
+  `v=2&alg=${name}&${scenarios[key].settings}`;
 
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
 export const programIn = (scenario) =>

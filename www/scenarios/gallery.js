@@ -27,12 +27,8 @@ const GROUPS = [
   ['votes', 'majority-same majority-equivocate neighbours-cell neighbours-sync'],
   ['random', 'benor-cell benor-b'],
   ['program', ['own-program', ...CARDS.map(({ name }) => name)].join(' ')],
-  [
-    'network',
-    'crash-gossip push-waves two-places partition tampering-relays then-majority ' +
-      'then-neighbours then-benor then-om then-lottery',
-  ],
-  ['lottery', 'blockchain lottery-forks slots double-spend no-rule'],
+  ['network', 'crash-gossip push-waves two-places partition tampering-relays'],
+  ['lottery', 'blockchain lottery-forks slots double-spend'],
 ];
 
 /** @param {GalleryEntry['group']} group @param {string} file @returns {GalleryEntry[]} */

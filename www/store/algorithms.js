@@ -2,13 +2,13 @@
 // other. So no other part of the page has to know algorithms by name.
 
 import {
-  SCRIPTED,
   paramsOf,
   listOf,
   sameRun,
   scenarioWith,
   withParams,
-  withoutList,
+  withoutLies,
+  withoutRivals,
 } from '../trace/scenario.js';
 import { withoutStaleLabels } from './history.js';
 
@@ -31,11 +31,12 @@ export const algorithmIn = ({ description, preview }) =>
  * @returns {{ choices: string[], now: string }} */
 export function behaviourOf({ preview, description }, text) {
   const param = description?.params.find(
-    ({ key, algorithms }) => key === 'adv' && algorithms.includes(preview?.valid?.algorithm ?? ''),
+    ({ key, algorithms }) =>
+      key === 'strategy' && algorithms.includes(preview?.valid?.algorithm ?? ''),
   );
   const choices = param?.kind.type === 'choice' ? param.kind.values : [];
   const usual = param?.default.type === 'value' ? param.default.text : '';
-  return { choices: choices.filter((one) => one !== SCRIPTED), now: paramsOf(text).adv ?? usual };
+  return { choices, now: paramsOf(text).strategy ?? usual };
 }
 
 /**
@@ -43,7 +44,7 @@ export function behaviourOf({ preview, description }, text) {
  * @param {string} key @param {string} value
  * @returns {Record<string, null>} changes that remove the settings that need another value of `key`
  */
-export function unusedWith(description, algorithm, key, value) {
+function unusedWith(description, algorithm, key, value) {
   const unused =
     description?.params.filter(
       ({ needs, algorithms }) =>
@@ -53,8 +54,15 @@ export function unusedWith(description, algorithm, key, value) {
   return Object.fromEntries(unused.map((param) => [param.key, null]));
 }
 
-/** Keys that have a control of their own, or that readers do not change. */
-const HIDDEN = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
+/** Whether the settings offer it. The algorithm, the program and the fault model of a check have
+ * controls of their own. @param {Param} param @param {boolean} isProgram */
+function isOffered({ key, role, kind, prominent, algorithms, default: usual }, isProgram) {
+  if (role === 'model')
+    return prominent || (!isProgram && algorithms.length > 0 && usual.type === 'value');
+  if (role === 'label') return kind.type === 'text' || kind.type === 'labels';
+  if (kind.type === 'choice' && kind.values.length < 2) return false;
+  return key !== 'alg' && role !== 'text' && role !== 'code';
+}
 
 /**
  * @param {Description} description
@@ -63,7 +71,7 @@ const HIDDEN = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
  * returned
  * @returns {{ main: Param[], rest: Param[] }}
  */
-export function settingsOf({ algorithms, params }, algorithm, value) {
+export function settingsOf({ params }, algorithm, value) {
   const own = params.filter(
     ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
   );
@@ -72,51 +80,40 @@ export function settingsOf({ algorithms, params }, algorithm, value) {
   const matters = ({ needs }) =>
     value === undefined ||
     needs.every(([key, choices]) => !has(key) || choices.includes(value(key)));
-  const single = (/** @type {Param} */ { kind }) =>
-    kind.type === 'choice' && kind.values.length < 2;
-  const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
-  const shown = own.filter(
-    (param) =>
-      (param.group !== 'model' || first.includes(param.key)) &&
-      !HIDDEN.includes(param.key) &&
-      !single(param) &&
-      matters(param),
+  const shown = own.filter((param) => isOffered(param, has('py')) && matters(param));
+  const hasGraph = shown.some(({ role, prominent }) => role === 'graph' && prominent);
+  const main = shown.filter(
+    ({ prominent, role, needs }) => prominent || (hasGraph && role === 'graph' && needs.length > 0),
   );
-  const graph = shown.filter(({ needs }) => needs.some(([key]) => key === 'topo'));
-  const main = first.flatMap((key) => [
-    ...shown.filter((param) => param.key === key),
-    ...(key === 'topo' ? graph : []),
-  ]);
   return { main, rest: shown.filter((param) => !main.includes(param)) };
 }
 
 /** @param {string} text @param {string} alg
  * @returns {string} a scenario for this algorithm with the same nodes, faulty nodes and seed */
 export function forAlgorithm(text, alg) {
-  const { n, bad, t, t_pm, pick, seed } = paramsOf(text);
-  return scenarioWith({ alg, n, bad, t, t_pm, pick, seed });
+  const { n, faulty, t, seed } = paramsOf(text);
+  return scenarioWith({ alg, n, faulty, t, seed });
 }
 
 /** The changes that follow from others. @param {string} text @param {Changes} changes
  * @returns {Changes} */
 function impliedChanges(text, changes) {
-  // The faulty nodes are either listed or counted. Lies belong to their nodes and their strategy.
-  if (changes.t || changes.t_pm) return { bad: null, t: null, t_pm: null, ...withoutList(text) };
-  if (changes.adv && changes.adv !== SCRIPTED) return { say: null };
   const before = paramsOf(text);
+  // The faulty nodes are either listed or counted. Lies belong to their nodes and their strategy.
+  if (changes.t)
+    return { faulty: before.faulty === 'random' ? 'random' : null, ...withoutLies(text) };
+  if (changes.faulty && changes.faulty !== 'random') return { t: null };
+  if (changes.strategy && changes.strategy !== 'honest') return withoutLies(text);
   const n = Number(changes.n ?? NaN);
   if (!Number.isInteger(n) || n === Number(before.n)) return {};
   // A run of another size has other messages.
   return {
-    ...withoutList(text),
-    do: null,
-    bad: listOf(before.bad).filter((id) => Number(id) < n),
+    ...withoutLies(text),
+    schedule: null,
+    faulty: listOf(before.faulty).filter((id) => !(Number(id) >= n)),
     ...(Number(before.m) > Math.max(n - 2, 0) ? { m: null } : {}),
   };
 }
-
-/** The core refuses settings that belong to another value of these keys. */
-const EXCLUSIVE = ['then', 'problem'];
 
 /**
  * Applies a reader's changes to a scenario, and removes the settings that no longer fit.
@@ -124,8 +121,15 @@ const EXCLUSIVE = ['then', 'problem'];
  * @param {Changes} changes @returns {string}
  */
 export function changeSettings({ history, description }, text, changes) {
-  const key = EXCLUSIVE.find((one) => changes[one]);
-  const unused = key && unusedWith(description, paramsOf(text).alg, key, `${changes[key]}`);
-  const next = withParams(text, { ...unused, ...impliedChanges(text, changes), ...changes });
+  // The core refuses settings that belong to another problem.
+  const { problem } = changes;
+  const unused = problem && unusedWith(description, paramsOf(text).alg, 'problem', `${problem}`);
+  const rivals = Object.keys(changes)
+    .filter((key) => changes[key])
+    .map(withoutRivals);
+  const next = withParams(
+    text,
+    Object.assign({}, unused, ...rivals, impliedChanges(text, changes), changes),
+  );
   return sameRun(text, next) ? next : withoutStaleLabels(history, next);
 }

@@ -3,33 +3,22 @@
 // graph, come from the run on the page. A built-in algorithm has its model among those settings.
 
 import { libraryAlgorithm } from '../programs/index.js';
-import { paramsOf, sameRun, scenarioWith, withoutParams, withParams } from '../trace/scenario.js';
+import {
+  keysOf,
+  paramsOf,
+  sameRun,
+  scenarioWith,
+  withoutParams,
+  withParams,
+} from '../trace/scenario.js';
 import { programOf } from './state.js';
+import { tickOf } from '../trace/time.js';
 
 /** @import { State } from './state.js' */
 
 const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 /** The keys of a model that have no default. */
 export const REQUIRED = ['faults', 'timing', 'problem'];
-const MODEL_KEYS = [...REQUIRED, 'channels', 'signatures', 'trusted', 't_max'];
-/** What the checker chooses, and what fits only one run. */
-const RUN_KEYS = [
-  ...['bad', 't', 't_pm', 'pick', 'adv', 'say', 'do', 'loss_pm', 'timeout', 'messengers'],
-  ...[
-    'miss',
-    'part',
-    'downtime',
-    'seed',
-    'share_pm',
-    'deadline',
-    'requests',
-    'title',
-    'names',
-    'at',
-    'c',
-    'd',
-  ],
-];
 
 /** A counterexample has settings that the checker chose. They must not narrow the next check.
  * @param {State} state @returns {string} the scenario that the reader set up */
@@ -49,14 +38,26 @@ export function firstLineOf(program) {
 function statedModel(state) {
   const stated = programOf(state) && firstLineOf(state.program.text);
   if (stated) return stated;
+  // The checker chooses the deadline and the requests.
   const given = Object.entries(paramsOf(baseScenario(state)));
-  return Object.fromEntries(given.filter(([key]) => MODEL_KEYS.includes(key)));
+  return Object.fromEntries(
+    given.filter(
+      ([key]) => keysOf('model').includes(key) && !['deadline', 'requests'].includes(key),
+    ),
+  );
 }
 
 /** @param {State} state @returns {Record<string, string>} the model, with defaults */
 export function modelOf(state) {
-  const { values = {}, bad = [] } = state.preview?.valid ?? {};
-  const { n = '', f = '', m = '0', faults, timing, t_max = String(bad.length || f || m) } = values;
+  const { values = {}, faulty = [] } = state.preview?.valid ?? {};
+  const {
+    n = '',
+    f = '',
+    m = '0',
+    faults,
+    timing,
+    t_max = String(faulty.length || f || m),
+  } = values;
   /** @type {Record<string, string>} */
   const own = programOf(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
   return { ...own, channels: 'reliable', ...statedModel(state) };
@@ -81,15 +82,30 @@ export function checkText(state) {
   const given = paramsOf(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
   const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
-  const { inputs = '', domain, topo, seed, topo_seed = topo && seed } = paramsOf(base);
+  const {
+    inputs = '',
+    values = '',
+    power = '',
+    graph,
+    seed,
+    graph_seed = graph && seed,
+  } = paramsOf(base);
   const { t, ...model } = modelOf(state);
-  // Without a domain, only the inputs say which numbers or texts the program works with.
-  const choosesInputs = domain || /^[a-h.]*$/.test(inputs);
+  // Without a list of values, only the inputs say which numbers or texts the program works with.
+  const hasList = !/^\d*$/.test(values);
+  const choosesInputs = hasList || /^[a-h,]*$/.test(inputs);
   const chosen =
-    model.problem === 'election' ? ['inputs', 'domain'] : choosesInputs ? ['inputs'] : [];
+    model.problem === 'election'
+      ? ['inputs', ...(hasList ? ['values'] : [])]
+      : choosesInputs
+        ? ['inputs']
+        : [];
   if (state.preview?.valid?.capabilities.relays) chosen.push('order');
-  const settings = withoutParams(base, [...RUN_KEYS, ...MODEL_KEYS, ...chosen]);
-  return withParams(settings, { topo_seed, t_max: t, ...model });
+  // A single number is the share of nodes that the checker has yet to choose.
+  if (!power.includes(',')) chosen.push('power');
+  const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
+  const settings = withoutParams(base, [...ofOneRun, ...chosen, 'c', 'shares', 'messengers']);
+  return withParams(settings, { graph_seed, t_max: t, ...model });
 }
 
 /** @param {State} state @returns {boolean} whether the run on the page is the one that was found */
@@ -103,10 +119,10 @@ export const showsCounterexample = ({ scenario, check: { report } }) =>
 export function numberedSteps(state) {
   const { story = [], violation } = state.check.report ?? {};
   if (!violation || !showsCounterexample(state)) return [];
-  const last = { code: 'violation', node: violation.nodes.at(-1), t: violation.t, row: null };
-  return [...story, last].flatMap(({ code, node, t, row }, index) =>
+  const last = { code: 'violation', node: violation.nodes.at(-1), ms: violation.ms, row: null };
+  return [...story, last].flatMap(({ code, node, ms, row }, index) =>
     node === undefined || ['inputs', 'no_faults'].includes(code)
       ? []
-      : [{ number: index + 1, node, t, row }],
+      : [{ number: index + 1, node, t: tickOf({ ms }), row }],
   );
 }

@@ -1,7 +1,16 @@
-// Edits the faults of a run: the fault schedule (`do`), the scripted lies (`say`), and who is faulty
-// from the start (`bad`). An edit keeps what happened before the playhead, and drops later faults.
+// Edits the faults of a run: its schedule, and who is faulty from the start. An edit keeps what
+// happened before the playhead, and drops later faults.
 
-import { listOf, paramsOf, withoutList, withoutParams, withParams } from '../trace/scenario.js';
+import {
+  keysOf,
+  lieIn,
+  listOf,
+  paramsOf,
+  withoutLies,
+  withoutParams,
+  withParams,
+} from '../trace/scenario.js';
+import { tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @import { Valid } from '../pkg/types.js' */
@@ -13,7 +22,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  * An entry of the fault schedule. `message` is an id in the trace. `value` is the number of ticks,
  * the name of the new value, or the command of a request.
  * @typedef {{ kind: 'heal' }
- *   | { kind: 'turn' | 'crash' | 'restart' | 'partition' | 'fire', node: number }
+ *   | { kind: 'corrupt' | 'restore' | 'crash' | 'restart' | 'isolate' | 'timeout', node: number }
  *   | { kind: 'cut', node: number, peer: number }
  *   | { kind: 'request', node: number, value: string }
  *   | { kind: 'drop', message: number }
@@ -21,7 +30,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  */
 /**
  * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
- * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove' | 'input'
+ * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
  *   | 'link' | 'unlink', t: number, node?: number, peer?: number, value?: number | string }} FaultEdit
  */
 /** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
@@ -35,31 +44,36 @@ function messageName({ trace, index }, message) {
     const same = from[id] === from[message] && to[id] === to[message];
     if (same && !index.faults.isExtra(id)) count += 1;
   }
-  return `${from[message]}-${to[message]}-${count}`;
+  return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
-/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
+/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/faults.md writes it */
 function entryOf({ run, t }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;
     if (fault.kind === 'alter') {
       const name = String(fault.value);
       if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
-      return `${entry}-${valueCode(run.trace.header, name)}`;
+      return `${entry}-says-${valueCode(run.trace.header, name)}`;
     }
-    return 'value' in fault ? `${entry}-${fault.value}` : entry;
+    return 'value' in fault ? `${entry}-by-${writeTime(Number(fault.value))}` : entry;
   }
-  const entry = `${Math.floor(t)}-${fault.kind}`;
-  if (fault.kind === 'heal') return entry;
-  if (fault.kind === 'request') return `${entry}-${fault.node}(${JSON.stringify(fault.value)})`;
-  const nodes = fault.kind === 'cut' ? [fault.node, fault.peer] : [fault.node];
-  return [entry, ...nodes.sort((a, b) => a - b)].join('-');
+  const at = `at-${writeTime(Math.floor(t))}`;
+  if (fault.kind === 'heal') return `heal-${at}`;
+  if (fault.kind === 'cut') return `cut-${fault.node}-from-${fault.peer}-${at}`;
+  const payload = fault.kind === 'request' ? `(${JSON.stringify(fault.value)})` : '';
+  return `${fault.kind}-${fault.node}-${at}${payload}`;
 }
 
-/** The entries that have already taken effect. @param {RunMoment} now */
-const pastEntries = ({ run, t }) =>
-  (run.report.interventions ?? [])
-    .filter(({ tick }) => tick !== null && tick <= t)
+/** The entries that have already taken effect, and all lies of the nodes that are Byzantine now.
+ * @param {RunMoment} now */
+const keptEntries = ({ run, t }) =>
+  (run.report.schedule ?? [])
+    .filter(
+      ({ ms, text }) =>
+        (ms !== null && tickOf({ ms }) <= t) ||
+        run.index.faults.traitor(t, lieIn(text)?.from ?? -1),
+    )
     .map(({ text }) => text);
 
 /** @param {RunMoment} now @param {Fault} fault @returns {EditedRun} */
@@ -67,16 +81,16 @@ export function addFault(now, fault) {
   const { from, to } = now.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   return {
-    text: withParams(now.scenario, { do: [...pastEntries(now), entryOf(now, fault)] }),
+    text: withParams(now.scenario, { schedule: [...keptEntries(now), entryOf(now, fault)] }),
     edit: { ...fault, ...ends, t: now.t },
   };
 }
 
 /** @param {RunMoment} now @param {number} index in the fault schedule @returns {EditedRun} */
 export function removeFault({ run, scenario, t }, index) {
-  const entries = (run.report.interventions ?? []).map(({ text }) => text);
+  const entries = (run.report.schedule ?? []).map(({ text }) => text);
   entries.splice(index, 1);
-  return { text: withParams(scenario, { do: entries }), edit: { kind: 'remove', t } };
+  return { text: withParams(scenario, { schedule: entries }), edit: { kind: 'remove', t } };
 }
 
 /** A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
@@ -105,7 +119,7 @@ export function isInTransit({ trace: { messages, header } }, message, t) {
  * @param {string} text @param {Valid} valid @returns {number[]} */
 export function faultyIn(text, valid) {
   const params = paramsOf(text);
-  return 't' in params || 't_pm' in params ? valid.bad : listOf(params.bad).map(Number);
+  return 't' in params ? valid.faulty : listOf(params.faulty).map(Number);
 }
 
 /** The changes that make a node faulty from the start, or honest and without its lies.
@@ -113,12 +127,7 @@ export function faultyIn(text, valid) {
 export function toggledFromStart(text, valid, node) {
   const faulty = new Set(faultyIn(text, valid));
   if (!faulty.delete(node)) faulty.add(node);
-  const changes = { bad: [...faulty].sort((a, b) => a - b), t: null, t_pm: null };
-  const lies = listOf(paramsOf(text).say);
-  // A lie ends with its sender, its receiver and its value.
-  const say = lies.filter((lie) => Number(lie.split('-').at(-3)) !== node);
-  if (say.length === lies.length) return changes;
-  return { ...changes, ...(say.length > 0 ? { say } : withoutList(text)) };
+  return { faulty: [...faulty].sort((a, b) => a - b), t: null, ...withoutLies(text, node) };
 }
 
 /** Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
@@ -126,52 +135,48 @@ export function toggledFromStart(text, valid, node) {
 export function toggleFaulty(now, node) {
   const { run, scenario, valid, t } = now;
   const wasFaulty = run.index.faults.traitor(t, node);
+  const kind = wasFaulty ? 'restore' : 'corrupt';
   const { m = null, f = null } = valid.values;
   const text =
-    t === 0 && wasFaulty === valid.bad.includes(node)
-      ? withParams(scenario, { pick: null, m, f, ...toggledFromStart(scenario, valid, node) })
-      : addFault(now, { kind: 'turn', node }).text;
-  return { text, edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, t } };
+    t === 0 && wasFaulty === valid.faulty.includes(node)
+      ? withParams(scenario, { m, f, ...toggledFromStart(scenario, valid, node) })
+      : addFault(now, { kind, node }).text;
+  return { text, edit: { kind, node, t } };
 }
 
 /** Gives a peer of a vote another value at the start.
  * @param {Run} run @param {string} scenario @param {number} node @param {string} value its letter
  * @returns {EditedRun} */
 export function setInput({ trace: { header } }, scenario, node, value) {
-  const inputs = header.inputs
-    .slice(0, header.n - header.clients)
-    .map((input) => header.values[input])
-    .with(node, value);
+  const inputs = header.inputs.map((input) => header.values[input]).with(node, value);
   return {
-    text: withParams(scenario, { inputs, share_pm: null }),
+    text: withParams(scenario, { inputs, shares: null }),
     edit: { kind: 'input', node, value, t: 0 },
   };
 }
-
-/** The keys that only generated graphs have. */
-const GENERATED = ['p_pm', 'p_ppm', 'links', 'degree', 'rewire_pm', 'attach'];
 
 /** Adds the edge between two peers, or removes it. The scenario then lists all its edges.
  * @param {Run} run @param {string} scenario @param {number} node @param {number} peer
  * @returns {EditedRun} */
 export function toggleEdge({ trace: { header } }, scenario, node, peer) {
-  const ids = [...Array(header.n - header.clients).keys()];
-  // The edges of clients are drawn by chance, and cannot be listed.
+  const ids = [...Array(header.n).keys()];
   const listed = header.complete
     ? ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]))
-    : header.edges.filter((ends) => Math.max(...ends) < ids.length);
+    : header.edges;
   const nameOf = (/** @type {number[]} */ ends) => ends.toSorted((a, b) => a - b).join('-');
   const edges = new Set(listed.map(nameOf));
   const existed = edges.delete(nameOf([node, peer]));
   if (!existed) edges.add(nameOf([node, peer]));
+  const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
   return {
-    text: withParams(withoutParams(scenario, GENERATED), { topo: 'edges', edges: [...edges] }),
+    text: withParams(withoutParams(scenario, keysOf('graph')), graph),
     edit: { kind: existed ? 'unlink' : 'link', node, peer, t: 0 },
   };
 }
 
-/** @param {string} lie an entry of `say` @returns {string} the name of its message */
-const targetOf = (lie) => lie.slice(0, lie.lastIndexOf('-'));
+/** @param {string} target @param {string} code of a value, or x for silence @returns {string} */
+export const lieEntry = (target, code) =>
+  code === 'x' ? `drop-${target}` : `alter-${target}-says-${code}`;
 
 /**
  * Sets what a Byzantine node says in some of its messages.
@@ -180,18 +185,18 @@ const targetOf = (lie) => lie.slice(0, lie.lastIndexOf('-'));
  * @returns {EditedRun}
  */
 export function setLies(now, node, targets, value) {
-  const others = listOf(now.valid.values.say).filter((lie) => !targets.includes(targetOf(lie)));
+  const others = keptEntries(now).filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
   const code = value && valueCode(now.run.trace.header, value);
-  const lies = code === null ? [] : targets.map((target) => `${target}-${code}`);
+  const lies = code === null ? [] : targets.map((target) => lieEntry(target, code));
   return {
-    text: withParams(now.scenario, { say: [...others, ...lies], do: pastEntries(now) }),
+    text: withParams(now.scenario, { schedule: [...others, ...lies] }),
     edit: { kind: 'say', node, t: now.t },
   };
 }
 
 /**
- * `target` is its name in `say`. `says` is the name of its value, or x for silence.
- * @typedef {{ target: string, to: number, says: string, scripted: boolean }} PendingMessage
+ * `target` is its name in the schedule. `says` is the name of its value, or x for silence.
+ * @typedef {{ target: string, to: number, says: string, isChosen: boolean }} PendingMessage
  */
 /**
  * @typedef {object} MessageGroup messages about the same subject
@@ -207,8 +212,9 @@ export function setLies(now, node, targets, value) {
  * @param {Run} run @param {number} node @param {number} t
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function pendingMessages({ trace: { header, messages }, index }, node, t) {
-  const scripted = new Set(listOf(header.settings.say).map(targetOf));
+export function pendingMessages({ trace: { header, messages }, index, report }, node, t) {
+  const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
+  const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
   for (let id = 0; id < messages.length; id++) {
@@ -218,9 +224,13 @@ export function pendingMessages({ trace: { header, messages }, index }, node, t)
     const key = (header.capabilities.relays ? path : [round, phase, node]).join('-');
     const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
     const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
-    const target = `${key}-${to}`;
+    const which =
+      header.capabilities.relays && round > 2
+        ? `via-${key}`
+        : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
+    const target = `${node}-to-${to}-${which}`;
     const group = groups.get(key) ?? { key, round, phase, path, lines: [] };
-    group.lines.push({ target, to, says, scripted: scripted.has(target) });
+    group.lines.push({ target, to, says, isChosen: chosen.has(target) });
     groups.set(key, group);
   }
   return [...groups.values()].sort((a, b) => a.round - b.round || a.phase - b.phase);

@@ -1,6 +1,7 @@
 // The state of the open lesson, and what it does not allow.
 
 import { current } from './history.js';
+import { decodeValue } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
@@ -20,7 +21,7 @@ import { current } from './history.js';
 /**
  * @typedef {object} World
  * @property {string} label
- * @property {string} changes settings that replace those of the step's run, as in `bad=0&n=4`
+ * @property {string} changes settings that replace those of the step's run, as in `faulty=0&n=4`
  * @property {number} groupSize so many generals are drawn as one group
  * @property {number} line
  */
@@ -125,9 +126,9 @@ export const invitesActions = ({ lesson }) =>
 export function followedNode({ lesson, selection }, { trace: { header } }) {
   const named = lesson?.show.follow ?? null;
   if (named === null) return null;
-  const { n, commander, bad } = header;
+  const { n, commander, faulty } = header;
   const candidates = [selection?.kind === 'node' ? selection.id : n, named, ...Array(n).keys()];
-  const isLoyalLieutenant = (/** @type {number} */ id) => id !== commander && !bad.includes(id);
+  const isLoyalLieutenant = (/** @type {number} */ id) => id !== commander && !faulty.includes(id);
   return candidates.find((id) => id < n && (commander === null || isLoyalLieutenant(id))) ?? null;
 }
 
@@ -142,7 +143,9 @@ export function remarksOn({ lesson, t, history }, { trace: { header } }) {
     ({ from, until, settings }) =>
       t < (until ?? Infinity) &&
       t >= Math.min(from ?? Infinity, header.ticks) &&
-      Object.entries(settings).every(([key, value]) => (header.settings[key] ?? '') === value),
+      Object.entries(settings).every(
+        ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
+      ),
   );
 }
 

@@ -1,4 +1,4 @@
-// Reads what an address names, and writes it: a scenario (`#v=1&alg=om`), a step of a lesson
+// Reads what an address names, and writes it: a scenario (`#v=2&alg=om`), a step of a lesson
 // (`#lesson=three-generals.2`), or the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
 
 import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
@@ -8,7 +8,7 @@ import { INITIAL_STATE } from './state.js';
 /** @import { LessonState } from './lesson-state.js' */
 
 /** The longest fragment of a link. It is the longest text that the core reads. */
-export const LINK_MAX = 256 * 1024;
+export const LINK_MAX = 1024 * 1024;
 
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
 
@@ -50,7 +50,7 @@ export function linkText(state) {
   const { phase, scenario, preview, lesson } = state;
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
-  const t = phase === 'ready' ? state.t : Number(preview?.valid?.at ?? 0);
+  const t = phase === 'ready' ? state.t : (preview?.valid?.at ?? 0);
   return atTick(scenario, t);
 }
 

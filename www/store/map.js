@@ -1,8 +1,15 @@
 // The map as data. Its plan has the two settings that vary and the scenario of each cell. The state
 // of a cell says in how many runs a property held there, and which run shows it.
 
-import { forManyRuns, SCRIPTED, withParams } from '../trace/scenario.js';
+import {
+  amountOf,
+  forManyRuns,
+  withoutParams,
+  withoutSize,
+  withParams,
+} from '../trace/scenario.js';
 import { wilsonInterval } from './wilson-interval.js';
+import { MS } from '../trace/time.js';
 
 /** @import { Algorithm, Description, Distribution, InputError, Outcome, Param, Valid } from '../pkg/types.js' */
 
@@ -26,23 +33,6 @@ import { wilsonInterval } from './wilson-interval.js';
 /** The most values of an axis, and the most runs of a cell. */
 const VALUES_MAX = 40;
 export const SEEDS_MAX = 10_000;
-
-/** Parameters that belong to one run or to one reader. */
-const LABELS = ['names', 'title', 'at', 'd', 'c'];
-/** Parameters that only fit a certain number of nodes or of traitors. */
-const OF_SIZE = [
-  'bad',
-  't',
-  't_pm',
-  'm',
-  'f',
-  'inputs',
-  'edges',
-  'then_m',
-  'then_f',
-  'places',
-  'power',
-];
 
 /** The values of t and n, and the runs of a cell, in the first map of an algorithm: by how long a
  * run takes. The messages of OM(m) grow exponentially with t. */
@@ -76,7 +66,7 @@ export function requestFor(request, algorithm, valid) {
 }
 
 /**
- * @param {string} text a range, 4..16, or values split by anything but letters, digits and dashes
+ * @param {string} text a range, 4..16, or values with commas or spaces between them
  * @returns {string[] | null} null where it is neither, or too many
  */
 export function readValues(text) {
@@ -86,8 +76,8 @@ export function readValues(text) {
     if (high < low || high - low >= VALUES_MAX) return null;
     return Array.from({ length: high - low + 1 }, (_, i) => String(low + i));
   }
-  const values = text.split(/[\s,;.]+/).filter(Boolean);
-  const isValid = values.every((value) => /^[\w-]{1,24}$/.test(value));
+  const values = text.split(/[\s,;]+/).filter(Boolean);
+  const isValid = values.every((value) => /^\w[\w.%-]{0,23}$/.test(value) && !value.includes('..'));
   const fits = values.length > 0 && values.length <= VALUES_MAX;
   return isValid && fits && new Set(values).size === values.length ? values : null;
 }
@@ -95,12 +85,13 @@ export function readValues(text) {
 /** The settings that a map can vary: numbers and choices. @param {Description} description
  * @param {string} algorithm @returns {Param[]} */
 export function variable({ params }, algorithm) {
-  const kinds = ['int', 'int_or', 'choice'];
-  const hidden = ['v', 'alg', 'seed', 'at', 'topo_seed', 'order_seed'];
+  const kinds = ['int', 'count', 'time', 'share', 'choice', 'count_or_literals'];
   return params.filter(
-    ({ key, kind, algorithms }) =>
+    ({ key, role, kind, algorithms }) =>
       kinds.includes(kind.type) &&
-      !hidden.includes(key) &&
+      !['text', 'seed', 'label'].includes(role) &&
+      key !== 'alg' &&
+      !key.endsWith('_seed') &&
       (algorithms.length === 0 || algorithms.includes(algorithm)) &&
       (kind.type !== 'choice' || kind.values.length > 1),
   );
@@ -109,32 +100,39 @@ export function variable({ params }, algorithm) {
 /** The first values for a newly chosen setting. @param {Param} param @param {string} now
  * @returns {string} */
 export function valuesFor({ kind }, now) {
-  if (kind.type === 'choice') return kind.values.filter((value) => value !== SCRIPTED).join(', ');
-  if (kind.type !== 'int' && kind.type !== 'int_or') return now;
-  const [min, max] = [Number(kind.min), Number(kind.max)];
-  const middle = Number(now) || min;
+  if (kind.type === 'choice') return kind.values.join(', ');
+  if (kind.type === 'share') return '0, 0.1, 0.2, 0.3, 0.4, 0.5';
+  if (kind.type === 'count_or_literals') return '2, 3, 4';
+  if (kind.type !== 'int' && kind.type !== 'count' && kind.type !== 'time') return now;
+  const [scale, unit] = kind.type === 'time' ? [MS, 'ms'] : [1, ''];
+  const [least, max, given] = ['min' in kind ? kind.min : 0, kind.max, now].map(
+    (value) => amountOf(String(value)) / scale,
+  );
+  const min = Math.ceil(least);
+  const middle = given || min;
   const step = Math.max(1, 10 ** (String(Math.round(middle)).length - 1) / (middle > 20 ? 2 : 1));
   const from = Math.max(min, middle - 2 * step);
   const values = Array.from({ length: 6 }, (_, i) => Math.round(from + i * step));
-  return values.filter((value) => value <= max).join(', ');
+  return values
+    .filter((value) => value <= max)
+    .map((value) => `${value}${unit}`)
+    .join(', ');
 }
 
 /**
  * What all cells share of a scenario.
- * @param {string} scenario @param {MapRequest} request @param {Pick<Valid, 'bad' | 'n'>} valid
+ * @param {string} scenario @param {MapRequest} request @param {Pick<Valid, 'faulty' | 'n'>} valid
  */
-export function baseOf(scenario, { across, down }, { bad }) {
+export function baseOf(scenario, { across, down }, { faulty }) {
   const keys = [across.key, down.key];
   const sized = keys.includes('n') || keys.includes('t');
-  const removed = [...LABELS, ...keys, ...(sized ? OF_SIZE : [])];
-  /** @type {Record<string, string | null>} */
-  const changes = Object.fromEntries(removed.map((key) => [key, null]));
-  if (sized && !keys.includes('t') && bad.length > 0) changes.t = String(bad.length);
-  return withParams(forManyRuns(scenario), changes);
+  const base = withoutParams(forManyRuns(scenario), keys);
+  if (!sized) return base;
+  return withParams(withoutSize(base), { t: keys.includes('t') ? null : faulty.length || null });
 }
 
 /**
- * @param {MapRequest} request @param {string} scenario @param {Pick<Valid, 'bad' | 'n'>} valid
+ * @param {MapRequest} request @param {string} scenario @param {Pick<Valid, 'faulty' | 'n'>} valid
  * @returns {Plan | null} null if the request is not valid
  */
 export function planOf(request, scenario, valid) {

@@ -22,7 +22,7 @@ function historyWith({ history, opened }, text) {
     text,
     edit,
     whileMoving: from === 'settings' && !play,
-    madeHere: from === 'settings' || from === 'faults',
+    madeHere: ['settings', 'faults', 'payment'].includes(from),
   });
 }
 
@@ -73,7 +73,7 @@ const CHANGES = {
     selection: selectionAfterEdit(state),
     history: historyWith(state, scenario),
     table: { ...DEFAULT_TABLE, show: state.table.show },
-    sweep: { ...state.sweep, adv: null },
+    sweep: { ...state.sweep, strategy: null },
     names: (preview.valid?.names ?? []).map(isolateName),
     // A newer draft stays.
     ...(state.draft === state.opened?.text ? { draft: null, draftPreview: null } : {}),
@@ -83,13 +83,13 @@ const CHANGES = {
   refused: () => ({ phase: 'refused', settingsOpen: true }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
-  ready: (state, { ticks, n, bad, at, messages = 0 }) => {
+  ready: (state, { ticks, n, faulty, at, messages = 0 }) => {
     const play = state.opened?.play === true;
     return {
       phase: 'ready',
       ticks,
       n,
-      bad,
+      faulty,
       progress: null,
       selection: ifInRun(state.selection, n, messages),
       t: Math.min(at, ticks),

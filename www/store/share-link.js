@@ -2,7 +2,7 @@
 // it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
-import { checkedPart, scenarioWith } from '../trace/scenario.js';
+import { atTick, decodeValue, keysOf, scenarioWith, withoutParams } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
@@ -19,14 +19,14 @@ export function fnv1a(text) {
 }
 
 /** The same checksum as in the core. @param {string} text */
-export const checksum = (text) => (fnv1a(text) & 0xffff).toString(16).padStart(4, '0');
+export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(16).padStart(4, '0');
 
 /**
  * The run and its moment, as the fragment of a link that leaves the page.
- * @param {Pick<State, 'scenario' | 'preview' | 't'>} state
+ * @param {Pick<State, 'scenario' | 't'>} state
  */
-export function shareText({ scenario, preview, t }) {
-  const rest = checkedPart(scenario, t, Object.keys(preview?.valid?.values ?? {}));
+export function shareText({ scenario, t }) {
+  const rest = withoutParams(atTick(scenario, t), keysOf('text'));
   const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
   if (plain.length <= PACK_FROM) return plain;
   // The checksum comes last here: base64url may end with punctuation, which chat tools leave out.

@@ -30,7 +30,7 @@ import { decodeValue } from '../trace/scenario.js';
  * The scenario that was opened last.
  * @typedef {object} Opened
  * @property {string} text as it was written
- * @property {'link' | 'gallery' | 'settings' | 'faults' | 'history' | 'file'
+ * @property {'link' | 'gallery' | 'settings' | 'faults' | 'payment' | 'history' | 'file'
  *   | 'lesson'} from
  * @property {boolean} play start playing as soon as the run is ready
  * @property {FaultEdit | null} edit of the faults that made it
@@ -104,7 +104,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} Sweep
  * @property {string | null} cases as the reader wrote them; null: the page chooses some
  * @property {string} runs how many of each case, as the reader wrote it
- * @property {string | null} adv what the faulty do; null: what they do in the scenario
+ * @property {string | null} strategy what the faulty do; null: what they do in the scenario
  * @property {'idle' | 'running'} phase
  * @property {string} text the part of the scenario that all cases share
  * @property {SweepRow[]} rows @property {string} message
@@ -112,9 +112,8 @@ import { decodeValue } from '../trace/scenario.js';
 /**
  * A case and its result.
  * @typedef {object} SweepRow
- * @property {Record<string, string>} cell the settings that vary: `n` and `t`, or `then`
+ * @property {Record<string, string>} cell the settings that vary: `n` and `t`
  * @property {string} scenario
- * @property {Preview | null} preview has the conditions of the algorithm, where `then` varies
  * @property {Outcome | null} outcome
  * @property {InputError | null} [fault] the error with which a reader's program ended
  */
@@ -140,7 +139,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {Preview | null} preview the result of parsing it
  * @property {string[]} names given names of the nodes, may be shorter than n
- * @property {number} n @property {number[]} bad ids of the traitors
+ * @property {number} n @property {number[]} faulty ids of the traitors
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
  * @property {boolean} notStarted nothing was played yet: the big Play button is shown
@@ -186,7 +185,7 @@ import { decodeValue } from '../trace/scenario.js';
  *       matchesLink: boolean }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
- *   | { type: 'ready', ticks: number, n: number, bad: number[], at: number, messages?: number }
+ *   | { type: 'ready', ticks: number, n: number, faulty: number[], at: number, messages?: number }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
@@ -285,7 +284,7 @@ const NO_MAP = Object.freeze({
 export const NO_SWEEP = Object.freeze({
   cases: null,
   runs: '10',
-  adv: null,
+  strategy: null,
   phase: 'idle',
   text: '',
   rows: [],
@@ -300,7 +299,7 @@ export const NO_RUN = Object.freeze({
   t: 0,
   ticks: 0,
   n: 0,
-  bad: [],
+  faulty: [],
   playing: false,
   notStarted: true,
   selection: null,
@@ -318,7 +317,7 @@ export const NO_RUN = Object.freeze({
 /** @type {State} */
 export const INITIAL_STATE = Object.freeze({
   ...NO_RUN,
-  bad: [],
+  faulty: [],
   phase: 'starting',
   opened: null,
   scenario: '',

@@ -34,10 +34,6 @@ export const GENESIS_ID = 2 ** 32 - 2;
  *   of its chain a node replaced
  */
 /**
- * @typedef {{block: number, item: number, value: number, earlier: number}} Clash  a block that
- *   contains one version of a payment although an earlier block of its chain contains another
- */
-/**
  * @typedef {Object} Chain
  * @property {Block[]} blocks     in the order of mining
  * @property {(t: number) => number} minedBy  the number of blocks mined up to t
@@ -53,7 +49,6 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {(item: number, head: number) => Depth | null} depthIn  how deep the first payment of
  *   an item is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
- * @property {Clash[]} clashes  by the position of the block
  */
 
 /**
@@ -104,7 +99,6 @@ export function chainOf(trace, kinds) {
       left: rows.round[row],
       row,
     })),
-    clashes: clashesOf(placements, blocks, within),
   };
 }
 
@@ -191,27 +185,4 @@ function placementsOf(blocks) {
     }
   }
   return found;
-}
-
-/**
- * @param {Map<number, Placement[]>} placements @param {Block[]} blocks
- * @param {Chain['within']} within
- * @returns {Clash[]}
- */
-function clashesOf(placements, blocks, within) {
-  /** @type {Clash[]} */
-  const found = [];
-  for (const [item, list] of placements) {
-    for (const { block, value } of list) {
-      const earlier = list.find(
-        (one) => one.value !== value && one.block < block && within(one.block, block),
-      );
-      if (earlier) found.push({ block, item, value, earlier: earlier.block });
-      const twin = blocks[block].payments.filter((one) => one.item === item);
-      if (!earlier && twin.length > 1 && twin[0].value !== value) {
-        found.push({ block, item, value, earlier: block });
-      }
-    }
-  }
-  return found.sort((one, other) => one.block - other.block || one.item - other.item);
 }

@@ -49,8 +49,7 @@
  */
 /**
  * The changes of the states and timers of nodes, in the order of the run.
- * @typedef {{length: number, time: Column, node: Column, instance: Column, about: Column,
- *   kind: Column}} Changes
+ * @typedef {{length: number, time: Column, node: Column, kind: Column}} Changes
  */
 /**
  * Where texts start and end in a table of UTF-8 bytes.
@@ -100,7 +99,7 @@ const OPTIONAL = {
   hops: [],
   fields: ['start', 'end'],
   fields_utf8: ['byte'],
-  changes: ['time', 'node', 'instance', 'about', 'kind'],
+  changes: ['time', 'node', 'kind'],
   change_names: ['start', 'end'],
   change_names_utf8: ['byte'],
   change_values: ['start', 'end'],

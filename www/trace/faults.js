@@ -61,7 +61,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
     peer: present(rows.peer, row),
     message: present(rows.message, row),
   }));
-  const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
+  const details = new Map(header.schedule.map(({ row, ...detail }) => [row, detail]));
   const crashes = groupBy(
     all.filter(({ kind }) => kind === 'crash' || kind === 'restart'),
     ({ node }) => node,
@@ -71,7 +71,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
     all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore'),
     ({ node }) => node,
   );
-  const traitors = new Set(header.traitors);
+  const traitors = new Set(header.byzantine);
   /** @type {Faults['traitor']} */
   const traitor = (t, node) => {
     const last = sides.get(node)?.findLast((fault) => fault.t <= t);
@@ -79,10 +79,10 @@ export function faultsOf({ header, rows, messages }, kinds) {
   };
   // A node that is set to crash is Byzantine only if its messages are altered as well.
   const liars =
-    header.settings.adv === 'crash'
+    header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
       : null;
-  const ever = new Set([...header.traitors, ...sides.keys()]);
+  const ever = new Set([...header.byzantine, ...sides.keys()]);
   return {
     all,
     detail: (row) => details.get(row),

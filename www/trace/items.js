@@ -85,7 +85,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  */
 export function itemsOf(trace, kinds) {
   const { header, rows, items } = trace;
-  if (items.length === 0 && !header.network) return null;
+  if (items.length === 0 && !header.payments) return null;
   const peers = header.n - header.clients;
   const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));
@@ -98,7 +98,7 @@ export function itemsOf(trace, kinds) {
     });
   const stores = known(kinds.rows('store'));
   const byNode = groupItems(stores, rows.node, header.n);
-  const settling = known(kinds.rows('hold', 'decide', 'confirm', 'reverse'));
+  const settling = known(kinds.rows('confirm', 'reverse'));
   const byItem = groupItems(stores, about, list.length);
   const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
   const wave = memoizeWeak((/** @type {Item} */ item) =>

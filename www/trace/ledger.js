@@ -21,7 +21,7 @@ import { groupBy } from './binary-search.js';
  *   shipped, left the chain. The core reports this for final payments; for the others it follows
  *   from the merchant's chain.
  * @property {boolean} unpaid goods were shipped, and their payment is not in the chain now
- * @property {number} lost the value of these goods; a plain client's payments have none
+ * @property {number} lost the value of these goods; an honest client's payments have none
  */
 /**
  * @typedef {Object} Ledger
@@ -39,9 +39,9 @@ import { groupBy } from './binary-search.js';
  * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
  */
 export function ledgerOf({ header, rows }, kinds, items, chain) {
-  const { network } = header;
-  if (network?.shop == null || !chain || !items?.list.length) return null;
-  const { shop, ship } = network;
+  const { payments } = header;
+  if (payments?.merchant == null || !chain || !items?.list.length) return null;
+  const { merchant: shop, confirmations: ship } = payments;
   const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
     momentsByItem(rows, kinds.rows(kind), shop),
   );

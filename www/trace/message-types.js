@@ -1,4 +1,4 @@
-// The types of messages in a network, and their contents. Some carry items, blocks or votes. The
+// The types of messages in a network, and their contents. Some carry items or blocks. The
 // others are control messages: they ask for items, announce them, or keep connections alive.
 
 import { present } from './decode.js';
@@ -9,7 +9,7 @@ import { memoizeWeak } from './memoize.js';
 
 /** @typedef {{item: number, value: number}} Version */
 
-/** In a network, all kinds without a class count as one type: they belong to a vote after gossip.
+/** All kinds without a class count as one type.
  * @param {MessageKind | undefined} kind @returns {string} */
 const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
 

@@ -33,7 +33,7 @@ export function indexMessages(trace, kinds) {
   const sent = kinds.messages('send');
   // In a network of peers a message departs at the moment when it is sent, so there is no second
   // row.
-  const departures = header.network ? sent : kinds.messages('depart');
+  const departures = header.payments ? sent : kinds.messages('depart');
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
   const inFlightDuring = intervals(departures, departed, arrived);
   return {

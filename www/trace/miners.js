@@ -18,16 +18,25 @@ import { listOf } from './scenario.js';
  * @property {(t: number, node: number) => number} tip the block that it extends
  */
 
+/** A private chain is given up when it is this many blocks behind, as in the core. */
+const GIVE_UP = 60;
 const SECRETIVE = ['private', 'selfish', 'withhold', 'silent'];
 
 /** @type {(run: Run) => Miners} of a run with blocks */
 export const minersOf = memoizeWeak(({ trace, index }) => {
-  const { settings, n, clients, bad } = trace.header;
+  const { settings, n, clients, faulty } = trace.header;
   const chain = /** @type {Chain} */ (index.chain);
-  const strategy = trace.header.network?.then ? settings.then_adv : settings.adv;
+  const { strategy } = settings;
   const given = listOf(settings.power).map(Number);
+  const count = trace.header.byzantine.length;
+  /** A single number is the share that the faulty nodes have together. @param {number} id */
+  function weightOf(id) {
+    if (given.length !== 1 || count === 0) return given.length > 1 ? given[id] : 1;
+    const isFaulty = trace.header.byzantine.includes(id);
+    return isFaulty ? given[0] / count : (1 - given[0]) / (n - clients - count);
+  }
   const power = Array.from({ length: n - clients }, (_, id) =>
-    settings.leader === 'honest' && bad.includes(id) ? 0 : (given[id] ?? 1),
+    settings.leader === 'honest' && faulty.includes(id) ? 0 : weightOf(id),
   );
   const total = power.reduce((sum, one) => sum + one, 0) || 1;
   const sent = firstSent(trace);
@@ -46,7 +55,7 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
     if (strategy !== 'private' || !hides(t, node)) return head;
     const last = own.get(node)?.findLast(({ tick }) => tick <= t);
     if (last ? !isSecret(t, last.position) : !hides(0, node)) return head;
-    const hasGivenUp = chain.heightOf(head) >= (last?.height ?? 0) + Number(settings.give_up);
+    const hasGivenUp = chain.heightOf(head) >= (last?.height ?? 0) + GIVE_UP;
     return hasGivenUp ? head : (last?.position ?? GENESIS);
   }
   return { shares: power.map((one) => one / total), hides, isSecret, tip };

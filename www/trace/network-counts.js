@@ -3,7 +3,7 @@
 
 /** @import { Network } from './network.js' */
 /** @import { Run } from './run.js' */
-/** @import { Item } from './items.js' */
+/** @import { Item, Items } from './items.js' */
 
 /** @param {Run} run @returns {Network} */
 const netOf = ({ index }) => /** @type {Network} */ (index.network);
@@ -14,11 +14,8 @@ export function madeBy({ index }, t) {
   return items ? items.list.slice(0, items.madeBy(t)) : [];
 }
 
-/** @param {Run} run @param {number} t @returns {boolean} whether the second phase has begun */
-export function settling({ trace }, t) {
-  const phase = trace.header.network?.phase ?? null;
-  return phase !== null && t >= phase;
-}
+/** @param {Run} run @returns {Items | null} the payments, if a chain confirms any of them */
+export const settlementOf = ({ index: { items } }) => (items?.settles ? items : null);
 
 /** How many items the honest peers hold together, and how many they could hold.
  * @param {Run} run @param {number} t */
@@ -28,16 +25,10 @@ export function heldAt(run, t) {
   return { cells, all: madeBy(run, t).length * loyal.length };
 }
 
-/** For how many items all these properties hold.
- * @param {Run} run @param {number} t @param {string[]} properties */
-export const countItems = (run, t, ...properties) =>
-  madeBy(run, t).filter(({ id }) =>
-    properties.every((name) => run.index.verdict(t, name, id).verdict === 'held'),
-  ).length;
-
-/** @param {Run} run @returns {string[]} the properties that hold for an item once it is settled */
-export const settledBy = ({ index }) =>
-  index.chain ? ['confirmation'] : ['agreement', 'termination'];
+/** For how many items a property holds.
+ * @param {Run} run @param {number} t @param {string} property */
+export const countItems = (run, t, property) =>
+  madeBy(run, t).filter(({ id }) => run.index.verdict(t, property, id).verdict === 'held').length;
 
 /**
  * The state of the honest peers' chains.

@@ -4,12 +4,8 @@
 import { intervals, upperBoundBy, groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Network as NetworkHeader } from '../pkg/types.js' */
 /** @import { Items } from './items.js' */
 /** @import { RowsByKind } from './rows-by-kind.js' */
-
-/** One tick is a microsecond of simulated time. */
-export const MS = 1000;
 
 /** @typedef {{from: number, to: number}} OfflinePeriod */
 /**
@@ -22,8 +18,6 @@ export const MS = 1000;
  */
 /**
  * @typedef {Object} Peers
- * @property {NetworkHeader} info
- * @property {boolean} blocksOnly  whether only blocks settle payments, from the start on
  * @property {number} peers     ids from here on are clients
  * @property {number[]} loyal   the honest peers
  * @property {(t: number, node: number) => boolean} offline
@@ -33,11 +27,8 @@ export const MS = 1000;
  * @property {(t: number) => Map<number, number[]>} inboxes  the messages that wait at a node
  * @property {(t: number, span: number) => number[]} undelivered  the rows of messages that failed
  *   to arrive in (t - span, t]
- * @property {(t: number) => boolean} parted  whether the network is partitioned
  * @property {(t: number, node: number, item: number) => number | null} decided  the version that a
- *   node has decided on or treats as final
- * @property {(t: number, item: number) => boolean} unanimous  whether the observer saw that all
- *   agree
+ *   node treats as final
  */
 /** @typedef {Peers & Pick<Items, 'list' | 'wave' | 'holds'>} Network */
 
@@ -50,25 +41,20 @@ const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 /**
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @param {NetworkHeader} info
  * @param {Items} items
  * @returns {Network}
  */
-export function network(trace, kinds, info, items) {
+export function network(trace, kinds, items) {
   const { header } = trace;
   const peers = header.n - header.clients;
-  const bad = new Set(header.bad);
-  const { partFrom, partTo, part } = info;
+  const faulty = new Set(header.faulty);
   return {
-    info,
     peers,
-    blocksOnly: header.capabilities.blocks && info.then === null,
-    loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id)),
+    loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id)),
     ...downtime(trace, kinds),
     links: linksOf(trace, kinds),
     inboxes: inboxesOf(trace),
     undelivered: undeliveredOf(trace, kinds),
-    parted: (t) => part.length > 0 && (partFrom ?? 0) <= t && t < (partTo ?? Infinity),
     ...decisionsOf(trace, kinds),
     list: items.list,
     wave: items.wave,
@@ -85,17 +71,15 @@ function downtime({ header, rows }, kinds) {
   /** @type {OfflinePeriod[][]} */
   const all = Array.from({ length: header.n }, () => []);
   const crashed = new Set();
-  for (const row of kinds.rows('offline', 'online', 'crash', 'restart', 'phase')) {
+  for (const row of kinds.rows('offline', 'online', 'crash', 'restart')) {
     const [kind, t] = [header.kinds[rows.kind[row]], rows.time[row]];
     if (kind === 'crash') crashed.add(rows.node[row]);
     if (kind === 'restart') crashed.delete(rows.node[row]);
-    // When the second phase begins, all nodes that have not crashed are online again.
-    for (const node of kind === 'phase' ? all.keys() : [rows.node[row]]) {
-      const offline = kind === 'offline' || crashed.has(node);
-      const last = all[node].at(-1);
-      if (offline && last?.to !== Infinity) all[node].push({ from: t, to: Infinity });
-      if (!offline && last?.to === Infinity) last.to = t;
-    }
+    const periods = all[rows.node[row]];
+    const offline = kind === 'offline' || crashed.has(rows.node[row]);
+    const last = periods.at(-1);
+    if (offline && last?.to !== Infinity) periods.push({ from: t, to: Infinity });
+    if (!offline && last?.to === Infinity) last.to = t;
   }
   return {
     offlinePeriods: (node) => all[node],
@@ -155,18 +139,17 @@ function undeliveredOf({ rows }, kinds) {
 }
 
 /**
- * The version that each node settled on, and the items on which the observer saw that all agree.
+ * The version that each node treats as final.
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @returns {Pick<Peers, 'decided' | 'unanimous'>}
+ * @returns {Pick<Peers, 'decided'>}
  */
 function decisionsOf({ rows, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
   const decisions = groupBy(
-    kinds.rows('decide', 'confirm', 'reverse'),
+    kinds.rows('confirm', 'reverse'),
     (row) => `${rows.about[row]} ${rows.node[row]}`,
   );
-  const unanimous = groupBy(kinds.rows('unanimous'), (row) => rows.about[row]);
   return {
     decided: (t, node, item) => {
       const found = decisions.get(`${item} ${node}`)?.findLast((row) => rows.time[row] <= t);
@@ -176,6 +159,5 @@ function decisionsOf({ rows, header }, kinds) {
         ? null
         : rows.value[found];
     },
-    unanimous: (t, item) => upperBoundBy(unanimous.get(item) ?? [], rows.time, t) > 0,
   };
 }

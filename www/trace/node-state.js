@@ -1,7 +1,7 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
 import { groupBy, groupItems, upperBoundBy } from './binary-search.js';
-import { absent, textAt } from './decode.js';
+import { textAt } from './decode.js';
 import { dataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
 
@@ -10,7 +10,6 @@ import { memoizeWeak } from './memoize.js';
 
 /**
  * @typedef {object} NodeState
- * @property {number | null} about the subject of its instance
  * @property {Map<string, Data>} fields
  * @property {{name: string, since: number, due: number}[]} timers those that are set, the next one
  *   first
@@ -23,7 +22,7 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
     names: all.map((at) => textAt(trace.change_names, trace.change_names_utf8, at)),
     values: all.map((at) => textAt(trace.change_values, trace.change_values_utf8, at)),
     /** The last answer for each node: most frames ask for the same.
-     * @type {Map<number, {end: number, states: NodeState[]}>} */
+     * @type {Map<number, {end: number, state: NodeState}>} */
     last: new Map(),
   };
 });
@@ -38,23 +37,27 @@ export const hasStates = (trace, t) =>
 
 /**
  * @param {Trace} trace @param {number} t @param {number} node
- * @returns {NodeState[]} one for each instance in which the node has acted
+ * @returns {NodeState | null} null until the node has acted
  */
-export function statesAt(trace, t, node) {
-  if (!hasStates(trace, t)) return [];
-  const [{ start, items, last }, { time, instance }] = [indexOf(trace), trace.changes];
-  const end = upperBoundBy(items, time, until(trace, t), start[node], start[node + 1]);
+export function stateAt(trace, t, node) {
+  if (!hasStates(trace, t)) return null;
+  const { start, items, last } = indexOf(trace);
+  const end = upperBoundBy(
+    items,
+    trace.changes.time,
+    until(trace, t),
+    start[node],
+    start[node + 1],
+  );
+  if (end === start[node]) return null;
   const known = last.get(node);
-  if (known?.end === end) return known.states;
-  /** @type {Record<number, number[]>} */
-  const byInstance = {};
-  for (const at of items.subarray(start[node], end)) (byInstance[instance[at]] ??= []).push(at);
-  const states = Object.values(byInstance).map((changes) => stateAfter(trace, changes));
-  last.set(node, { end, states });
-  return states;
+  if (known?.end === end) return known.state;
+  const state = stateAfter(trace, items.subarray(start[node], end));
+  last.set(node, { end, state });
+  return state;
 }
 
-/** @param {Trace} trace @param {number[]} past changes of one node in one instance
+/** @param {Trace} trace @param {Iterable<number>} past changes of one node
  * @returns {NodeState} */
 function stateAfter(trace, past) {
   const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
@@ -75,9 +78,7 @@ function stateAfter(trace, past) {
       timers.set(name, set);
     } else timers.get(name)?.shift();
   }
-  const about = changes.about[past[0]];
   return {
-    about: about === absent(changes.about) ? null : about,
     fields: new Map(
       [...fields].filter(([, json]) => json).map(([name, json]) => [name, JSON.parse(json)]),
     ),
@@ -129,7 +130,7 @@ export const hasLogs = (/** @type {Trace} */ trace) => fieldHistory(trace).has('
  * @param {Trace} trace @param {number} t @param {number} node
  * @returns {{ entries: string[], committed: number }} */
 export function logOf(trace, t, node) {
-  const fields = statesAt(trace, t, node)[0]?.fields;
+  const fields = stateAt(trace, t, node)?.fields;
   const entries = itemsOf(fields?.get('log') ?? []);
   return { entries: entries.map(dataText), committed: Number(fields?.get('committed')) || 0 };
 }

@@ -1,10 +1,11 @@
 // How fast a run plays at speed 1x. One message is slow enough to follow, and a whole run is short
-// enough for a lesson. The time before the first item and the time after gossip have speeds of
-// their own, so that the reader neither waits long nor misses them.
+// enough for a lesson. The time before the first item has a speed of its own, so that the reader
+// does not wait long.
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
 import { fieldHistory, hasStates } from './node-state.js';
+import { parseTime } from './time.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Run } from './run.js' */
@@ -20,8 +21,6 @@ const TRANSIT_MS = 1200;
 const LONG_TRANSIT_MS = 3600;
 const LEAST_MS = 6000;
 const WHOLE_MS = 90000;
-/** The length of each part if a run has two. */
-const PART_MS = 50000;
 /** The length of the time before the first item, when peers only connect. */
 const PRELUDE_MS = 4000;
 const SAMPLE = 2000;
@@ -52,33 +51,31 @@ function transitTicks({ messages }, from) {
  * @param {Trace} trace
  * @param {number} from
  * @param {number} to
- * @param {number} most ms
  * @returns {PlaybackSection}
  */
-function section(trace, from, to, most) {
+function section(trace, from, to) {
   const [transit, span] = [transitTicks(trace, from), Math.max(1, to - from)];
-  const usual = Math.max(transit / TRANSIT_MS, span / most);
+  const usual = Math.max(transit / TRANSIT_MS, span / WHOLE_MS);
   return { from, to, pace: Math.min(usual, Math.max(span / LEAST_MS, transit / LONG_TRANSIT_MS)) };
 }
 
+/** The ticks that a message usually needs. */
+const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { regions, settings } = trace.header;
+  return (regions.length === 0 && parseTime(settings.delay)) || transitTicks(trace, 0);
+});
+
 /** The sections of a run, from 0 to the end. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { ticks, network } = trace.header;
+  const { ticks, payments } = trace.header;
   // Timers may go on for any time, and a fault may change that time. The speed must not change.
-  if (trace.header.capabilities.timers && !network) {
-    return [{ from: 0, to: ticks, pace: Number(trace.header.settings.delay) / TRANSIT_MS }];
+  if (trace.header.capabilities.timers && !payments) {
+    return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];
   }
-  const second = network?.phase ?? null;
-  const first = trace.items.length > 0 ? trace.items.tick[0] : 0;
-  const main = second === null || second >= ticks ? ticks : second;
-  const most = main < ticks ? PART_MS : WHOLE_MS;
-  const rest = [
-    section(trace, first < main ? first : 0, main, most),
-    ...(main < ticks ? [section(trace, main, ticks, PART_MS)] : []),
-  ];
-  const [{ from, pace }] = rest;
+  const main = section(trace, startOf(trace), ticks);
+  const { from, pace } = main;
   const prelude = from > 0 ? [{ from: 0, to: from, pace: Math.max(pace, from / PRELUDE_MS) }] : [];
-  return [...prelude, ...rest];
+  return [...prelude, main];
 });
 
 /** @param {Trace} trace @returns {number} the tick at which something happens first: in a network,
@@ -107,7 +104,7 @@ const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { t
 
 /** @param {Pick<Run, 'trace' | 'index'>} run @param {number} t */
 function isRoutine(run, t) {
-  const [ticks, delay] = [changeTicks(run), Number(run.trace.header.settings.delay)];
+  const [ticks, delay] = [changeTicks(run), delayOf(run.trace)];
   const next = ticks[upperBound(ticks, t - ROUTINE.after * delay)] ?? Infinity;
   return hasStates(run.trace, t) && next > t + ROUTINE.before * delay;
 }
@@ -119,8 +116,8 @@ function isRoutine(run, t) {
  */
 export function playedFor(run, t, real) {
   const { trace, index } = run;
-  const { capabilities, network, ticks } = trace.header;
-  if (!capabilities.timers || network) return t + real * playbackSpeedAt(trace, t);
+  const { capabilities, payments, ticks } = trace.header;
+  if (!capabilities.timers || payments) return t + real * playbackSpeedAt(trace, t);
   const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
   const usual = t + ms * playbackSpeedAt(trace, t);
   const now = Math.floor(t);

@@ -5,7 +5,7 @@
 /** @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence'
  *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'offline'
  *   | 'online' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise'
- *   | 'confirm' | 'reverse' | 'ship' | 'phase' | 'partition_start' | 'partition_end' | 'corrupt' | 'restore'
+ *   | 'confirm' | 'reverse' | 'ship' | 'corrupt' | 'restore'
  *   | 'cut_link' | 'crash' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
  *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**

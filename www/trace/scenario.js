@@ -1,16 +1,20 @@
 // The only module that knows the syntax of a scenario's text: `key=value` joined by `&`, with lists
-// joined by dots. It is for texts that the core has not read yet, and for changing them.
+// joined by commas. It is for texts that the core has not read yet, and for changing them.
 //
 // The core checks a text, fills in the defaults and prints the canonical text. So the settings of a
 // run come from its answers, `preview.valid` and `trace.header`, and never from here.
 
+import PARAMS from '../pkg/params.json' with { type: 'json' };
+import { parseTime, writeTime } from './time.js';
+
+/** @import { ParamRole } from '../pkg/types.js' */
+
 /** New values by key. Null, undefined and an empty list remove the key.
  * @typedef {Record<string, string | number | (string | number)[] | null | undefined>} Changes */
 
-/** Keys that do not change a run: version, checksum, playhead, digest and labels. */
-const COSMETIC = ['v', 'c', 'at', 'd', 'title', 'names'];
-/** Keys that come after the playhead in a canonical text, like all unknown keys. */
-const AFTER_PLAYHEAD = ['title', 'names', 'd'];
+/** @param {...ParamRole} roles @returns {string[]} the keys that have one of them */
+export const keysOf = (...roles) =>
+  PARAMS.filter(({ role }) => roles.some((one) => one === role)).map(({ key }) => key);
 
 /** @param {string} text */
 const pairsOf = (text) => text.split('&').filter(Boolean);
@@ -18,12 +22,13 @@ const pairsOf = (text) => text.split('&').filter(Boolean);
 /** @param {string} pair */
 const keyOf = (pair) => pair.split('=', 1)[0];
 
-/** @param {string} value @returns {string} escaped as the core does it */
-export const encodeValue = (value) =>
-  encodeURIComponent(value).replace(
-    /[!'()*]/g,
-    (mark) => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`,
-  );
+/** @param {string} value @param {string} [key] @returns {string} escaped as the core does it */
+export function encodeValue(value, key) {
+  const kept = key === 'schedule' ? /%(2C|27|28|29|3D)/g : /%2C/g;
+  return encodeURIComponent(value)
+    .replace(/[!'()*]/g, (mark) => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replace(kept, decodeURIComponent);
+}
 
 /** A value with wrong escapes stays as it is. The core reports the error. @param {string} value */
 export function decodeValue(value) {
@@ -41,8 +46,29 @@ export const paramsOf = (text) =>
     pairsOf(text).map((pair) => [keyOf(pair), decodeValue(pair.slice(keyOf(pair).length + 1))]),
   );
 
-/** @param {string} [value] of a list without free text, such as `bad` or `say` */
-export const listOf = (value = '') => value.split('.').filter(Boolean);
+/** Whether a text can be changed. The core must first unpack a packed text, and convert an old one.
+ * @param {string} text */
+export function isEditable(text) {
+  const { v, z } = paramsOf(text);
+  return v !== '1' && z === undefined;
+}
+
+/** Commas in parentheses and quotes belong to their item. @param {string} [value] of a list */
+export function listOf(value = '') {
+  const items = [''];
+  let depth = 0;
+  for (const [piece] of value.matchAll(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^,()'"]+|./gs)) {
+    depth += Number(piece === '(') - Number(piece === ')');
+    if (piece === ',' && depth === 0) items.push('');
+    else items[items.length - 1] += piece;
+  }
+  return items.map((item) => item.trim()).filter(Boolean);
+}
+
+/** @param {string} value a number, a percentage or a time
+ * @returns {number} a share for a percentage, and ticks for a time */
+export const amountOf = (value) =>
+  parseTime(value) ?? (value.endsWith('%') ? Number(`${value.slice(0, -1)}e-2`) : Number(value));
 
 /**
  * Changes a scenario. A key keeps its position, and a new key comes last.
@@ -54,7 +80,7 @@ export function withParams(text, changes) {
   function take(key) {
     const items = [pending.get(key) ?? []].flat();
     pending.delete(key);
-    return items.length === 0 ? [] : `${key}=${encodeValue(items.join('.'))}`;
+    return items.length === 0 ? [] : `${key}=${encodeValue(items.join(','), key)}`;
   }
   const pairs = pairsOf(text).flatMap((pair) =>
     Object.hasOwn(changes, keyOf(pair)) ? take(keyOf(pair)) : pair,
@@ -67,12 +93,12 @@ export const withoutParams = (text, keys) =>
   withParams(text, Object.fromEntries(keys.map((key) => [key, null])));
 
 /** @param {Changes} params @returns {string} a new scenario */
-export const scenarioWith = (params) => withParams('v=1', params);
+export const scenarioWith = (params) => withParams('v=2', params);
 
 /** @param {string} text @param {number} tick @returns {string} the scenario that opens there */
-export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? tick : null });
+export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTime(tick) : null });
 
-/** A link can name a moment, such as `at=first-lie`. The core knows only ticks.
+/** A link can name a moment, such as `at=first-lie`. The core knows only times.
  * @param {string} text
  * @returns {{ plain: string, moment: string | null }} the text for the core, and the name */
 export function withoutMoment(text) {
@@ -82,7 +108,10 @@ export function withoutMoment(text) {
 }
 
 /** @param {string} text @returns {string} what determines its run, whatever the order of keys */
-const runKey = (text) => pairsOf(withoutParams(text.trim(), COSMETIC)).sort().join('&');
+const runKey = (text) =>
+  pairsOf(withoutParams(text.trim(), keysOf('text', 'label')))
+    .sort()
+    .join('&');
 
 /** @param {string} one @param {string} other */
 export const sameRun = (one, other) => runKey(one) === runKey(other);
@@ -96,31 +125,71 @@ export function changedKeys(one, other) {
 }
 
 /** @param {string} text @returns {string} the text for people: without its code */
-export const shortened = (text) => text.replace(/(^|&)(py|properties|assignment)=[^&]+/g, '$1$2=…');
-
-/**
- * The part of a canonical text that a checksum covers: all but the version, with the playhead at
- * its canonical position.
- * @param {string} text @param {number} tick @param {string[]} knownKeys those of the algorithm
- */
-export function checkedPart(text, tick, knownKeys) {
-  const pairs = pairsOf(text).slice(1);
-  const index = pairs
-    .map(keyOf)
-    .findIndex((key) => AFTER_PLAYHEAD.includes(key) || !knownKeys.includes(key));
-  if (tick > 0) pairs.splice(index < 0 ? pairs.length : index, 0, `at=${tick}`);
-  return pairs.join('&');
+export function shortened(text) {
+  const short = (/** @type {string} */ pair) =>
+    keysOf('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
+  return text.split('&').map(short).join('&');
 }
 
-/** The strategy of faulty nodes that tell only the lies in `say`. */
-export const SCRIPTED = 'scripted';
+/** The types of the parameters that name nodes, count them, or have an item for each. */
+const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
-/** @param {string} text @returns {Changes} they remove the scripted lies, so that the faulty nodes
- * behave as usual again */
-export const withoutList = (text) => ({
-  say: null,
-  ...(paramsOf(text).adv === SCRIPTED ? { adv: null } : {}),
-});
+/** @param {string} text @returns {string} without what fits only one number of nodes or of faulty
+ * nodes */
+export function withoutSize(text) {
+  const given = paramsOf(text);
+  const unfit = PARAMS.filter(
+    ({ key, type, formula = '', overriddenBy }) =>
+      ABOUT_NODES.includes(type) ||
+      /\bt\b/.test(formula) ||
+      // Weights that stand in for inputs are those of values, and a single one is a share.
+      (type === 'weights' && !overriddenBy && given[key]?.includes(',')),
+  );
+  return withoutParams(
+    text,
+    unfit.map(({ key }) => key),
+  );
+}
 
-/** @param {string} text @returns {string} without the lies and faults that fit only one run */
-export const forManyRuns = (text) => withParams(text, { do: null, ...withoutList(text) });
+/** @param {string} key @returns {Changes} they remove what it overrides, and what overrides it */
+export const withoutRivals = (key) =>
+  Object.fromEntries(
+    PARAMS.flatMap(({ key: other, overriddenBy }) =>
+      overriddenBy === key
+        ? [[other, null]]
+        : other === key && overriddenBy
+          ? [[overriddenBy, null]]
+          : [],
+    ),
+  );
+
+/**
+ * A lie is an entry of the schedule that names a message by its round or its path, and changes its
+ * value or drops it.
+ * @param {string} entry
+ * @returns {{ from: number, target: string } | null} `target` names the message
+ */
+export function lieIn(entry) {
+  const found = /^(?:alter|drop)-((\d+)-to-\d+-(?:round|via)-[\w-]+?)(?:-says-\w+)?$/.exec(entry);
+  return found && { from: Number(found[2]), target: found[1] };
+}
+
+/** Without any lies, faulty nodes that told only those follow their usual strategy again.
+ * @param {string} text @param {number} [node] only its lies @returns {Changes} they remove lies */
+export function withoutLies(text, node) {
+  const { schedule, strategy } = paramsOf(text);
+  const all = listOf(schedule);
+  const rest = all.filter((entry) => {
+    const lie = lieIn(entry);
+    return !lie || (node !== undefined && lie.from !== node);
+  });
+  if (rest.length === all.length) return {};
+  return {
+    schedule: rest,
+    ...(strategy === 'honest' && !rest.some(lieIn) ? { strategy: null } : {}),
+  };
+}
+
+/** @param {string} text @returns {string} without its labels and its schedule, which fit one run */
+export const forManyRuns = (text) =>
+  withoutParams(withParams(text, withoutLies(text)), ['c', 'schedule', ...keysOf('label')]);

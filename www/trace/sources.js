@@ -35,11 +35,11 @@ export const hasSources = ({ trace: { header } }) => Number(header.settings.m) <
 /** If the commander lies, the general to compare with: a loyal one, at best with another order.
  * @param {Run} run @param {number} node @returns {number | null} */
 export function counterpartOf({ trace: { header, messages } }, node) {
-  if (!header.bad.includes(0) || header.settings.rule === 'flat') return null;
+  if (!header.faulty.includes(0) || header.settings.rule === 'flat') return null;
   const orderTo = (/** @type {number} */ to) =>
     messages.value[messages.to.findIndex((one, id) => one === to && messages.from[id] === 0)];
   const others = [...Array(header.n).keys()].filter(
-    (id) => id !== node && !header.bad.includes(id),
+    (id) => id !== node && !header.faulty.includes(id),
   );
   return others.find((id) => orderTo(id) !== orderTo(node)) ?? others[0] ?? null;
 }

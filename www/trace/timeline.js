@@ -1,9 +1,10 @@
-// The timeline of a run: its ticks, its rounds or phases, its milestones, and the verdicts that the
+// The timeline of a run: its ticks, its rounds, its milestones, and the verdicts that the
 // core gave on the way.
 
 import { upperBound, groupBy } from './binary-search.js';
 import { TAMPERED } from './votes.js';
 import { present } from './decode.js';
+import { tickOf } from './time.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { RowsByKind } from './rows-by-kind.js' */
@@ -13,7 +14,7 @@ import { present } from './decode.js';
  * @typedef {Object} Milestone
  * @property {'first-lie' | 'first-silence' | 'first-decision' | 'first-wrong-decision'
  *   | 'first-unanimous' | 'last-decision' | 'first-item' | 'first-tampered' | 'first-crash'
- *   | 'partition_start' | 'partition_end' | 'phase' | 'first-block' | 'first-reorganise' | 'first-confirm' | 'ship'
+ *   | 'partition' | 'heal' | 'first-block' | 'first-reorganise' | 'first-confirm' | 'ship'
  *   | 'first-reverse'} kind
  * @property {number} t
  * @property {number | null} node  the node that lied, sent nothing or decided; null for what
@@ -25,7 +26,7 @@ import { present } from './decode.js';
  * @typedef {Object} Timeline
  * @property {(t: number) => number | null} nextTick      the next tick with a row
  * @property {(t: number) => number | null} previousTick  the last tick before t with a row
- * @property {() => Band[]} roundBands  the rounds, if there are any; the phases of a network
+ * @property {() => Band[]} roundBands  the rounds, if there are any; a network has one band
  * @property {() => Milestone[]} milestones  by time
  * @property {(t: number, property: string, subject?: number | null) => Judged} verdict  the
  *   subject is the id of a payment; without one, the verdict is about the whole run
@@ -37,8 +38,8 @@ import { present } from './decode.js';
 const OPEN = { verdict: 'open' };
 
 /** A deadline may come after the last event. The playhead stops at that event.
- * @param {{ ticks: number }} header @param {{ t: number }} moment @param {number} t */
-export const hasCome = ({ ticks }, moment, t) => Math.min(moment.t, ticks) <= t;
+ * @param {{ ticks: number }} header @param {{ ms: number }} moment @param {number} t */
+export const hasCome = ({ ticks }, moment, t) => Math.min(tickOf(moment), ticks) <= t;
 
 /**
  * @param {Trace} trace
@@ -49,7 +50,7 @@ export const hasCome = ({ ticks }, moment, t) => Math.min(moment.t, ticks) <= t;
 export function timeline(trace, kinds, lies) {
   const { header, rows } = trace;
   const bands = bandsOf(header);
-  const milestones = (header.network ? paymentRows : decisionRows)(trace, kinds, lies)
+  const milestones = (header.payments ? paymentRows : decisionRows)(trace, kinds, lies)
     .flatMap(([kind, row]) => (row === undefined ? [] : milestoneAt(rows, kind, row)))
     .sort((a, b) => a.t - b.t);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
@@ -59,21 +60,16 @@ export function timeline(trace, kinds, lies) {
     roundBands: () => bands,
     milestones: () => milestones,
     verdict: (t, property, subject = null) =>
-      verdicts.get(`${property} ${subject}`)?.findLast((event) => hasCome(header, event, t)) ??
-      OPEN,
+      verdicts
+        .get(`${property} ${subject}`)
+        ?.findLast((event) => Math.min(event.t, header.ticks) <= t) ?? OPEN,
   };
 }
 
 /** @param {Trace['header']} header @returns {Band[]} */
-function bandsOf({ network, round_spans: rounds, ticks }) {
-  if (!network) return rounds.filter(({ earliest, to }) => earliest < to);
-  const starts = network.phase !== null && network.phase < ticks ? [0, network.phase] : [0];
-  return starts.map((from, i) => ({
-    round: i + 1,
-    from,
-    to: starts[i + 1] ?? ticks,
-    earliest: from,
-  }));
+function bandsOf({ payments, round_spans: rounds, ticks }) {
+  if (payments) return [{ round: 1, from: 0, to: ticks, earliest: 0 }];
+  return rounds.filter(({ earliest, to }) => earliest < to);
 }
 
 /** @param {Trace['rows']} rows @param {Milestone['kind']} kind @param {number} row */
@@ -88,13 +84,14 @@ const milestoneAt = (rows, kind, row) => ({
 /** @param {Trace} trace @param {RowsByKind} kinds @param {Uint32Array} lies
  * @returns {MilestoneRows} */
 function decisionRows({ header, rows }, kinds, lies) {
-  const ignored = new Set(header.commander === null ? header.bad : []);
+  const ignored = new Set(header.commander === null ? header.faulty : []);
   const decisions = kinds
     .rows('decide')
     .filter((row) => present(rows.value, row) !== null && !ignored.has(rows.node[row]));
   const violation = header.verdicts.find((event) => event.violation?.end === null)?.violation;
   const wrong = decisions.findLast(
-    (row) => rows.time[row] === violation?.t && violation.nodes.includes(rows.node[row]),
+    (row) =>
+      violation && rows.time[row] === tickOf(violation) && violation.nodes.includes(rows.node[row]),
   );
   return [
     ['first-lie', kinds.rows('depart')[kinds.messages('depart').indexOf(lies[0])]],
@@ -111,8 +108,8 @@ function paymentRows({ rows }, kinds) {
   return [
     ['first-item', kinds.rows('produce')[0]],
     ['first-crash', kinds.rows('offline')[0]],
-    ['partition_start', kinds.rows('partition_start')[0]],
-    ['partition_end', kinds.rows('partition_end')[0]],
+    ['partition', kinds.rows('partition')[0]],
+    ['heal', kinds.rows('heal')[0]],
     ['first-block', kinds.rows('mine')[0]],
     ['first-reorganise', kinds.rows('reorganise')[0]],
     ['first-confirm', kinds.rows('confirm')[0]],

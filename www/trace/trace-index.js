@@ -70,19 +70,19 @@ export async function indexInSlices(trace, pause) {
  * @returns {Generator<void, Index, void>}  yields between two steps
  */
 function* build(trace) {
-  const { commander, network: info } = trace.header;
+  const { commander, payments } = trace.header;
   const kinds = byKind(trace);
   yield;
   const messages = indexMessages(trace, kinds);
   yield;
-  const votes = commander === null && !info ? voteHistory(trace, kinds) : null;
+  const votes = commander === null && !payments ? voteHistory(trace, kinds) : null;
   yield;
   const nodes = knowledge(trace, kinds, votes);
   yield;
   const items = itemsOf(trace, kinds);
   yield;
   const chain = chainOf(trace, kinds);
-  const net = info && items ? network(trace, kinds, info, items) : null;
+  const net = payments && items ? network(trace, kinds, items) : null;
   yield;
   return {
     ...messages,

@@ -8,7 +8,7 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /**
  * @typedef {Object} VoteHistory
- * @property {number} peers           ids from here on are clients
+ * @property {number} peers           how many nodes vote
  * @property {boolean} complete        whether every peer can reach every other
  * @property {number[]} loyal         the honest peers
  * @property {number[]} deciders      those of them that have to decide: all but a commander
@@ -68,7 +68,7 @@ export const valueNames = (header) => header.values.map((_, i) => valueName(head
 /** @param {string} name of a value @returns {string} empty for a letter */
 export const literalOf = (name) => name.slice(2);
 
-/** How `say` and `do` write a value: by its position among the scenario's values.
+/** How the schedule writes a value: by its position among the scenario's values.
  * @param {import('../pkg/types.js').Header} header @param {string} name */
 export function valueCode(header, name) {
   const index = header.capabilities.editable ? valueNames(header).indexOf(name) : -1;
@@ -82,10 +82,10 @@ export function valueCode(header, name) {
  */
 export function voteHistory(trace, kinds) {
   const { header, rows } = trace;
-  const bad = new Set(header.bad);
-  const peers = header.n - header.clients;
+  const faulty = new Set(header.faulty);
+  const peers = header.n;
   const hasOrder = header.settings.problem === 'generals';
-  const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
+  const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id));
   const commander = hasOrder ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
@@ -231,5 +231,5 @@ export function latestVotes({ trace: { header, rows, messages }, index }, t, nod
     newest = Math.max(newest, phase);
     if (phase === newest && !bySender.has(messages.from[id])) bySender.set(messages.from[id], id);
   }
-  return [...bySender.values()].filter((id) => messages.from[id] < header.n - header.clients);
+  return [...bySender.values()];
 }

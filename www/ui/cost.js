@@ -17,7 +17,6 @@ const CONDITIONS = {
   'n>=3f+1': '3f',
   'n>=5f+1': '5f',
   'f>=faulty': 'faults',
-  same_to_all: 'no-equivocation',
   'honest_power>faulty_power': 'power',
   'block_gap>=10*delay': 'block-gap',
 };
@@ -109,7 +108,7 @@ export function costCard(valid, change) {
 export function forecastOf(valid) {
   if (!valid?.forecast) return '';
   const { heard, recursive } = valid.forecast;
-  const node = heard.findIndex((_, id) => id !== COMMANDER && !valid.bad.includes(id));
+  const node = heard.findIndex((_, id) => id !== COMMANDER && !valid.faulty.includes(id));
   if (node < 0) return '';
   const { a, r, decision } = heard[node];
   const [flat, om] = [decision, recursive.decisions[node]].map((value) =>

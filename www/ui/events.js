@@ -2,7 +2,6 @@
 // message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
-import { libraryTitle } from '../i18n/core.js';
 import { has, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
@@ -12,6 +11,7 @@ import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
 import { itemName, namesIn, nodeNamesOf, timeText } from './names.js';
 import { coloredText, markedValue, shape } from './values.js';
+import { tickOf } from '../trace/time.js';
 
 /** @import { Printed } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -111,12 +111,11 @@ function networkArguments(run, { kind, tick, node, message, type, about }, lette
     value: t('event-version', { letter, item, value: markedValue(header, letter) }),
     block: isBlock ? blockText(run, about, node) : null,
     count: message === null ? 0 : itemsIn(run.trace, message).length,
-    waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(header, waited),
+    waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
     a: markedValue(header, 'a'),
     b: markedValue(header, 'b'),
     amountA: payment?.versions[0].diff,
     amountB: payment?.versions[1]?.diff,
-    method: libraryTitle(header.network?.then) ?? header.network?.then,
   };
 }
 
@@ -186,7 +185,10 @@ const printedByRow = memoizeWeak((/** @type {Run} */ { trace: { rows }, report }
   /** @type {Map<number, Printed[]>} */
   const byRow = new Map();
   for (const line of report.output?.printed ?? []) {
-    const [first, end] = [upperBound(rows.time, line.t - 1), upperBound(rows.time, line.t)];
+    const [first, end] = [
+      upperBound(rows.time, tickOf(line) - 1),
+      upperBound(rows.time, tickOf(line)),
+    ];
     const own = rows.node.subarray(first, end).indexOf(line.node);
     const row = own < 0 ? Math.max(end - 1, 0) : first + own;
     byRow.set(row, [...(byRow.get(row) ?? []), line]);
@@ -212,7 +214,7 @@ function eventSentence(run, row) {
   const text = coloredText(eventWithOutput(run, row));
   return html`<span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
     <span class="event-dated">
-      <span class="event-when">${timeText(run.trace.header, tick)}</span>
+      <span class="event-when">${timeText(tick)}</span>
       <span class="event-text">${text}</span>
     </span>`;
 }

@@ -17,12 +17,13 @@ import {
 } from '../store/fault-schedule.js';
 import { programKindOf } from '../trace/fields.js';
 import { messageTypeOf } from '../trace/message-types.js';
-import { hasStates, statesAt } from '../trace/node-state.js';
+import { hasStates, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { inputValue } from './view.js';
+import { MS, tickOf } from '../trace/time.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
@@ -94,6 +95,7 @@ export function editText({ kind, node = 0, peer = 0, value }, run) {
     peer: name(peer),
     generals: commander !== null,
     value: kind === 'alter' || kind === 'input' ? valueText(run, String(value)) : value,
+    ms: Number(value) / MS,
   });
 }
 
@@ -115,7 +117,7 @@ export function subjectOf({ trace: { header }, index }, { path, round, phase }) 
 function lieSelect(menu, node, id, lines) {
   const [{ to, says }] = lines;
   const isAll = lines.length > 1;
-  const chosen = lines.every((line) => line.scripted && line.says === says) ? says : '';
+  const chosen = lines.every((line) => line.isChosen && line.says === says) ? says : '';
   const isMixed = isAll && !chosen;
   const targets = lines.map(({ target }) => target);
   const choose = (/** @type {Event} */ event) =>
@@ -219,16 +221,14 @@ function actionsOf(menu, node) {
   const { timers, payments, requests } = trace.header.capabilities;
   const isUp = !faults.crashed(tick, node);
   const hasTimer =
-    payments ||
-    !hasStates(trace, tick) ||
-    statesAt(trace, tick, node).some((state) => state.timers.length > 0);
+    payments || !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
   const isAlone = faults.groups(tick).some((group) => group.length === 1 && group[0] === node);
   /** @type {([Fault, boolean] | false)[]} */
   const all = [
     [{ kind: 'crash', node }, isUp && !isOver],
     [{ kind: 'restart', node }, !isUp],
-    (timers || payments) && [{ kind: 'fire', node }, isUp && hasTimer && !isOver],
-    [{ kind: 'partition', node }, !isAlone && !isOver],
+    (timers || payments) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
+    [{ kind: 'isolate', node }, !isAlone && !isOver],
     [{ kind: 'heal' }, faults.partitioned(tick)],
     requests && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
   ];
@@ -313,15 +313,17 @@ function messageActions(menu, message) {
       @click=${() => dispatch({ type: 'seek', t: sentAt })}>${t('fault-go-to-sending')}</button>`;
     return note([t('fault-not-in-transit'), isInTransit(run, message, sentAt) ? seek : nothing]);
   }
+  /** @param {string} ms @returns {Fault} */
+  const delayBy = (ms) => ({ kind: 'delay', message, value: tickOf({ ms: Number(ms) }) });
   const latency = Math.max(1, arrived[message] - sentAt);
-  const field = html`<label for="delay-ticks">${t('fault-label.delay')}</label>
-    <input id="delay-ticks" name="value" class="field" type="number" inputmode="numeric" required
-      min="1" max="1000000000000" step="1" .value=${String(latency)}>
-    <span class="quiet">${t('fault-label.ticks')}</span>`;
+  const field = html`<label for="delay-ms">${t('fault-label.delay')}</label>
+    <input id="delay-ms" name="value" class="field" type="number" inputmode="decimal" required
+      min="0.001" max="1000000000" step="0.001" .value=${String(latency / MS)}>
+    <span class="quiet">ms</span>`;
   return html`${note(t('fault-intro'))}
     <div class="fault-row">${faultButton(menu, { kind: 'drop', message })}
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
-    ${faultForm(menu, 'delay', field, (by) => ({ kind: 'delay', message, value: Number(by) }))}
+    ${faultForm(menu, 'delay', field, delayBy)}
     ${alterButtons(menu, message)}${alterForm(menu, message)}`;
 }
 
@@ -341,18 +343,19 @@ export function messageFaultMenu(state, store, run, message, commands) {
 /** The fault schedule. Each entry can be removed. For one without effect, the list says why.
  * @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */
 export function faultList(state, store, run, commands) {
-  const entries = run.report.interventions ?? [];
+  const entries = run.report.schedule ?? [];
   const menu = entries.length > 0 && menuOf(state, store, run, commands);
   if (!menu) return nothing;
   /** @param {typeof entries[number]} entry */
   function effectOf(entry) {
-    const { row, tick, missed } = entry;
-    if (row === null || tick === null) {
+    const { row, ms, missed } = entry;
+    if (row === null || ms === null) {
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
     }
     const event = plainText(eventText(run, row)).replace(/\.$/, '');
-    return html`<button class="plain link" @click=${() => store.dispatch({ type: 'seek', t: tick })}
-      >${t('fault-at', { event, tick })}</button>`;
+    return html`<button class="plain link"
+      @click=${() => store.dispatch({ type: 'seek', t: tickOf({ ms }) })}
+      >${t('fault-at', { event, ms })}</button>`;
   }
   const end = run.trace.rows.length;
   const byRow = [...entries.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));

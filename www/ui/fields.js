@@ -6,8 +6,9 @@ import { live } from 'lit/directives/live.js';
 import { t, has } from '../i18n/index.js';
 import * as icons from './icons.js';
 import { withKeyAsCode } from './values.js';
-import { algorithmTitle, errorText, helpOf } from '../i18n/core.js';
+import { errorText, helpOf } from '../i18n/core.js';
 import { inputValue } from './view.js';
+import { decodeValue } from '../trace/scenario.js';
 
 /** @import { InputError, Param, Preview, Capabilities } from '../pkg/types.js' */
 /** @import { EditedField } from '../store/state.js' */
@@ -34,11 +35,14 @@ const SEGMENTS_MAX = 2;
 
 /** Examples for the empty fields of lists, by their type. @type {Record<string, string>} */
 const EXAMPLES = {
-  literals: "3.7.5 · ['x', (1, 2)]",
-  values: 'abca',
-  numbers: '500.300.200',
-  edges: '0-1.1-2',
-  steps: '1-1-3-0-b',
+  literals: "3, 7, 5 · ['x', (1, 2)]",
+  values: 'a, b, a',
+  numbers: '0, 0, 1',
+  weights: '35, 35, 30',
+  times: '5ms, 80ms, 80ms, 5ms',
+  edges: '0-1, 1-2',
+  ids_or_random: '0, 3 · random',
+  schedule: 'crash-2-at-5ms, restart-2-at-9ms',
 };
 
 /** Generals have their own words for some settings. Check names those of the fault model.
@@ -52,11 +56,9 @@ function wordFor({ capabilities }, name) {
 /** The name of a setting for readers. @param {{ capabilities: Capabilities }} form @param {string} key */
 export const labelOf = (form, key) => wordFor(form, key) ?? key;
 
-/** The name of a setting's value for readers. `then_adv` has the options of `adv`.
+/** The name of a setting's value for readers.
  * @param {{ capabilities: Capabilities }} form @param {string} key @param {string} option */
-export const optionName = (form, key, option) =>
-  wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ??
-  (key === 'then' ? algorithmTitle(option) : option);
+export const optionName = (form, key, option) => wordFor(form, `${key}.${option}`) ?? option;
 
 /** The options of a `select`. @param {readonly string[]} values
  * @param {string | undefined} selected @param {(value: string) => string} nameOf */
@@ -70,6 +72,7 @@ function choice(form, { key }, values) {
   const choose = (/** @type {Event} */ event) => form.change({ [key]: inputValue(event) });
   if (values.length > SEGMENTS_MAX) {
     return html`<select id="field-${key}" class="field" @change=${choose}>
+      ${form.values[key] ? null : html`<option disabled selected></option>`}
       ${options(values, form.values[key], (value) => optionName(form, key, value))}</select>`;
   }
   const radio = (/** @type {string} */ value) => html`<label>
@@ -80,7 +83,7 @@ function choice(form, { key }, values) {
 
 /** The text of the reader does not change until the reader leaves the field, even if it is empty.
  * @param {SettingsForm} form @param {string} key @param {string} mode @param {string} [hint] */
-function textField(form, key, mode, hint = form.preview?.valid?.values[key] ?? '') {
+function textField(form, key, mode, hint = decodeValue(form.preview?.valid?.values[key] ?? '')) {
   const { editedField } = form;
   const value = editedField?.key === key ? editedField.value : (form.values[key] ?? '');
   return html`<input id="field-${key}" class="field" inputmode=${mode} autocomplete="off"

@@ -7,14 +7,10 @@ import { labelOf, optionName } from './fields.js';
 
 /** @import { InputError, Valid } from '../pkg/types.js' */
 
-/** @param {Valid} valid @param {string} adv what the faulty did */
-export function behaviourLine(valid, adv) {
-  const { then = 'none', then_adv: later = '' } = valid.values;
-  const text = (/** @type {string} */ key, /** @type {string} */ value) =>
-    `${labelOf(valid, key)}: ${optionName(valid, key, value)}.`;
-  return html`<p class="small" data-behaviour=${adv}><b>${text('adv', adv)}${
-    then === 'none' ? '' : ` ${text('then_adv', later)}`
-  }</b> ${t('sweep-others')}</p>`;
+/** @param {Valid} valid @param {string} strategy what the faulty did */
+export function behaviourLine(valid, strategy) {
+  const text = `${labelOf(valid, 'strategy')}: ${optionName(valid, 'strategy', strategy)}.`;
+  return html`<p class="small" data-behaviour=${strategy}><b>${text}</b> ${t('sweep-others')}</p>`;
 }
 
 /** @param {Record<string, string>} settings of the runs */

@@ -66,11 +66,11 @@ export function titleOf(state) {
 
 /** How many nodes are faulty. Peers that fail during the run count; a general that crashes is no
  * traitor. @param {State} state */
-export function faultyCount({ preview, phase, bad }) {
+export function faultyCount({ preview, phase, faulty }) {
   const valid = preview?.valid;
   if (!valid) return 0;
-  const later = phase === 'ready' && !valid.capabilities.commander ? bad : [];
-  return new Set([...valid.bad, ...later].filter((node) => node < valid.n)).size;
+  const later = phase === 'ready' && !valid.capabilities.commander ? faulty : [];
+  return new Set([...valid.faulty, ...later].filter((node) => node < valid.n)).size;
 }
 
 /** @param {Trace} trace @param {number} id @returns {string} such as "Peer 1 to peer 2" */
@@ -79,10 +79,8 @@ export function messageName({ header, messages }, id) {
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
 }
 
-/** A time: in a network in milliseconds, elsewhere in ticks.
- * @param {Pick<Header, 'network'>} header @param {number} tick */
-export function timeText({ network }, tick) {
-  if (!network) return t('name-tick', { tick });
+/** @param {number} tick @returns {string} in milliseconds */
+export function timeText(tick) {
   const ms = formatNumber(tick / 1000, { maximumFractionDigits: tick < 100_000 ? 1 : 0 });
   return t('name-milliseconds', { ms });
 }

@@ -7,7 +7,8 @@ import { t, capitalize } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import * as icons from './icons.js';
 import { errorText } from '../i18n/core.js';
-import { nodeNamesOf } from './names.js';
+import { nodeNamesOf, timeText } from './names.js';
+import { tickOf } from '../trace/time.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
@@ -71,10 +72,11 @@ export function unsavedDraftNotice({ unsavedDraft, phase }, store, { openRun }) 
       @click=${() => store.dispatch({ type: 'discardDraft' })}>${icons.close}</button></li>`;
 }
 
-/** @param {Run} run @returns {string} the node, the tick and the error; empty without an error */
+/** @param {Run} run @returns {string} the node, the time and the error; empty without an error */
 export function failureText({ report, trace }) {
-  const fault = report.output?.fault;
+  const fault = report.output?.error;
   if (!fault) return '';
   const node = capitalize(nodeNamesOf(trace.header).name(fault.node));
-  return `${t('notice-program-failed', { node, tick: fault.t })} ${errorText(fault.error)}`;
+  const time = timeText(tickOf(fault));
+  return `${t('notice-program-failed', { node, time })} ${errorText(fault.error)}`;
 }

@@ -10,15 +10,15 @@ const PEERS_MAX = 40;
 
 /**
  * @param {number} x @param {number} y @param {number} scale
- * @param {{ bad: boolean, first: boolean }} who
+ * @param {{ faulty: boolean, first: boolean }} who
  */
-function camp(x, y, scale, { bad, first }) {
+function camp(x, y, scale, { faulty, first }) {
   const half = 6 * scale;
   const tent = `M${x} ${y - half}l${half} ${1.8 * half}h${-2 * half}z`;
   const crown = `M${x - 5} ${y - half - 2}l0-5 3 2.5 2-4 2 4 3-2.5 0 5z`;
-  return svg`<g class=${bad ? 'ring-bad' : 'ring-loyal'}>
+  return svg`<g class=${faulty ? 'ring-bad' : 'ring-loyal'}>
     ${
-      bad
+      faulty
         ? svg`<circle cx=${x} cy=${y} r=${half * 1.55} /><circle cx=${x} cy=${y}
       r=${half * 1.85} />`
         : null
@@ -29,15 +29,15 @@ function camp(x, y, scale, { bad, first }) {
 
 /**
  * @param {number} n
- * @param {number[]} bad
+ * @param {number[]} faulty
  */
-export function generalsPicture(n, bad) {
+export function generalsPicture(n, faulty) {
   const shown = Math.min(n, CAMPS_MAX);
   const scale = Math.min(Math.max(7 / shown, 0.45), 1);
   const camps = Array.from({ length: shown }, (_, id) => {
     const turn = (2 * Math.PI * id) / shown;
     const [x, y] = [Math.sin(turn) * 34, -Math.cos(turn) * 34].map((at) => SIZE / 2 + at);
-    const who = { bad: bad.includes(id), first: id === 0 };
+    const who = { faulty: faulty.includes(id), first: id === 0 };
     return camp(Number(x.toFixed(1)), Number(y.toFixed(1)), scale, who);
   });
   return html`<svg class="ring" viewBox="0 0 ${SIZE} ${SIZE}" aria-hidden="true">
@@ -47,15 +47,15 @@ export function generalsPicture(n, bad) {
 
 /**
  * @param {number} n
- * @param {number[]} bad
+ * @param {number[]} faulty
  */
-export function peersPicture(n, bad) {
+export function peersPicture(n, faulty) {
   const shown = Math.min(n, PEERS_MAX);
   const r = Math.min(6, 80 / shown);
   const spots = Array.from({ length: shown }, (_, id) => {
     const turn = (2 * Math.PI * id) / shown;
     const [x, y] = [Math.sin(turn) * 37, -Math.cos(turn) * 37].map((at) => SIZE / 2 + at);
-    return { x: x.toFixed(1), y: y.toFixed(1), bad: bad.includes(id) };
+    return { x: x.toFixed(1), y: y.toFixed(1), isFaulty: faulty.includes(id) };
   });
   return html`<svg class="ring" viewBox="0 0 ${SIZE} ${SIZE}" aria-hidden="true">
     ${spots.map(
@@ -65,7 +65,7 @@ export function peersPicture(n, bad) {
         } ${spots[(id * 7 + 3) % shown].y}" />`,
     )}
     ${spots.map(
-      ({ x, y, bad: faulty }) => svg`<g class=${faulty ? 'ring-bad' : 'ring-loyal'}>
+      ({ x, y, isFaulty }) => svg`<g class=${isFaulty ? 'ring-bad' : 'ring-loyal'}>
       ${faulty ? svg`<circle cx=${x} cy=${y} r=${r * 1.5} />` : null}
       <circle class="ring-peer" cx=${x} cy=${y} r=${r} /></g>`,
     )}</svg>`;

@@ -10,12 +10,13 @@ import { inputValue, defineView } from './view.js';
 import { fieldFor, errorLine, options } from './fields.js';
 import { nodeNamesOf } from './names.js';
 import { LINK_MAX } from '../store/link.js';
-import { paramsOf, withParams } from '../trace/scenario.js';
+import { isEditable, paramsOf, withParams } from '../trace/scenario.js';
 import { algorithmTitle } from '../i18n/core.js';
 import { faultyIn, toggledFromStart } from '../store/fault-schedule.js';
 import { t } from '../i18n/index.js';
 import { fileInput } from './open-file.js';
 import * as icons from './icons.js';
+import { groupBy } from '../trace/binary-search.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
@@ -27,10 +28,6 @@ import * as icons from './icons.js';
 
 /** The field that holds the whole text; no parameter has such a key. */
 const TEXT = '';
-/** The groups of the core's table of parameters, in the order of the panel. */
-export const GROUPS = ['generals', 'algorithm', 'network', 'run'];
-/** The keys that say who is faulty. */
-const FAULTY_KEYS = ['bad', 't', 't_pm'];
 /** Up to so many nodes, each has a checkbox. */
 const BOXES_MAX = 30;
 /** The longest name that fits into a box. */
@@ -46,17 +43,26 @@ const previewOf = (state) =>
 function textOf({ draft, scenario, opened, preview }) {
   if (draft !== null) return draft;
   const asked = withParams(opened?.text ?? '', { c: null, at: null });
-  // A compressed text cannot be edited before the core has read it.
-  const readable = preview?.ok || 'z' in paramsOf(asked);
+  const readable = preview?.ok || !isEditable(asked);
   return readable && scenario ? scenario : asked;
 }
 
+/** The text that the fields change. One that is packed or old is changed as the core writes it.
+ * @param {State} state */
+function editableText(state) {
+  const text = textOf(state);
+  return isEditable(text) ? text : (previewOf(state)?.valid?.scenario ?? text);
+}
+
 /** The values in the text, even if they are wrong, or else the core's. @param {State} state */
-const valuesOf = (state) => ({ ...previewOf(state)?.valid?.values, ...paramsOf(textOf(state)) });
+const valuesOf = (state) => ({
+  ...previewOf(state)?.valid?.values,
+  ...paramsOf(editableText(state)),
+});
 
 /** @param {State} state @param {Store} store @param {Commands} commands @returns {SettingsForm} */
 export function formFor(state, store, commands) {
-  const [text, preview] = [textOf(state), previewOf(state)];
+  const [text, preview] = [editableText(state), previewOf(state)];
   const algorithm = paramsOf(text).alg ?? preview?.valid?.algorithm ?? '';
   const { algorithms } = /** @type {Description} */ (state.description);
   const { capabilities } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
@@ -72,12 +78,12 @@ export function formFor(state, store, commands) {
     algorithm,
     capabilities,
     editedField: state.editedField,
-    change: (changes) => update(textOf(store.state()), changes, null),
+    change: (changes) => update(editableText(store.state()), changes, null),
     // While a number is typed, it can be too small for a moment. So every change starts from the
     // text before the first one.
     edit(key, value) {
       const { editedField } = store.state();
-      const base = editedField?.key === key ? editedField.base : textOf(store.state());
+      const base = editedField?.key === key ? editedField.base : editableText(store.state());
       update(base, { [key]: value || null }, { key, value, base });
     },
     leave: () => store.dispatch({ type: 'leaveField' }),
@@ -101,14 +107,10 @@ function algorithmSelect({ text, algorithm }, algorithms, { editDraft }) {
     </select><p id="note-alg" class="setting-note">${t('settings-algorithm.help')}</p></div>`;
 }
 
-/** @param {unknown} text */
-const note = (text) => html`<p class="setting-note">${text}</p>`;
-
 /** A checkbox for each node. @param {SettingsForm} form */
 function faultyBoxes({ text, preview, change, capabilities }) {
   const valid = preview?.valid;
   if (!valid) return nothing;
-  const error = preview.errors.find(({ key }) => FAULTY_KEYS.includes(key));
   const faulty = faultyIn(text, valid);
   const { name, commander } = nodeNamesOf({
     ...valid,
@@ -128,7 +130,7 @@ function faultyBoxes({ text, preview, change, capabilities }) {
   });
   return html`<fieldset class="setting traitors">
     <legend class="setting-label">${t(`settings-${role}`)}</legend>
-    <div class="boxes">${boxes}</div>${error ? note(errorLine(error)) : nothing}</fieldset>`;
+    <div class="boxes">${boxes}</div></fieldset>`;
 }
 
 /** `repeat` keeps the element of each field, and so the focus, when other fields appear.
@@ -142,14 +144,13 @@ const fields = (form, params) =>
 
 /** @param {SettingsForm} form @param {Param[]} params */
 function groups(form, params) {
-  return GROUPS.map((group) => {
-    const own = params.filter((param) => param.group === group);
-    return own.length === 0
-      ? nothing
-      : html`<fieldset class="setting-group">
-      <legend>${t(`settings-group.${group}`)}</legend>
-      <div class="settings">${fields(form, own)}</div></fieldset>`;
-  });
+  return repeat(
+    groupBy(params, ({ role }) => role),
+    ([role]) => role,
+    ([role, own]) => html`<fieldset class="setting-group">
+      <legend>${t(`settings-group.${role}`)}</legend>
+      <div class="settings">${fields(form, own)}</div></fieldset>`,
+  );
 }
 
 /** @param {Preview | null} preview @param {string[]} keys whose errors are shown next to their
@@ -184,6 +185,7 @@ function settingsPanel(state, store, commands) {
   const valid = preview?.valid;
   const hasBoxes = (valid?.n ?? 0) <= BOXES_MAX;
   const count = description.params.filter(({ key }) => key === 't');
+  const sizes = main.filter(({ role }) => role === 'size');
   const confirmed = valid?.cost.band === 'ask';
   const run = (/** @type {Event} */ event) => {
     event.preventDefault();
@@ -196,15 +198,18 @@ function settingsPanel(state, store, commands) {
     </header>
     <div class="settings">
       ${algorithmSelect(form, description.algorithms, commands)}
-      ${fields(form, main.slice(0, 2))}
+      ${fields(form, sizes)}
       ${hasBoxes ? faultyBoxes(form) : fields(form, count)}
-      ${fields(form, main.slice(2))}
+      ${fields(form, main.slice(sizes.length))}
       <details class="more"><summary>${t('settings-more')}</summary>
         ${groups(form, hasBoxes ? rest : rest.filter(({ key }) => key !== 't'))}</details>
       <div class="setting">
         <label class="setting-label" for="draft-text">${t('settings-text')}</label>
         ${draftText(state, store, commands)}${fileInput(store, commands)}
-        ${otherErrors(preview, [...main, ...rest].map(({ key }) => key).concat(FAULTY_KEYS))}
+        ${otherErrors(
+          preview,
+          [...main, ...rest.filter(({ role }) => role !== 'faulty')].map(({ key }) => key),
+        )}
       </div>
     </div>
     <footer class="settings-foot">${valid ? costCard(valid, form.change) : nothing}

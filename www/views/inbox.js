@@ -46,8 +46,8 @@ export const decisionText = (value) =>
 export function messageChip({ trace: { header, messages }, index }, id, isWord = false) {
   if (id === null) return valueChip(null);
   const [value, isLie] = [messages.value[id], index.isLie(id)];
-  const afterTraitor = index.path(id).some((node) => header.bad.includes(node));
-  const isCopy = !isLie && afterTraitor && !header.bad.includes(0) && value !== messages.held[0];
+  const afterTraitor = index.path(id).some((node) => header.faulty.includes(node));
+  const isCopy = !isLie && afterTraitor && !header.faulty.includes(0) && value !== messages.held[0];
   return valueChip(header.values[value], { isWord, isLie, isCopy });
 }
 

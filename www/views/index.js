@@ -73,7 +73,7 @@ export const VIEWS = [
     'check',
     'code',
     () => import('./check.js'),
-    ({ editable }, { then = 'none' }) => !editable && then === 'none',
+    ({ editable }) => !editable,
   ),
   view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),

@@ -6,9 +6,9 @@ import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { placeLabels } from '../draw/text-layout.js';
-import { libraryTitle } from '../i18n/core.js';
+import { algorithmTitle } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
-import { MS } from '../trace/network.js';
+import { MS } from '../trace/time.js';
 import { stepFrom } from './narration/step.js';
 
 /** @import { Run } from '../trace/run.js' */
@@ -31,8 +31,8 @@ const RANK = /** @type {Record<string, number>} */ ({
   'first-reverse': 0,
   ship: 1,
   'first-tampered': 1,
-  partition_start: 1,
-  partition_end: 2,
+  partition: 1,
+  heal: 2,
   'first-reorganise': 3,
   'first-confirm': 4,
   'first-crash': 5,
@@ -91,7 +91,7 @@ function offlineShapes(state, { trace, index: { network } }) {
   return [lanes, selected.map((period) => bar(state, 'down down-chosen', period))];
 }
 
-/** The rounds, or the phases of a network. @param {State} state @param {Run} run */
+/** The rounds, or the one band of a network. @param {State} state @param {Run} run */
 function bandShapes(state, { index }) {
   const bands = mergeBands(index.roundBands());
   const lanes = index.network ? 1 : index.votes ? 2 : bands.length;
@@ -120,11 +120,8 @@ const markShapes = (state, run) =>
   marks(state, run).map((mark) => verticalLine(state, `mark mark-${mark.kind}`, mark.t));
 
 /** @param {Run} run @param {number} round */
-function bandName({ index: { network } }, round) {
-  if (!network) return t('timeline-round', { round });
-  const first = network.blocksOnly ? 'lottery' : 'gossip';
-  const phase = round === 1 ? first : network.info.then;
-  return libraryTitle(phase) ?? t(`timeline-phase.${phase}`);
+function bandName({ trace, index: { network } }, round) {
+  return network ? algorithmTitle(trace.header.algorithm) : t('timeline-round', { round });
 }
 
 /** @param {State} state @param {Run} run */
@@ -142,9 +139,8 @@ function labelsOf(state, run) {
   ];
 }
 
-/** Only in a network does a tick have a duration. @param {State} state @param {Run | null} run */
-function timeText({ t: now, ticks: end }, run) {
-  if (!run?.index.network) return t('timeline-slider.ticks', { now, end });
+/** @param {State} state */
+function timeText({ t: now, ticks: end }) {
   const inMs = (/** @type {number} */ tick) => Number((tick / MS).toFixed(tick < 100 * MS ? 1 : 0));
   return t('timeline-slider.duration', { now: inMs(now), end: inMs(end) });
 }
@@ -190,7 +186,7 @@ function slider(state, store) {
   return html`<div class="line">
     <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}
-      aria-valuetext=${timeText(state, run)} aria-disabled=${ready ? 'false' : 'true'}
+      aria-valuetext=${timeText(state)} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
         seekTo(store, event);

@@ -21,7 +21,7 @@ import { defineView } from '../ui/view.js';
  * @param {Header} header @param {Violation} violation @returns {string} for `coloredText` */
 export function reasonText(header, violation) {
   const values = violation.values.map((text) => {
-    const index = header.network && text === 't' ? TAMPERED : header.values.indexOf(text);
+    const index = header.payments && text === 't' ? TAMPERED : header.values.indexOf(text);
     return index < 0 ? text : markedValue(header, valueName(header, index));
   });
   const own = `verdict-generals.${violation.reason}`;
@@ -56,7 +56,7 @@ export function badges(run, tick) {
   /** @param {string} name @param {string} help */
   const addError = (name, help) =>
     all.push({ name, verdict: 'violated', label: t(`verdict-failure.${name}`), help });
-  if (output?.fault && hasCome(header, output.fault, tick)) addError('error', failureText(run));
+  if (output?.error && hasCome(header, output.error, tick)) addError('error', failureText(run));
   if (error && hasCome(header, error, tick)) addError('property_error', violationText(error));
   return all;
 }

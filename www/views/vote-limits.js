@@ -12,9 +12,9 @@ import * as icons from '../ui/icons.js';
  * @param {Pick<Header, 'n' | 'settings'>} header @returns {{ propose: number, decide: number } | null} */
 export function thresholdsOf({ n, settings }) {
   const f = Number(settings.f);
-  if (settings.mode === 'a') return { propose: Math.floor(n / 2) + 1, decide: f + 1 };
+  if (settings.variant === 'crash') return { propose: Math.floor(n / 2) + 1, decide: f + 1 };
   const enough = Math.floor((n + f) / 2) + 1;
-  return settings.mode === 'b' ? { propose: enough, decide: enough } : null;
+  return settings.variant === 'byzantine' ? { propose: enough, decide: enough } : null;
 }
 
 /** A node waits for all but f, and f of those may lie.
@@ -39,7 +39,7 @@ function worstCaseRow({ n, f, needed, sure }) {
 /** The worst round of protocol B. If the nodes are enough, also with one node fewer.
  * @param {Header} header */
 export function worstCase(header) {
-  if (header.settings.mode !== 'b') return nothing;
+  if (header.settings.variant !== 'byzantine') return nothing;
   const own = worstCaseOf(header);
   const fewer = own.sure >= own.needed ? [worstCaseOf({ ...header, n: header.n - 1 })] : [];
   return html`<div class="vote-figure"><b>${t('votes-worst')}</b>

@@ -339,7 +339,7 @@ function noteOf(scene, layout) {
   return [
     t('votes-chart-seek'),
     ...(layout.rounds.some((round) => round > votes.roundAt(tick)) ? [t('votes-chart-later')] : []),
-    ...(header.bad.length > 0 ? [t('votes-chart-faulty')] : []),
+    ...(header.faulty.length > 0 ? [t('votes-chart-faulty')] : []),
     ...(votes.loyal.some((id) => index.decidedAt(id) !== null) ? [t('votes-chart-decided')] : []),
     ...(votes.phases > 1 ? [t('votes-chart-coin')] : []),
     ...(hasProposals(scene, layout) ? [t('votes-chart-proposal')] : []),

@@ -28,7 +28,7 @@ export class Client extends SupervisedWorker {
   }
 
   /** The meaning, the cost and the errors of a text.
-   * @param {string} text @param {boolean} [file] only a link must begin with `v=1` */
+   * @param {string} text @param {boolean} [file] only a link must begin with `v=2` */
   parse(text, file = false) {
     return this.request({ parse: { text, file } });
   }

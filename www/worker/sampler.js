@@ -33,7 +33,7 @@ async function faultIn(pool, { scenario, seeds: { error } }, signal) {
   if (!error) return null;
   const again = { run: { text: withParams(scenario, { seed: error }) } };
   const [{ report }] = await pool.run([again], { signal, first: true });
-  return (report.output?.fault ?? report.property_error)?.error ?? null;
+  return (report.output?.error ?? report.property_error)?.error ?? null;
 }
 
 /**

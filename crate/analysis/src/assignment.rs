@@ -1,5 +1,5 @@
-//! An assignment: a task, starting code, and cases that earn points. Each case is a check in a fault
-//! model that the program cannot change. `docs/assignments.md` describes the file.
+//! An assignment: a task, starting code, and cases that earn points. Each case is a check in a
+//! fault model that the program cannot change. `docs/assignments.md` describes the file.
 
 mod grader;
 mod table;
@@ -7,8 +7,10 @@ mod table;
 pub use grader::{Grade, GradeResult, Grader};
 
 use crate::check::Checker;
+use bivouac_protocols::PARAMS;
 use bivouac_protocols::protocol::Scenario;
 use bivouac_scenario::model::with_first_line;
+use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source, escape};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -34,11 +36,6 @@ const RUNS_IN_BUDGET: u32 = 20;
 
 const KEYS: &[&str] = &["title", "task", "start", "model", "properties", "runs", "budget", "case"];
 const CASE_KEYS: &[&str] = &["name", "points", "model", "properties", "runs", "budget"];
-/// The keys of a scenario that the error about an unknown one lists.
-const MODEL_KEYS: &[&str] =
-    &["n", "f", "t", "trusted", "faults", "timing", "channels", "signatures", "problem", "seed"];
-/// The keys of a scenario that a model cannot have.
-const RESERVED: [&str; 6] = ["v", "z", "alg", "py", "properties", "assignment"];
 
 /// An assignment that can be graded. Its texts are by language, such as `en`; a text that names no
 /// language is under `en`.
@@ -143,7 +140,7 @@ impl AssignmentCase {
             budget,
             scenario: String::new(),
         };
-        let reserved = words.iter().find(|word| RESERVED.contains(&&*key(word)));
+        let reserved = words.iter().find(|word| is_reserved(&key(word)));
         let scenario = match reserved {
             Some(word) => Err(InputError::value("model", word, Allowed::Nothing)),
             None => read.checked_scenario(),
@@ -161,7 +158,7 @@ impl AssignmentCase {
 
     /// The scenario of its model, which is tried with a program that does nothing.
     fn checked_scenario(&self) -> std::result::Result<String, InputError> {
-        let model = with_first_line("v=1&alg=program", &format!("# bivouac: {}", self.model));
+        let model = with_first_line("v=2&alg=program", &format!("# bivouac: {}", self.model));
         let limit = format!("# bivouac: steps_max={}", self.budget / RUNS_IN_BUDGET);
         // Even without a function, this key shuts out the program's properties and its first line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
@@ -169,10 +166,12 @@ impl AssignmentCase {
         let idle = format!("{text}&py=pass");
         let reading = Scenario::read(&idle, Source::File);
         for notice in reading.notices {
-            if let Notice::Unknown { key, nearest } = notice {
-                let allowed = Allowed::Nearest { values: MODEL_KEYS, nearest };
-                return Err(InputError::value("model", &key, allowed));
-            }
+            let (key, values) = match notice {
+                Notice::Misspelt { key, nearest } => (key, vec![nearest.into()]),
+                Notice::Unknown { key } => (key, model_keys()),
+                _ => continue,
+            };
+            return Err(InputError::value("model", &key, Allowed::OneOf { values }));
         }
         let Err(mut errors) = Checker::new(&idle) else { return Ok(text) };
         let mut error = errors.swap_remove(0);
@@ -183,6 +182,18 @@ impl AssignmentCase {
         }
         Err(error)
     }
+}
+
+/// Whether a key would replace the program or the text, so that a model cannot have it.
+fn is_reserved(key: &str) -> bool {
+    key == "alg" || key == "z" || matches!(PARAMS.role(key), Some(Role::Text | Role::Code))
+}
+
+/// The keys that the error about an unknown one lists.
+fn model_keys() -> Vec<String> {
+    let of_programs = PARAMS.all().iter().filter(|param| param.belongs_to("program"));
+    let of_model = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
+    of_model.map(|param| param.key.into()).collect()
 }
 
 /// An error in the properties of the file, which come first, or in those of the case.

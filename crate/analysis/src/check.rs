@@ -61,7 +61,7 @@ pub struct Case {
     pub inputs: Vec<Value>,
     /// The Byzantine nodes, ascending.
     pub byzantine: Vec<NodeId>,
-    /// What they do apart from the schedule: a value of `adv`.
+    /// What they do apart from the schedule: a value of `strategy`.
     pub strategy: &'static str,
     /// The faults, sorted.
     pub schedule: Vec<ScheduleEntry>,
@@ -73,7 +73,7 @@ pub struct Checker {
     /// The scenario without faults.
     base: Scenario,
     model: Arc<Model>,
-    /// The values of `adv` that are tried.
+    /// The values of `strategy` that are tried.
     strategies: Vec<&'static str>,
     scale: setup::Scale,
     vocabulary: vocabulary::Vocabulary,
@@ -139,7 +139,7 @@ impl Checker {
     }
 
     /// The scenario of a case, as it is read from its text. A violation does not end a run, so that
-    /// of a program gets a `timeout` after it.
+    /// of a program gets a time limit after it.
     ///
     /// # Errors
     /// The schedule is too long for a text.
@@ -149,10 +149,10 @@ impl Checker {
             && run.has_failed()
             && run.engine().is_open()
         {
-            settings.put("timeout", ParamValue::Int(violation.t + 1));
+            settings.put("until", ParamValue::Time(violation.t + 1));
         }
         if !case.schedule.is_empty() {
-            settings.put("do", ParamValue::Text(self.entries(case).join(".")));
+            settings.put("schedule", ParamValue::Schedule(self.entries(case).join(",")));
         }
         Scenario::parse(&settings.canonical())
     }
@@ -179,17 +179,17 @@ impl Checker {
         let mut settings = self.base.settings.clone();
         settings.put("seed", ParamValue::Int(case.seed));
         if case.byzantine.is_empty() {
-            settings.forget("adv");
+            settings.forget("strategy");
         } else {
-            settings.put("adv", ParamValue::Word(case.strategy));
-            settings.put("bad", ParamValue::Ids(case.byzantine.clone()));
+            settings.put("strategy", ParamValue::Word(case.strategy));
+            settings.put("faulty", ParamValue::Ids(case.byzantine.clone()));
         }
         if let Some(domain) = &self.base.domain {
             let list = |values: Vec<Value>| {
                 let items = values.into_iter().map(|value| domain.data(value)).collect();
                 ParamValue::Text(Data::List(items).to_string())
             };
-            settings.put("domain", list((0..self.base.values).map(Value).collect()));
+            settings.put("values", list((0..self.base.values).map(Value).collect()));
             settings.put("inputs", list(case.inputs.clone()));
         } else if !case.inputs.is_empty() {
             settings.put("inputs", ParamValue::Values(case.inputs.clone()));

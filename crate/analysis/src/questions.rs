@@ -28,10 +28,13 @@ mod facts;
 
 use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use crate::check::{self, CheckReport, CheckResult, Checker};
+use crate::plain_text;
+use bivouac_protocols::PARAMS;
 use bivouac_protocols::payments::formulas::Formula;
 use bivouac_protocols::protocol::Scenario;
 use bivouac_protocols::protocol::run::Run;
-use bivouac_scenario::{Allowed, InputError};
+use bivouac_scenario::params::Role;
+use bivouac_scenario::{Allowed, InputError, ParamType};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
 use expected::{Answers, Expected, number};
@@ -41,8 +44,6 @@ use serde::Serialize;
 const MEGABYTES: u32 = 20;
 /// The values among which the smallest is sought.
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
-/// The settings that each say who is a traitor: one replaces the others.
-const FAULTY_COUNT: [&str; 3] = ["bad", "t", "t_pm"];
 
 /// The answer if a run has an error.
 const ERROR: &str = "error";
@@ -203,14 +204,30 @@ fn changed(scenario: &str, changes: &str) -> String {
     if changes.is_empty() {
         return scenario.into();
     }
-    let key = |pair: &str| pair.split('=').next().map(String::from).unwrap_or_default();
-    let mut replaced: Vec<String> = changes.split('&').map(key).collect();
-    if replaced.iter().any(|key| FAULTY_COUNT.contains(&&**key)) {
-        replaced.extend(FAULTY_COUNT.map(String::from));
-    }
-    let stored = scenario.split('&').filter(|pair| !replaced.contains(&key(pair)));
+    let scenario = plain_text(scenario);
+    let is_replaced = |pair: &str| {
+        let replaces =
+            |change| key(change) == key(pair) || (sets_faulty(change) && sets_faulty(pair));
+        changes.split('&').any(replaces)
+    };
+    let stored = scenario.split('&').filter(|pair| !is_replaced(pair));
     let given = changes.split('&').filter(|pair| !pair.ends_with('='));
     stored.chain(given).collect::<Vec<_>>().join("&")
+}
+
+fn key(pair: &str) -> &str {
+    pair.split_once('=').map_or(pair, |(key, _)| key)
+}
+
+/// Whether a pair gives the number of the faulty nodes, or their ids. One replaces the other.
+fn sets_faulty(pair: &str) -> bool {
+    let mut params =
+        PARAMS.all().iter().filter(|it| it.role == Role::Faulty && it.key == key(pair));
+    params.any(|param| match param.kind {
+        ParamType::Count { .. } => true,
+        ParamType::IdsOrRandom => !pair.ends_with("=random"),
+        _ => false,
+    })
 }
 
 /// A message as its receiver sees it: round, sender, value and, among generals, who passed it on.
@@ -302,7 +319,7 @@ mod tests {
         answer(question, scenario).expect("a question about a valid scenario").answer
     }
 
-    const THREE: &str = "v=1&alg=om&n=3&t=1";
+    const THREE: &str = "v=2&alg=om&n=3&t=1";
 
     #[test]
     fn a_run_is_asked_for_decisions_and_verdicts() {
@@ -310,22 +327,34 @@ mod tests {
         assert_eq!(ask("decision of 1 with n=4", THREE), "a");
         assert_eq!(ask("decision of 0", THREE), "none");
         assert_eq!(ask("validity", THREE), "violated");
-        assert_eq!(ask("agreement", "v=1&alg=om&n=4&m=0&bad=0&adv=split"), "violated");
+        assert_eq!(ask("agreement", "v=2&alg=om&n=4&m=0&faulty=0&strategy=split"), "violated");
         assert_eq!(ask("validity is held with n=4", THREE), "yes");
+    }
+
+    #[test]
+    fn changes_replace_the_faulty_nodes_also_in_a_text_of_version_1() {
+        for (scenario, changes, expected) in [
+            ("n=4&t=1&faulty=random", "t=2", "n=4&faulty=random&t=2"),
+            ("n=4&t=1", "faulty=random", "n=4&t=1&faulty=random"),
+            ("n=4&faulty=1&strategy=flip", "t=2", "n=4&strategy=flip&t=2"),
+            ("v=1&alg=om&n=4&t=1&adv=flip", "faulty=0", "v=2&alg=om&n=4&strategy=flip&faulty=0"),
+        ] {
+            assert_eq!(changed(scenario, changes), expected);
+        }
     }
 
     /// The case by which Lamport shows that three are too few: the lieutenant cannot know who lies.
     #[test]
     fn a_lieutenant_hears_the_same_whoever_of_the_two_others_lies() {
-        let commander = "v=1&alg=om&n=3&bad=0&adv=scripted&say=0-1-a.0-2-r";
-        assert_eq!(ask("same messages to 1 with t=1&adv=retreat&say=", commander), "yes");
-        assert_eq!(ask("same messages to 1 with t=1&adv=honest&say=", commander), "no");
+        let commander = "v=2&alg=om&n=3&faulty=0&strategy=honest&schedule=alter-0-to-1-round-1-says-a,alter-0-to-2-round-1-says-r";
+        assert_eq!(ask("same messages to 1 with t=1&strategy=retreat&schedule=", commander), "yes");
+        assert_eq!(ask("same messages to 1 with t=1&strategy=honest&schedule=", commander), "no");
     }
 
     #[test]
     fn the_smallest_value_is_found_with_a_run_that_shows_why_less_is_too_little() {
         let question = "smallest n where breaks in 100 tries is no";
-        let seven = answer(question, "v=1&alg=om&n=5&t=2&m=2").expect("a question");
+        let seven = answer(question, "v=2&alg=om&n=5&t=2&m=2").expect("a question");
         assert_eq!(seven.answer, "7");
         let six = seven.scenario.expect("lies that six do not tolerate");
         assert!(six.contains("&n=6&"), "{six}");
@@ -335,7 +364,7 @@ mod tests {
     /// Ben-Or's bound for peers that lie: more than five times as many peers.
     #[test]
     fn many_runs_are_counted_and_one_of_them_is_shown() {
-        const FIVE: &str = "v=1&alg=benor&n=5&t=1&adv=split&rounds=50";
+        const FIVE: &str = "v=2&alg=ben-or&n=5&t=1&strategy=split&rounds=50";
         let held = "percent of 40 runs where agreement=held";
         assert_eq!(ask(&format!("{held} with n=6"), FIVE), "100");
         assert_eq!(ask(&format!("{held} is 100"), FIVE), "no");
@@ -351,7 +380,7 @@ mod tests {
     fn the_checker_breaks_what_the_theorem_says_can_be_broken() {
         assert_eq!(ask("breaks in 100 tries", THREE), "yes");
         assert_eq!(ask("breaks in 100 tries with n=4", THREE), "no");
-        assert_eq!(ask("breaks in 100 tries with bad=0", THREE), "no");
+        assert_eq!(ask("breaks in 100 tries with faulty=0", THREE), "no");
         let shown = answer("breaks in 100 tries", THREE).expect("generals").scenario;
         assert_eq!(ask("validity", &shown.expect("a run")), "violated");
     }

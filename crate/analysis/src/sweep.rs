@@ -17,13 +17,25 @@ pub use sample::{Bin, Distribution, Firsts, Outcome, Sample, outcome, sample};
 pub use sums::Sums;
 pub use table::{Row, Share, Summary, rows};
 
+use bivouac_protocols::MEASURES;
 use bivouac_protocols::protocol::Scenario;
+use bivouac_protocols::protocol::report::Measure;
+use bivouac_sim::MILLISECOND;
+
+/// The time of a run's last event, rounded. See [`Grid::has_duration`].
+pub const DURATION: Measure =
+    Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
+
+/// The measures of a sweep: the duration, and those of reports.
+pub fn measures() -> impl Iterator<Item = &'static Measure> {
+    std::iter::once(&DURATION).chain(MEASURES.iter())
+}
 
 /// The result of each run of a block, in the order of its seeds; `None` for a run that is
 /// impossible, because its text is no scenario or it costs too much. Runs that can be evaluated
-/// without an engine are.
+/// without an engine are, unless the grid needs their duration.
 pub fn results(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
-    results_by(RunResult::of, grid, block)
+    results_by(if grid.needs_duration { RunResult::by_engine } else { RunResult::of }, grid, block)
 }
 
 /// The same by the engine alone. Tests compare both.
@@ -38,5 +50,13 @@ fn results_by(
     block: &Block,
 ) -> Vec<Option<RunResult>> {
     let scenarios = grid.scenarios(block.cell, block.seeds.clone());
-    scenarios.map(|scenario| scenario.and_then(&result)).collect()
+    let measured = |scenario: Scenario| {
+        let has_duration = grid.has_duration(scenario.protocol.algorithm());
+        let mut result = result(scenario)?;
+        if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
+            result.measures.insert(DURATION.name, (ticks + MILLISECOND / 2) / MILLISECOND);
+        }
+        Some(result)
+    };
+    scenarios.map(|scenario| scenario.and_then(measured)).collect()
 }

@@ -3,12 +3,12 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
-use crate::sentences::{self, filled, milliseconds, visible};
+use crate::sentences::{self, filled, visible};
 use crate::style::{BAD, BOLD, paint};
 use crate::threads::Threads;
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
-use bivouac::{NodeFields, Notice, Source, preview};
+use bivouac::{NodeFields, Notice, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
@@ -98,10 +98,13 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
 fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
     let mut notices = preview(&check::complete(&text), Source::File).notices;
+    let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
+    notices.extend(lost);
     // Nodes that cannot reach each other explain a violation without faults.
-    for notice in
-        notices.iter().filter(|it| matches!(it, Notice::Groups { .. } | Notice::Apart { .. }))
-    {
+    let matters = |notice: &&Notice| {
+        matches!(notice, Notice::Groups { .. } | Notice::Apart { .. } | Notice::Converted { .. })
+    };
+    for notice in notices.iter().filter(matters) {
         eprintln!("bivouac: {}", sentences::notice(notice));
     }
     notices.retain(input::is_error);
@@ -200,7 +203,6 @@ fn model(model: &ModelReport) -> String {
 
 fn step(step: &StoryStep) -> String {
     let mut given = json!(step);
-    given["ms"] = milliseconds(step.t).into();
     given["late"] = milliseconds(step.ticks).into();
     filled("story", step.code, &given)
 }

@@ -98,7 +98,7 @@ fn tables() -> Tables {
     let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
-    cell.extend(bivouac::MEASURES.iter().map(|of| {
+    cell.extend(bivouac::sweep::measures().map(|of| {
         distribution(of.name, sentences::unit(of.unit), sentences::text("measures", of.name))
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \

@@ -6,8 +6,9 @@ use crate::{list, sentences};
 use bivouac::check::complete;
 use bivouac::protocols::PARAMS;
 use bivouac::scenario::model::with_first_line;
-use bivouac::scenario::{Allowed, Reason, SCENARIO, escape, nearest};
-use bivouac::{InputError, Notice, Preview, Scenario};
+use bivouac::scenario::params::{Param, Role};
+use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape, nearest};
+use bivouac::{InputError, Notice, Preview, Scenario, Source, plain_text};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{self, BufRead};
@@ -54,14 +55,17 @@ impl Input {
     /// The arguments that run a scenario, for a shell.
     pub(crate) fn replay(&self, scenario: &str) -> String {
         if !self.words.iter().any(|word| is_program(word)) {
-            return format!("'{scenario}'");
+            return for_shell(scenario);
         }
         // A scenario omits defaults. One that was given must still win over the first line.
         let omitted = |word: &&String| {
             let is_setting = !is_program(word) && !word.contains('&') && key(word) != "t";
             is_setting && !has(scenario, key(word))
         };
-        self.words.iter().filter(omitted).fold(self.display(scenario), |all, word| all + " " + word)
+        self.words
+            .iter()
+            .filter(omitted)
+            .fold(self.display(scenario), |all, word| all + " " + &for_shell(word))
     }
 
     /// The same for a line of a list.
@@ -74,12 +78,26 @@ impl Input {
     pub(crate) fn display(&self, scenario: &str) -> String {
         let pairs = scenario.split('&');
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
-            let short = pairs.map(|pair| if key(pair) == "py" { "py=…" } else { pair });
-            return short.collect::<Vec<_>>().join("&");
+            let short = |pair: &str| match PARAMS.role(key(pair)) {
+                Some(Role::Code) => format!("{}=…", key(pair)),
+                _ => pair.into(),
+            };
+            return pairs.map(short).collect::<Vec<_>>().join("&");
         };
-        let settings: Vec<&str> = pairs.filter(|pair| !["v", "py"].contains(&key(pair))).collect();
-        let quote = if file.contains(' ') { "\"" } else { "" };
-        format!("{quote}{file}{quote} {}", settings.join(" "))
+        let is_shown = |key| key != "py" && PARAMS.role(key) != Some(Role::Text);
+        let words = [file.as_str()].into_iter().chain(pairs.filter(|pair| is_shown(key(pair))));
+        words.map(for_shell).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// A text as one word of a shell.
+pub(crate) fn for_shell(word: &str) -> String {
+    if word.chars().all(|it| it.is_alphanumeric() || "-_.,=%/:".contains(it)) {
+        word.into()
+    } else if word.contains('\'') && !word.contains(['"', '$', '`', '\\', '!']) {
+        format!("\"{word}\"")
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
     }
 }
 
@@ -137,15 +155,9 @@ fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Res
 fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = |error| file_error(Path::new(file), &error);
     let program = fs::read_to_string(file).map_err(named)?;
-    let mut text = with_settings(text, &format!("py={}", escape(&program)));
-    // If the settings name an algorithm that is not in Python, the program runs after it.
-    let named = text.split('&').find_map(|pair| pair.strip_prefix("alg="));
-    let mut algorithms = bivouac::describe().algorithms.into_iter();
-    let follows = algorithms.any(|it| Some(it.name) == named && !it.capabilities.editable);
-    if !follows {
-        text = with_first_line(&text, &program);
-    }
-    for default in [if follows { "then=program" } else { "alg=program" }, DEFAULT_N] {
+    let mut text =
+        with_first_line(&with_settings(text, &format!("py={}", escape(&program))), &program);
+    for default in ["alg=program", DEFAULT_N] {
         if !has(&text, key(default)) {
             text = format!("{text}&{default}");
         }
@@ -153,25 +165,33 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     Ok(text)
 }
 
-/// The scenario with other settings, without the digest and the checksum of the old text. A packed
-/// text that cannot be read stays as it is, with its errors.
+/// The scenario with other settings, without the digest and the checksum of the old text. If that
+/// is of version 1, it is converted first, and the notice about it is printed.
 pub(crate) fn with_settings(text: &str, settings: &str) -> String {
-    let mut unpacked = text.to_owned();
     if settings.is_empty() {
-        return unpacked;
+        return text.into();
     }
-    if has(text, "z") {
-        let Ok(scenario) = Scenario::parse(text) else { return unpacked };
-        unpacked = scenario.text();
+    let plain = plain_text(text);
+    if plain != text {
+        let notices = lost_notices(text).filter(|notice| !is_error(notice));
+        notices.for_each(|notice| eprintln!("bivouac: {}", sentences::notice(&notice)));
     }
-    let is_unchanged =
-        |pair: &&str| !["", "c", "d"].contains(&key(pair)) && !has(settings, key(pair));
-    unpacked.split('&').filter(is_unchanged).chain([settings]).collect::<Vec<_>>().join("&")
+    let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
+    let is_stale =
+        |key| has(settings, key) || PARAMS.all().iter().any(|it| it.key == key && is_hash(it));
+    let unchanged = plain.split('&').filter(|pair| !pair.is_empty() && !is_stale(key(pair)));
+    unchanged.chain([settings]).collect::<Vec<_>>().join("&")
+}
+
+/// The notices about a text that its plain text does not have.
+pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
+    let notices = Scenario::read(text, Source::File).notices.into_iter();
+    notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
 }
 
 /// The key that a pair sets.
 fn key(pair: &str) -> &str {
-    pair.split_once('=').map_or(pair, |(key, value)| PARAMS.key_of(key, value))
+    pair.split_once('=').map_or(pair, |(key, _)| key)
 }
 
 fn has(text: &str, wanted: &str) -> bool {
@@ -187,7 +207,7 @@ fn is_program(word: &str) -> bool {
 /// Whether the command refuses a scenario with this notice: the run would not be the one that was
 /// meant. The page only shows a notice, because a reader sees it beside the run.
 pub(crate) fn is_error(notice: &Notice) -> bool {
-    matches!(notice, Notice::Unknown { .. } | Notice::Cut)
+    matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. } | Notice::Cut)
 }
 
 /// Prints the notices about a scenario. Returns whether none of them is an error.
@@ -198,19 +218,18 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     !preview.notices.iter().any(is_error)
 }
 
-/// Settings about faulty nodes in a scenario that asks for none. The page needs no such notice: it
+/// A strategy in a scenario that asks for no faulty nodes. The page needs no such notice: it
 /// shows who is faulty, and a click changes that.
-fn without_faulty(preview: &Preview) -> impl Iterator<Item = Notice> {
-    const FAULTY: &[&str] = &["t", "t_pm", "bad", "do"];
-    let valid = preview.valid.as_ref().filter(|_| preview.ok);
-    let given = move |key: &&str| valid.is_some_and(|valid| valid.given.contains(key));
-    [("adv", FAULTY), ("then_adv", FAULTY), ("pick", &["t", "t_pm"])]
-        .into_iter()
-        .filter(move |(key, needs)| given(key) && !needs.iter().any(given))
-        .map(|(key, needs)| Notice::Unused {
-            key,
-            needs: needs.iter().map(|&it| it.into()).collect(),
-        })
+fn without_faulty(preview: &Preview) -> Option<Notice> {
+    let valid = preview.valid.as_ref().filter(|_| preview.ok)?;
+    let is_given = |key: &&str| valid.given.contains(key);
+    let makes_faulty = |it: &&Param| {
+        (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
+    };
+    let key = "strategy";
+    let needs: Vec<_> = PARAMS.all().iter().filter(makes_faulty).map(|it| it.key).collect();
+    (is_given(&key) && !needs.iter().any(is_given))
+        .then(|| Notice::Unused { key, needs: needs.into_iter().map(String::from).collect() })
 }
 
 /// The scenario of an argument or a line. In a share link it is the part after `#` or, for tools

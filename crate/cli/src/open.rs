@@ -13,7 +13,8 @@ use std::path::Path;
 use std::time::Duration;
 use std::{fs, thread};
 
-/// The files of the page by their paths. Only a release has them inside; other builds read a folder.
+/// The files of the page by their paths. Only a release has them inside; other builds read a
+/// folder.
 struct Site {
     files: &'static [(&'static str, &'static [u8])],
     folder: Option<&'static str>,
@@ -88,8 +89,7 @@ fn scenario(text: &str) -> Option<String> {
         eprintln!("bivouac: {error}");
     }
     let canonical = preview.valid.filter(|_| preview.ok).map(|valid| valid.scenario);
-    let pairs = text.split('&').filter(|pair| !pair.starts_with("v="));
-    let as_given = || pairs.fold("v=1".to_owned(), |all, pair| all + "&" + pair);
+    let as_given = || if text.starts_with("v=") { text.into() } else { format!("v=2&{text}") };
     (is_accepted && errors.is_empty()).then(|| canonical.unwrap_or_else(as_given))
 }
 

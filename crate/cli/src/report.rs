@@ -1,11 +1,12 @@
 //! Prints a run: its result as text for people, or its trace as CSV.
 
-use crate::sentences::{self, milliseconds, visible};
+use crate::input::for_shell;
+use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
 use bivouac::{
     Answer, FaultReport, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value,
-    Verdict,
+    Verdict, milliseconds,
 };
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,7 +26,7 @@ pub(crate) fn text(
     for Printed { node, t, text } in report.output.iter().flat_map(|output| &output.printed) {
         writeln!(out, "node {node}, {} ms: {}", milliseconds(*t), visible(text))?;
     }
-    if report.fault().is_none() {
+    if report.error().is_none() {
         tables(report, run, out)?;
     }
     let all = report.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
@@ -70,7 +71,7 @@ fn totals(report: &Report, run: &Run) -> String {
         if has_rounds { &rounds } else { "" },
         counted(report.messages.sent.into(), "message", "messages"),
         report.messages.delivered,
-        milliseconds(report.ticks),
+        milliseconds(report.duration),
         report.digest,
     )
 }
@@ -83,7 +84,7 @@ fn counted(count: u64, one: &str, many: &str) -> String {
 /// The value of a measure. A count needs no unit: the name of its measure says what it counts.
 fn quantity(value: u64, unit: &str) -> String {
     match unit {
-        "ticks" => format!("{} ms", milliseconds(value)),
+        "milliseconds" => format!("{value} ms"),
         "per_mille" => format!("{} %", value as f64 / 10.0),
         "thousandths" => (value as f64 / 1e3).to_string(),
         _ => value.to_string(),
@@ -109,13 +110,14 @@ pub(crate) fn scheduled<'a>(
     report: &'a Report,
     run: &Run,
 ) -> impl Iterator<Item = &'a FaultReport> {
-    report.interventions.iter().take(run.scenario().schedule.len())
+    report.schedule.iter().take(run.scenario().schedule.len())
 }
 
 /// The entries of the schedule that had an effect.
 fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let done = scheduled(report, run).filter(|it| it.missed.is_none());
-    let rows = done.map(|it| vec![quantity(it.tick.unwrap_or(0), "ticks"), visible(&it.text)]);
+    let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
+    let rows = done.map(|it| vec![time(it), visible(&it.text)]);
     style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
 
@@ -201,7 +203,7 @@ fn python(value: &Json) -> String {
 fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
         report.nodes.iter().filter(|node| node.loyal).map(|node| node.id as usize).collect();
-    let row = |payment: &bivouac::InstanceReport| {
+    let row = |payment: &bivouac::PaymentReport| {
         let mut holders = BTreeMap::new();
         for version in honest.iter().filter_map(|&node| *payment.decisions.get(node)?) {
             *holders.entry(version).or_default() += 1;
@@ -209,8 +211,12 @@ fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         let all = payment.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
         vec![payment.id.clone(), counts(holders), verdicts(all)]
     };
-    let rows: Vec<_> = report.instances.iter().map(row).collect();
-    style::table(&["payment", "honest nodes by version", "verdicts"], &rows, out)
+    let rows: Vec<_> = report.payments.iter().map(row).collect();
+    style::table(&["payment", "honest nodes by version", "verdicts"], &rows, out)?;
+    let contested = report.payments.iter().find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
+    let Some((id, scenario)) = contested else { return Ok(()) };
+    writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", for_shell(scenario))?;
+    writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
 }
 
 /// Such as `a: 3, b: 1`.
@@ -257,7 +263,7 @@ fn order_name(value: Option<&str>) -> &'static str {
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
 pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "row,time,kind,node,peer,message,cause,value,round,message_kind,fields")?;
+    writeln!(out, "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields")?;
     let (trace, names) = (run.trace(), run.value_names());
     let rows = trace.rows();
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
@@ -268,7 +274,7 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
         writeln!(
             out,
             "{row},{},{},{},{},{},{},{},{},{},{}",
-            rows.time.at(row),
+            milliseconds(rows.time.at(row)),
             EVENT_NAMES[usize::from(rows.kind[row])],
             number(rows.node[row]),
             number(rows.peer[row]),
@@ -283,16 +289,19 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes the header and every change of a state or a timer. A last line says if more are missing.
+/// Writes the header and every change of a state or a timer. The value of a timer is the time for
+/// which it is set. A last line says if more are missing.
 pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "time,node,instance,kind,name,value")?;
+    writeln!(out, "ms,node,kind,name,value")?;
     for (index, time) in changes.time.iter().enumerate() {
-        let (node, instance) = (changes.node[index], changes.instance[index]);
+        let (ms, node) = (milliseconds(time), changes.node[index]);
         let kind = CHANGE_NAMES[usize::from(changes.kind[index])];
-        let (name, value) = (cell(changes.name.at(index)), cell(changes.value.at(index)));
-        writeln!(out, "{time},{node},{instance},{kind},{name},{value}")?;
+        let (name, value) = (cell(changes.name.at(index)), changes.value.at(index));
+        let due = value.parse().ok().filter(|_| kind == "timer_set");
+        let value = due.map_or_else(|| cell(value), |due| milliseconds(due).to_string());
+        writeln!(out, "{ms},{node},{kind},{name},{value}")?;
     }
-    changes.truncated.map_or(Ok(()), |time| writeln!(out, "{time},,,truncated,,"))
+    changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", milliseconds(time)))
 }
 
 /// A text of a program as a cell. One that a spreadsheet would take for a formula gets an

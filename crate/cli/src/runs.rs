@@ -2,9 +2,8 @@
 //! follow from the grid alone, so all shards have the same ones.
 
 use crate::sentences;
-use bivouac::MEASURES;
 use bivouac::protocols::PARAMS;
-use bivouac::sweep::{Block, Grid, RunResult, quoted};
+use bivouac::sweep::{Block, DURATION, Grid, RunResult, measures, quoted};
 use serde::Serializer;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -104,7 +103,7 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
         (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
         (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
     ];
-    columns.extend(MEASURES.iter().map(|measure| {
+    columns.extend(measures().map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));
         let (unit, algorithms) = (sentences::unit(measure.unit), measure.algorithms.to_vec());
         (Column { unit, algorithms, ..column }, Field::Measure(measure.name))
@@ -112,13 +111,11 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
     columns
 }
 
-/// Keys with the same name as another column. If such a key varies, its column gets `key_` before
-/// its name.
-const RESERVED: [&str; 5] = ["blocks", "delay", "overdraft", "rounds", "seed"];
-
-/// The name of a key's column.
+/// The name of a key's column. It has `key_` in front if another column has the key's name.
 fn name_of(key: &str) -> String {
-    if RESERVED.contains(&key) { format!("key_{key}") } else { key.into() }
+    let results = result_columns().into_iter().map(|(column, _)| column);
+    let is_taken = identity_columns().into_iter().chain(results).any(|column| column.name == key);
+    if is_taken { format!("key_{key}") } else { key.into() }
 }
 
 /// Whether the column of a key has numbers: all its values are integers without leading zeros.
@@ -138,6 +135,9 @@ pub(crate) struct Schema<'a> {
 impl<'a> Schema<'a> {
     pub(crate) fn of(grid: &'a Grid) -> Self {
         let (used, keys, mut results) = (grid.algorithms(), grid.keys(), result_columns());
+        let mut all = bivouac::describe().algorithms.into_iter();
+        let has_duration = all.any(|it| used.contains(it.name) && grid.has_duration(it));
+        results.retain(|(column, _)| has_duration || column.name != DURATION.name);
         results.retain(|(Column { algorithms, .. }, _)| {
             algorithms.is_empty() || algorithms.iter().any(|&name| used.contains(name))
         });
@@ -199,18 +199,11 @@ fn csv_field(value: &Value) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivouac::describe;
-    use std::collections::BTreeSet;
 
-    /// If a new column gets the name of a key, the key must be added to the list.
     #[test]
-    fn the_reserved_names_are_the_keys_with_the_name_of_a_column() {
-        let columns =
-            identity_columns().into_iter().chain(result_columns().into_iter().map(|it| it.0));
-        let columns: BTreeSet<&str> = columns.map(|column| column.name).collect();
-        let keys = describe().params.iter().map(|param| param.key);
-        let both: BTreeSet<&str> = keys.filter(|key| columns.contains(*key)).collect();
-        assert_eq!(both.into_iter().collect::<Vec<_>>(), RESERVED);
+    fn a_key_with_the_name_of_a_column_gets_another_name() {
+        let names = ["blocks", "seed", "rounds", "n"].map(name_of);
+        assert_eq!(names, ["key_blocks", "key_seed", "key_rounds", "n"]);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{FaultReport, InputError, Notice, Tick, Violation};
+use bivouac::{FaultReport, InputError, Notice, Violation, milliseconds};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource, FluentValue};
 use serde::Serialize;
@@ -61,11 +61,6 @@ pub(crate) fn violation(violation: &Violation) -> String {
     visible(&text)
 }
 
-/// Ticks as milliseconds.
-pub(crate) fn milliseconds(ticks: Tick) -> String {
-    (ticks as f64 / 1e3).to_string()
-}
-
 /// A text of a program without control characters, which a terminal would obey.
 pub(crate) fn visible(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
@@ -88,9 +83,9 @@ pub(crate) fn notice(notice: &Notice) -> String {
     sentence("notices", "code", notice)
 }
 
-/// Why an intervention had no effect.
-pub(crate) fn missed(intervention: &FaultReport) -> String {
-    sentence("missed", "missed", intervention)
+/// Why an entry of the schedule had no effect.
+pub(crate) fn missed(entry: &FaultReport) -> String {
+    sentence("missed", "missed", entry)
 }
 
 /// An error for programs: its stable code, its key, and sentences for people.
@@ -158,6 +153,8 @@ fn field_text(value: &Value) -> Option<String> {
             let code = value["type"].as_str()?;
             attribute("allowed", code).map(|_| filled("allowed", code, value))
         }
+        // A whole number of milliseconds has no point.
+        Value::Number(number) if number.is_f64() => number.as_f64().map(|it| it.to_string()),
         number => Some(number.to_string()),
     }
 }

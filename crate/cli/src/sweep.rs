@@ -6,8 +6,8 @@ use crate::output::{EXIT_INPUT, invalid_input};
 use crate::table::{Destination, Each, Table};
 use crate::threads::Threads;
 use crate::{progress, sentences};
-use bivouac::sweep::{Block, Cell, Columns, Grid, Share, results, results_by_engine};
-use bivouac::{Notice, Scenario, Source, preview};
+use bivouac::sweep::{Block, Cell, Columns, DURATION, Grid, Share, results, results_by_engine};
+use bivouac::{Notice, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
 use serde_json::json;
@@ -22,8 +22,8 @@ const BLOCKS_PER_THREAD: usize = 64;
 pub(crate) struct Arguments {
     #[command(flatten)]
     input: Input,
-    /// A key and its values: n=4..16, adv=flip.split or, for keys that vary together, n-t=9-3.4-2.
-    /// Values that contain dots need commas: bad=0.1,5.6. You can use it several times.
+    /// A key and its values: n=4..16, loss=0,0.05 or, for keys that vary together, n-t=9-3,4-2. You
+    /// can use it several times. A list has brackets: `faulty=[0,1],[5,6]`.
     #[arg(long)]
     vary: Vec<String>,
     /// How many seeds each cell runs. They follow from the scenario's seed.
@@ -40,7 +40,8 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     destination: Destination,
     /// The verdicts and measures of each cell, such as `agreement_held,rounds`. JSON has all of
-    /// them.
+    /// them. The algorithms om, majority and neighbours have `duration_ms` only if it is named
+    /// here, also with --each run. Then they are slower.
     #[arg(long, value_delimiter = ',')]
     measures: Vec<String>,
     /// Simulate every message, even if there is a faster way to the same result.
@@ -80,14 +81,16 @@ impl Shard {
 /// Runs the sweep. Returns the exit code.
 pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
     let text = arguments.input.text()?;
-    if arguments.each == Each::Run && !arguments.measures.is_empty() {
+    let is_duration = |name: &String| name == DURATION.name;
+    if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
         return Err(invalid_input(sentences::text("sweep", "measures_of_runs")));
     }
     if arguments.each == Each::Cell && arguments.shard.is_some() {
         return Err(invalid_input(sentences::text("sweep", "shard_of_cells")));
     }
-    let grid = Grid::new(&text, &arguments.vary, arguments.seeds)
+    let mut grid = Grid::new(&text, &arguments.vary, arguments.seeds)
         .map_err(|error| invalid_input(sentences::error(&error)))?;
+    grid.needs_duration = arguments.measures.iter().any(is_duration);
     if !check(&text, &grid) {
         return Ok(EXIT_INPUT);
     }
@@ -147,8 +150,6 @@ fn check(text: &str, grid: &Grid) -> bool {
         }
         _ => true,
     });
-    // The texts of the cells have no checksum.
-    let of_text = Scenario::read(text, Source::File).notices.into_iter();
-    first.notices.extend(of_text.filter(|notice| *notice == Notice::Cut));
+    first.notices.extend(input::lost_notices(text).filter(|_| plain_text(text) != text));
     input::check(&first, "")
 }

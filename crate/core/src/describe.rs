@@ -39,7 +39,7 @@ pub struct Description {
 /// Describes everything that a scenario can contain.
 pub fn describe() -> Description {
     Description {
-        grammar: 1,
+        grammar: 2,
         engine: crate::MAJOR_VERSION,
         algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
         library: PROTOCOLS

@@ -4,7 +4,7 @@
 //! here reads a clock, a file or the order of a hash map.
 //!
 //! ```
-//! let run = bivouac::Run::begin("v=1&alg=om&n=4&m=1&bad=2").unwrap().finish();
+//! let run = bivouac::Run::begin("v=2&alg=om&n=4&m=1&faulty=2").unwrap().finish();
 //! let report = run.report();
 //! assert_eq!(report.messages.sent, 9);
 //! assert_eq!(report.decisions[1].as_deref(), Some("a"));
@@ -15,16 +15,16 @@ mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{assignment, check, sweep};
-pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
+pub use bivouac_analysis::{assignment, check, plain_text, sweep};
+pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, Payment, PaymentId};
 pub use bivouac_protocols::preview::{Cost, Nearest, Preview, Valid, preview};
 pub use bivouac_protocols::protocol::conditions::Condition;
 pub use bivouac_protocols::protocol::monitor::{
     Judgement, Kind as PropertyKind, PropertyInfo, Verdict, VerdictEvent, Verdicts,
 };
 pub use bivouac_protocols::protocol::report::{
-    Answer, Counts, FaultReport, Generals, InstanceReport, Measure, NodeReport, Output, Printed,
-    Report, RunFault,
+    Answer, Counts, FaultReport, Generals, Measure, NodeReport, Output, PaymentReport, Printed,
+    Report, RunError,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
 pub use bivouac_protocols::protocol::violation::{
@@ -35,11 +35,11 @@ pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
 pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};
 pub use bivouac_sim::adversary::Adversary;
 pub use bivouac_sim::engine::{
-    AnyNodes, Engine, Faults, Input, Instance, Nodes, Observation, Observer, World,
+    AnyNodes, Engine, Faults, Input, Nodes, Observation, Observer, Setup,
 };
 pub use bivouac_sim::fields::{Fields, MessageKind};
 pub use bivouac_sim::message_key::{MessageKey, Path, SequenceKey, Step};
-pub use bivouac_sim::network::{Network, Route, Transfer, topology};
+pub use bivouac_sim::network::{Network, Route, topology};
 pub use bivouac_sim::node::{
     Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, Randomness, Timer,
     Validated,
@@ -47,7 +47,8 @@ pub use bivouac_sim::node::{
 pub use bivouac_sim::omissions::Omissions;
 pub use bivouac_sim::rng::{Draws, Purpose, Stream, below, draw};
 pub use bivouac_sim::{
-    NO_PROPOSAL, NOTHING, NodeId, Round, SubjectId, TAMPERED, Tick, VALUES_MAX, Value,
+    MILLISECOND, NO_PROPOSAL, NOTHING, NodeId, Round, SubjectId, TAMPERED, Tick, VALUES_MAX, Value,
+    milliseconds,
 };
 pub use describe::{Description, describe};
 pub use request::Request;
@@ -62,7 +63,9 @@ pub mod scenario {
     pub use bivouac_protocols::protocol::cost;
     pub use bivouac_protocols::protocol::scenario::{Reading, Scenario, Strategy};
     pub use bivouac_scenario::*;
-    pub use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+    pub use bivouac_sim::schedule::{
+        Action, MessageFault, MessageId, ScheduleEntry, Selector, Which,
+    };
 }
 
 /// The record of a run, and its buffer for the page.

@@ -388,13 +388,6 @@ pub enum Problem {
         /// The greatest id.
         most: u32,
     },
-    /// It is not one of the values that nodes can agree on.
-    NotAValue {
-        /// What was given.
-        found: String,
-        /// The values.
-        values: String,
-    },
     /// A value has the wrong type, or is too long.
     ValueType {
         /// What was given.
@@ -454,7 +447,8 @@ impl Problem {
         })
     }
 
-    /// The class and the message of the exception that `except` sees; `None` if it cannot be caught.
+    /// The class and the message of the exception that `except` sees; `None` if it cannot be
+    /// caught.
     pub(crate) fn catchable(&self) -> Option<(&str, String)> {
         let type_error = |message| ("TypeError", message);
         Some(match self {

@@ -3,18 +3,17 @@
 //! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
 //! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
-//! coin. Protocol B tolerates f traitors if n > 5f, protocol A with f crashes if n > 2f. The
-//! notebook's cell is a third mode with fixed thresholds.
+//! coin. Protocol B tolerates f Byzantine nodes if n > 5f, protocol A with f crashes if n > 2f. The
+//! course's exercise is a third variant with fixed thresholds.
 //!
-//! A decision is valid if it is the value that all loyal peers start with, if they start with one.
-//! In protocol A all peers count, because a peer is sincere until it crashes.
+//! A decision is valid if it is the value that all honest nodes start with, if they start with one.
+//! In protocol A all nodes count, because a node is sincere until it crashes.
 
+mod node;
 mod params;
-mod payment_votes;
-mod peer;
 
-pub use params::{BenOrConfig, Coin, Mode};
-pub use peer::{Peer, peers};
+pub use node::{BenOrNode, nodes};
+pub use params::{BenOrConfig, Coin, Variant};
 
 use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
@@ -23,8 +22,8 @@ use crate::protocol::properties::{Nodes, Replay, changes};
 use crate::protocol::report::measure;
 use crate::protocol::violation::{End, Reason};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, ParamReader};
@@ -50,8 +49,7 @@ const STEPS: &[AlgorithmStep] = &[
 ];
 
 static ALGORITHM: Algorithm = Algorithm {
-    name: "benor",
-    settings: &["n", "f", "adv", "mode", "coin", "seed"],
+    name: "ben-or",
     alphabet: Alphabet::Letters,
     capabilities: Capabilities { votes: true, proposals: true, ..Capabilities::NONE },
     tolerance: Some("f"),
@@ -75,8 +73,8 @@ impl Protocol for BenOr {
         listed(properties(scenario))
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        params::configure(reader, participants)
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members)
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -85,8 +83,8 @@ impl Protocol for BenOr {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let mut engine = scenario.engine(scenario.instance(), peers(scenario), record);
-        if scenario.config::<BenOrConfig>().mode == Mode::Seed {
+        let mut engine = Engine::new(scenario.setup(record), nodes(scenario));
+        if scenario.config::<BenOrConfig>().variant == Variant::Course {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
         }
         Box::new(EngineRun { engine, judge, report })
@@ -95,9 +93,9 @@ impl Protocol for BenOr {
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         let ben_or: &BenOrConfig = scenario.config();
         let (n, f) = (u64::from(scenario.n), u64::from(ben_or.f));
-        let enough = match ben_or.mode {
-            Mode::A => Condition::at_least("n>=2f+1", n, 2 * f + 1),
-            Mode::B | Mode::Seed => Condition::at_least("n>=5f+1", n, 5 * f + 1),
+        let enough = match ben_or.variant {
+            Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
+            Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
         };
         vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
     }
@@ -106,14 +104,10 @@ impl Protocol for BenOr {
         let config: &BenOrConfig = scenario.config();
         match key {
             "f" => Some(config.f.to_string()),
-            "faults" if config.mode == Mode::A => Some("crash".into()),
+            "faults" if config.variant == Variant::Crash => Some("crash".into()),
             "timing" => Some("async".into()),
             _ => None,
         }
-    }
-
-    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        Some(&payment_votes::Votes)
     }
 }
 
@@ -121,13 +115,13 @@ type Decisions = Nodes<Value>;
 
 fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
     let name = |value| Alphabet::Letters.name(value).into();
-    let (inputs, mode) = (scenario.inputs.clone(), scenario.config::<BenOrConfig>().mode);
+    let (inputs, variant) = (scenario.inputs.clone(), scenario.config::<BenOrConfig>().variant);
     vec![
         Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
             nodes.agreement(is_over, &name)
         }),
         Property::always("validity", "unanimous", move |nodes: &Decisions, is_over| {
-            if mode == Mode::A {
+            if variant == Variant::Crash {
                 return nodes.keeps_unanimous(inputs.iter().copied(), is_over, &name);
             }
             let inputs = nodes.honest().map(|(node, _)| inputs[node as usize]);

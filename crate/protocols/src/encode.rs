@@ -5,8 +5,9 @@
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
 
-mod network;
+mod payments;
 
+use crate::payments::PaymentTerms;
 use crate::protocol::monitor::{PropertyInfo, VerdictEvent};
 use crate::protocol::{Capabilities, Scenario};
 use crate::{EVENT_NAMES, om};
@@ -17,7 +18,7 @@ use bivouac_sim::trace::{
     CHANGE_NAMES, Changes, EventKind, NONE, OUTCOME_NAMES, RoundSpan, Texts, Ticks, Trace,
 };
 use bivouac_sim::{NodeId, Tick};
-use network::PaymentColumns;
+use payments::PaymentColumns;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -52,13 +53,13 @@ pub struct Header {
     pub clients: u32,
     /// The commander's id, among generals.
     pub commander: Option<NodeId>,
-    /// The ids of the nodes that count as faulty, ascending: those that are traitors at any time,
+    /// The ids of the nodes that count as faulty, ascending: those that are Byzantine at any time,
     /// and those that are crashed at the end.
-    pub bad: Vec<NodeId>,
-    /// The traitors at the start.
-    pub traitors: Vec<NodeId>,
+    pub faulty: Vec<NodeId>,
+    /// The Byzantine nodes at the start.
+    pub byzantine: Vec<NodeId>,
     /// Details of the rows of the fault schedule.
-    pub interventions: Vec<bivouac_sim::trace::FaultDetail>,
+    pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
     /// The commander's order before any lie, by number, among generals.
     pub order: Option<u8>,
     /// What each node holds at the start, by number; empty among generals.
@@ -93,48 +94,15 @@ pub struct Header {
     /// The tick from which states and timers were not recorded, if the run has too many.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub changes_truncated: Option<Tick>,
-    /// Facts about the network between peers, if there is one.
-    pub network: Option<Network>,
+    /// The names of the regions; empty if all nodes are equally far apart.
+    pub regions: Vec<String>,
+    /// The region of each node; empty if there are none.
+    pub region_of: Vec<u8>,
+    /// The terms of payments, in gossip and in a lottery.
+    pub payments: Option<PaymentTerms>,
     /// Rows, messages, hops of their paths, and noticed silences.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, Table>"))]
     pub tables: BTreeMap<&'static str, Table>,
-}
-
-/// Facts about a network between peers.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub struct Network {
-    /// The names of the places; empty if all nodes are equally far apart.
-    pub places: Vec<String>,
-    /// The place of each node; empty if there are no places.
-    pub place: Vec<u8>,
-    /// When gossip ends.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub until: Tick,
-    /// When the vote about contested payments began, if there is one.
-    #[cfg_attr(feature = "types", ts(type = "number | null"))]
-    pub phase: Option<Tick>,
-    /// The algorithm of this vote, if there is one.
-    pub then: Option<&'static str>,
-    /// Whether these decisions are in the report alone, not in the trace.
-    pub decisions_in_report: bool,
-    /// The merchant, if there is a lottery.
-    pub shop: Option<NodeId>,
-    /// How many blocks deep a payment is when the merchant ships.
-    pub ship: u32,
-    /// How many blocks deep it is final.
-    pub confirm: u32,
-    /// How much money a client has at the start.
-    pub balance: u32,
-    /// The peers on one side of the partition.
-    pub part: Vec<NodeId>,
-    /// The tick at which the partition begins.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub part_from: Tick,
-    /// The tick at which it ends.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub part_to: Tick,
 }
 
 /// One table of the buffer.
@@ -224,8 +192,6 @@ fn changes(changes: &Changes) -> Vec<Named<'_>> {
     let mut columns = vec![
         ("changes", "time", Data::Ticks(&changes.time, true)),
         ("changes", "node", Data::Nodes(&changes.node)),
-        ("changes", "instance", Data::Numbers(&changes.instance)),
-        ("changes", "about", Data::Numbers(&changes.subject_id)),
         ("changes", "kind", Data::Bytes(&changes.kind)),
     ];
     columns.extend(texts("change_names", "change_names_utf8", &changes.name));
@@ -241,6 +207,7 @@ fn header(
     verdicts: Vec<VerdictEvent>,
     tables: BTreeMap<&'static str, Table>,
 ) -> Header {
+    let regions = scenario.network.regions.as_ref();
     Header {
         version: VERSION,
         scenario: scenario.text(),
@@ -249,13 +216,13 @@ fn header(
         digest: trace.digest(),
         n: scenario.nodes(),
         algorithm: scenario.algorithm_name(),
-        clients: scenario.clients,
+        clients: scenario.clients(),
         capabilities: scenario.capabilities(),
         complete: scenario.graph == Graph::Complete,
         commander: scenario.capabilities().commander.then_some(0),
-        bad: faulty(scenario, trace),
-        traitors: scenario.faulty.clone(),
-        interventions: trace.details().to_vec(),
+        faulty: faulty(scenario, trace),
+        byzantine: scenario.faulty.clone(),
+        schedule: trace.details().to_vec(),
         order: om::config(scenario).map(|om| om.order.0),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
         edges: edges(scenario),
@@ -272,12 +239,14 @@ fn header(
         fields_truncated: trace.descriptions().truncated,
         change_kinds: &CHANGE_NAMES,
         changes_truncated: trace.changes().truncated,
-        network: network::network(scenario, trace),
+        regions: regions.map(|it| it.names.clone()).unwrap_or_default(),
+        region_of: regions.map(|it| it.of.clone()).unwrap_or_default(),
+        payments: crate::payments::terms(scenario),
         tables,
     }
 }
 
-/// The nodes that count as faulty: the traitors at the start, and those that interventions made
+/// The nodes that count as faulty: those at the start, and those that the schedule made
 /// faulty.
 fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
     if scenario.schedule.is_empty() {

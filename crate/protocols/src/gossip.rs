@@ -1,11 +1,11 @@
-//! Gossip among peers: a peer that receives a payment sends it on to a few neighbours (push), or
+//! Gossip among nodes: a node that receives a payment sends it on to a few neighbours (push), or
 //! regularly asks a few neighbours for payments that it does not have (pull; Demers et al.,
 //! "Epidemic algorithms for replicated database maintenance", PODC 1987). The course's network of
 //! 2020 has push, pull, pull with ranges, and push with pull. There are also flooding, and no
 //! sending on at all.
 //!
-//! A peer keeps the first version of a payment that it receives. Clients make payments and receive
-//! nothing. Where peers hold different versions in the end, another protocol may decide on one.
+//! A node keeps the first version of a payment that it receives. Clients make payments and receive
+//! nothing. Where nodes hold different versions in the end, another run may decide on one.
 
 mod config;
 mod links;
@@ -14,7 +14,9 @@ mod peer;
 mod store;
 mod wallet;
 
-pub(crate) use config::{Client, GossipConfig, PARAMS, PAYMENTS, Service, configure};
+pub(crate) use config::{
+    BALANCE, Client, GossipConfig, PARAMS, PAY_EVERY, PAYMENTS, PING_EVERY, Service, configure,
+};
 pub(crate) use message::{Content, GossipMessage};
 pub(crate) use peer::{BlockProducer, Peer, WIN, peers};
 pub(crate) use store::{Store, StoredPayment};

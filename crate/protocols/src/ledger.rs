@@ -4,9 +4,9 @@ use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, SubjectId, Tick, Value};
 
 /// The id of a payment: its client and its number. All versions of a payment have the same id.
-pub type ItemId = SubjectId;
+pub type PaymentId = SubjectId;
 
-/// The id of a block: the peer that made it, and its number.
+/// The id of a block: the node that made it, and its number.
 pub type BlockId = SubjectId;
 
 /// The block that every chain starts with.
@@ -15,7 +15,7 @@ pub const GENESIS: BlockId = SubjectId::MAX - 1;
 /// How many bits of an id are the number.
 const NTH_BITS: u32 = 16;
 
-/// The most items that one client, or blocks that one peer, can make.
+/// The most items that one client, or blocks that one node, can make.
 pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
 /// The id of an item or a block.
@@ -42,8 +42,8 @@ pub(crate) fn name_of(subject_id: SubjectId) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Payment {
     /// Which payment. All versions have the same id.
-    pub id: ItemId,
-    /// Which version: a, b, or changed by a faulty peer.
+    pub id: PaymentId,
+    /// Which version: a, b, or changed by a faulty node.
     pub version: Value,
     /// How much is paid.
     pub diff: u32,
@@ -90,9 +90,9 @@ pub struct Block {
 }
 
 bivouac_sim::event_kinds! {
-    /// A node makes a link to a peer.
+    /// A node makes a link to a node.
     LINK = 17, "link";
-    /// A node removes the link to a peer.
+    /// A node removes the link to a node.
     UNLINK = 18, "unlink";
     /// A client makes a payment.
     PRODUCE = 19, "produce";
@@ -112,8 +112,6 @@ bivouac_sim::event_kinds! {
     REVERSE = 26, "reverse";
     /// The merchant ships.
     SHIP = 27, "ship";
-    /// Gossip ends, and the vote about contested payments begins.
-    PHASE = 28, "phase";
 }
 
 /// The payments that clients made.

@@ -81,12 +81,12 @@ pub static EVENT_NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
 });
 
 /// The measure that every algorithm has.
-const MISSED_INTERVENTIONS: Measure = measure("missed_interventions", "interventions");
+const MISSED_ENTRIES: Measure = measure("missed_entries", "entries");
 
 /// Every measure that a report may have.
 pub static MEASURES: LazyLock<Vec<Measure>> = LazyLock::new(|| {
     let mut rows = declared(|protocol| protocol.algorithm().measures.to_vec());
-    rows.extend(declared(|_| vec![MISSED_INTERVENTIONS]));
+    rows.extend(declared(|_| vec![MISSED_ENTRIES]));
     rows.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
 });
 

@@ -1,9 +1,9 @@
-//! Agreement by lottery: from time to time a peer wins the right to make a block of payments. It
+//! Agreement by lottery: from time to time a node wins the right to make a block of payments. It
 //! puts the block on top of the longest chain that it knows (Nakamoto, "Bitcoin", 2008). In the
 //! course's lottery of 2020 the waiting times are normally distributed. There are also slots with
 //! known winners.
 //!
-//! Payments and blocks are passed on by the peers of [`super::gossip`].
+//! Payments and blocks are passed on by the nodes of [`super::gossip`].
 
 mod chain;
 mod conditions;
@@ -16,8 +16,8 @@ mod time;
 
 pub(super) use conditions::{conditions, notice};
 pub(super) use miner::{Miner, SharedLottery};
-pub use params::{ChainRule, Leader, LotteryConfig, Mining};
-pub(super) use params::{OWN_PARAMS, PARAMS, configure};
+pub(super) use params::{GIVE_UP, PARAMS, configure};
+pub use params::{Leader, LotteryConfig, Mining};
 
-/// A peer of gossip that may take part in a lottery.
+/// A node of gossip that may take part in a lottery.
 pub(crate) type Peer = crate::gossip::Peer<Miner>;

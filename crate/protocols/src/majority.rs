@@ -1,22 +1,21 @@
-//! Majority among all: every peer sends its value to all others and takes the majority of what it
+//! Majority among all: every node sends its value to all others and takes the majority of what it
 //! received and its own value (the first exercise of the course notebook, 2020; Thomas 1979 for the
 //! idea).
 //!
 //! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
-//! the same time, and a peer's own value counts as a vote.
+//! the same time, and a node's own value counts as a vote.
 
 use super::neighbours::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
 use crate::protocol::{Algorithm, Capabilities, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
-use bivouac_scenario::params::{Group, Param, choice, param};
+use bivouac_scenario::params::{Param, Role, choice, param};
 
 /// Majority among all.
 pub static MAJORITY: MajorityVote = MajorityVote {
     algorithm: &Algorithm {
         name: "majority",
-        settings: &["n", "values", "adv", "rule", "tie", "stop", "seed"],
         alphabet: Alphabet::Letters,
         capabilities: Capabilities {
             votes: true,
@@ -37,7 +36,7 @@ pub static MAJORITY: MajorityVote = MajorityVote {
 
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
-    param("rule", Group::Algorithm, choice(VoteRule::NAMES), Value("plurality")),
-    param("tie", Group::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
-        .needs(&[("rule", &["plurality"])]),
+    param("rule", Role::Algorithm, choice(VoteRule::NAMES), Value("plurality")).prominent(),
+    param("tie", Role::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
+        .needs(&[("rule", &["plurality"])]).prominent(),
 ];

@@ -1,14 +1,12 @@
-//! Majority among neighbours: in each round every peer sends its value to its neighbours and takes
+//! Majority among neighbours: in each round every node sends its value to its neighbours and takes
 //! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
-//! at once). In the exercise of the course notebook, peers vote one after another within a round.
+//! at once). In the exercise of the course notebook, nodes vote one after another within a round.
 //!
 //! The nodes must converge, and to a value that was among the most common ones at the start.
-//! Clients send their values, but these do not count, and nobody waits for clients. A peer without
-//! neighbours keeps its value.
+//! A node without neighbours keeps its value.
 
 pub mod evaluation;
 mod params;
-mod payment_votes;
 mod properties;
 mod report;
 mod vote_counts;
@@ -24,12 +22,13 @@ use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::params::groups::{ANY_GRAPH, INPUTS};
+use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
 use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{EventKind, Record};
 
 /// A majority vote, among all or among neighbours.
@@ -45,7 +44,6 @@ pub struct MajorityVote {
 pub static NEIGHBOURS: MajorityVote = MajorityVote {
     algorithm: &Algorithm {
         name: "neighbours",
-        settings: &["n", "values", "adv", "topo", "update", "tie", "seed"],
         alphabet: Alphabet::Letters,
         capabilities: Capabilities { votes: true, observer: true, ..Capabilities::NONE },
         tolerance: None,
@@ -55,7 +53,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         event_kinds: &[],
         measures: MEASURES,
     },
-    params: &[params::PARAMS, ANY_GRAPH],
+    params: &[params::PARAMS, GRAPH_DETAILS],
     among_all: false,
 };
 
@@ -91,8 +89,8 @@ impl Protocol for MajorityVote {
         properties::list(scenario)
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        params::configure(reader, participants, self.among_all)
+    fn configure(&self, reader: &mut ParamReader, _members: &Members) -> Config {
+        params::configure(reader, self.among_all)
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -100,33 +98,21 @@ impl Protocol for MajorityVote {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let instance = scenario.instance().with_observer(voter::observer(scenario));
-        let engine = scenario.engine(instance, voters(scenario), record);
+        let setup = Setup { observer: Some(voter::observer(scenario)), ..scenario.setup(record) };
+        let engine = Engine::new(setup, voters(scenario));
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
-    }
-
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
-        (key == "order_seed").then(|| scenario.config::<VotingConfig>().order_seed.to_string())
     }
 
     fn capabilities(&self, scenario: &Scenario) -> Capabilities {
         let voting: &VotingConfig = scenario.config();
         Capabilities {
             synchronous: voting.update == Update::Sync,
-            observer: voting.stop == Stop::Oracle,
+            observer: voting.stop == Stop::Agreed,
             ..self.algorithm.capabilities
         }
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
         evaluation::evaluate(scenario).map(|vote| report::result(scenario, &vote))
-    }
-
-    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        Some(if self.among_all {
-            &payment_votes::AMONG_ALL
-        } else {
-            &payment_votes::AMONG_NEIGHBOURS
-        })
     }
 }

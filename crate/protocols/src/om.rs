@@ -18,7 +18,6 @@ mod forecast;
 mod general;
 mod lies;
 mod params;
-mod payment_votes;
 mod properties;
 mod report;
 mod report_tree;
@@ -34,12 +33,14 @@ use crate::protocol::monitor::{PropertyInfo, listed};
 use crate::protocol::report::measure;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, OF_A_MESSAGE, Participants,
-    PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
-use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader};
+use bivouac_scenario::{Allowed, Alphabet, ParamReader};
+use bivouac_sim::engine::{Engine, Setup};
+use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{EventKind, Record};
 use bivouac_sim::{NodeId, Round};
 
@@ -64,7 +65,6 @@ const STEPS: &[AlgorithmStep] = &[
 
 static ALGORITHM: Algorithm = Algorithm {
     name: "om",
-    settings: &["n", "m", "order", "rule", "adv", "messengers", "seed"],
     alphabet: Alphabet::Orders,
     capabilities: Capabilities { commander: true, relays: true, ..Capabilities::NONE },
     tolerance: Some("m"),
@@ -93,8 +93,8 @@ impl Protocol for OralMessages {
         listed(properties::properties(scenario))
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        params::configure(reader, participants)
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members)
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -105,8 +105,8 @@ impl Protocol for OralMessages {
     /// Every row is recorded, whatever was asked for: the answers by both rules are read from them.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let record = if record == Record::Everything { record } else { Record::Rows };
-        let instance = scenario.instance().with_rounds(rounds(scenario));
-        let engine = scenario.engine(instance, generals(scenario), record);
+        let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
+        let engine = Engine::new(setup, generals(scenario));
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
     }
 
@@ -124,16 +124,18 @@ impl Protocol for OralMessages {
         (key == "m").then(|| scenario.config::<OmConfig>().m.to_string())
     }
 
-    fn lie_error(&self, lie: &Lie, n: u32, config: &Config) -> Option<Allowed> {
-        params::lie_error(lie, n, config.get::<OmConfig>().map_or(0, |om| om.m))
+    fn message_error(
+        &self,
+        key: &MessageKey,
+        to: NodeId,
+        n: u32,
+        config: &Config,
+    ) -> Option<Allowed> {
+        params::path_error(key.hops(), to, n, config.get::<OmConfig>().map_or(0, |om| om.m))
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
         evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
-    }
-
-    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        Some(&payment_votes::Votes)
     }
 }
 
@@ -181,6 +183,6 @@ mod tests {
             found.map(|(key, value, _)| (key, value)).collect::<Vec<_>>()
         };
         assert_eq!(nearest("alg=om&n=30&m=10"), [("m", 3)]);
-        assert_eq!(nearest("alg=om&n=16&t=5"), [("m", 4), ("n", 13)]);
+        assert_eq!(nearest("alg=om&n=16&t=5"), [("n", 13), ("m", 4)]);
     }
 }

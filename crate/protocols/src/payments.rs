@@ -1,35 +1,37 @@
-//! Runs in which clients pay: gossip alone, gossip and then a vote or a lottery about contested
-//! payments, or a lottery from the start. They share their report, measures and properties.
+//! Runs in which a client pays: gossip alone, or with a lottery. They share their report and
+//! measures.
 
 mod config;
 mod cost;
+mod decide;
 pub mod formulas;
 mod measures;
 mod properties;
 mod report;
 mod run;
 
-use super::{lottery, program};
-use crate::gossip::PAYMENTS;
+use super::lottery;
+use crate::gossip::{self, BALANCE, PAYMENTS};
 use crate::ledger;
 use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, Participants, Protocol, ProtocolRun, STEP,
-    Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, Members, Protocol, ProtocolRun, STEP, Scenario,
+    Speed,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
-use bivouac_scenario::{Alphabet, Notice, ParamReader};
+use bivouac_scenario::params::groups::GRAPH_DETAILS;
+use bivouac_scenario::{Alphabet, Notice, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Record};
-use config::{PaymentsConfig, Then};
+pub(crate) use config::PaymentsConfig;
 use cost::messages;
 use measures::MEASURES;
-use run::NetworkRun;
+use run::PaymentsRun;
+use serde::Serialize;
 
-/// Gossip among peers.
+/// Gossip among nodes.
 pub struct Gossip;
 
 /// The steps that belong to types of message.
@@ -52,7 +54,6 @@ const STEPS: &[AlgorithmStep] = &[
 
 static ALGORITHM: Algorithm = Algorithm {
     name: "gossip",
-    settings: &["n", "client", "adv", "gossip", "loc", "downtime", "then", "then_adv", "seed"],
     alphabet: Alphabet::Letters,
     capabilities: Capabilities { payments: true, ..Capabilities::NONE },
     tolerance: None,
@@ -69,19 +70,15 @@ impl Protocol for Gossip {
     }
 
     fn params(&self) -> Vec<Param> {
-        config::params()
+        [PAYMENTS, gossip::PARAMS, GRAPH_DETAILS].concat()
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        Config::new(config::configure(reader, participants, None))
+    fn configure(&self, reader: &mut ParamReader, _members: &Members) -> Config {
+        Config::new(config::configure(reader, None))
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
         properties::list(scenario)
-    }
-
-    fn normalize(&self, reader: &mut ParamReader) {
-        program::normalize_then(reader);
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -89,90 +86,43 @@ impl Protocol for Gossip {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        Box::new(NetworkRun::new(scenario, record))
-    }
-
-    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        match &scenario.config::<PaymentsConfig>().then {
-            Some(Then::Votes(protocol, _)) => {
-                let scenario = run::following_scenario(scenario);
-                protocol.payment_votes().map_or_else(Vec::new, |votes| votes.conditions(&scenario))
-            }
-            Some(Then::Lottery(config)) => lottery::conditions(scenario, config),
-            None => Vec::new(),
-        }
-    }
-
-    fn notice(&self, scenario: &Scenario) -> Option<Notice> {
-        unreachable_height(scenario).or_else(|| cost::notice(scenario))
-    }
-
-    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
-        let blocks = scenario.config::<PaymentsConfig>().any_lottery().is_some();
-        let editable = matches!(
-            &scenario.config::<PaymentsConfig>().then,
-            Some(Then::Votes(protocol, _)) if protocol.algorithm().capabilities.editable
-        );
-        Capabilities { blocks, editable, ..ALGORITHM.capabilities }
+        Box::new(PaymentsRun::new(scenario, record))
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
-        let Some(Then::Votes(protocol, _)) = &scenario.config::<PaymentsConfig>().then else {
-            return None;
-        };
-        protocol.derived(&run::following_scenario(scenario), key)
+        derived(scenario, key)
     }
 }
 
-/// Changes the parameters of the vote that follows gossip. `None` if there is none, or if `change`
-/// does not apply to them.
-pub(crate) fn map_votes(
-    config: &Config,
-    change: impl Fn(&Config) -> Option<Config>,
-) -> Option<Config> {
-    let config = config.get::<PaymentsConfig>()?;
-    let Some(Then::Votes(protocol, then)) = &config.then else { return None };
-    let then = Some(Then::Votes(*protocol, change(then)?));
-    Some(Config::new(PaymentsConfig { then, ..config.clone() }))
+fn derived(scenario: &Scenario, key: &str) -> Option<String> {
+    let PaymentsConfig { lottery, until, .. } = scenario.config();
+    match key {
+        "until" => Some(units::time_text(*until)),
+        "blocks" => Some(lottery.as_ref()?.blocks.to_string()),
+        _ => None,
+    }
 }
 
-/// The terms for clients and merchants.
-pub(crate) struct PaymentTerms {
-    /// What a client has at first.
-    pub(crate) balance: u32,
-    /// The protocol that decides about contested payments, if one does.
-    pub(crate) then: Option<&'static str>,
-    /// Whether the decisions of that protocol are only in the report, not in the trace.
-    pub(crate) decisions_in_report: bool,
-    /// The merchant, if payments are put into blocks.
-    pub(crate) shop: Option<NodeId>,
-    /// How many blocks deep a payment is when the merchant ships.
-    pub(crate) ship: u32,
-    /// How many blocks deep it is final.
-    pub(crate) confirm: u32,
+/// The terms for the client and the merchant.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentTerms {
+    /// What the client has at first.
+    pub balance: u32,
+    /// The merchant, in a lottery.
+    pub merchant: Option<NodeId>,
+    /// How many blocks deep a payment is confirmed, and the merchant ships; 0 without a lottery.
+    pub confirmations: u32,
 }
 
 /// Those of a scenario of gossip or of a lottery.
-pub(crate) fn terms(scenario: &Scenario) -> PaymentTerms {
-    let config: &PaymentsConfig = scenario.config();
-    let lottery = config.any_lottery();
-    let instances = |protocol: &dyn Protocol| {
-        protocol.payment_votes().map_or(1, |votes| votes.instances(scenario.n))
-    };
-    PaymentTerms {
-        balance: config.gossip.client.balance,
-        then: config.then.as_ref().map(|then| match then {
-            Then::Votes(protocol, _) => protocol.name(),
-            Then::Lottery(_) => LOTTERY_ALGORITHM.name,
-        }),
-        decisions_in_report: matches!(
-            &config.then,
-            Some(Then::Votes(protocol, _)) if instances(*protocol) > 1
-        ),
-        shop: lottery.map(|lottery| lottery.shop),
-        ship: lottery.map_or(0, |lottery| lottery.ship),
-        confirm: lottery.map_or(0, |lottery| lottery.confirm),
-    }
+pub(crate) fn terms(scenario: &Scenario) -> Option<PaymentTerms> {
+    let lottery = scenario.config.get::<PaymentsConfig>()?.lottery.as_ref();
+    Some(PaymentTerms {
+        balance: BALANCE,
+        merchant: lottery.map(|lottery| lottery.merchant),
+        confirmations: lottery.map_or(0, |lottery| lottery.confirmations),
+    })
 }
 
 /// Agreement by lottery.
@@ -196,7 +146,6 @@ const LOTTERY_STEPS: &[AlgorithmStep] = &[
 
 static LOTTERY_ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
-    settings: &["n", "client", "adv", "mine", "mine_mean", "gossip", "loc", "ship", "seed"],
     alphabet: Alphabet::Letters,
     capabilities: Capabilities { payments: true, blocks: true, ..Capabilities::NONE },
     tolerance: None,
@@ -217,12 +166,12 @@ impl Protocol for Lottery {
     }
 
     fn params(&self) -> Vec<Param> {
-        [PAYMENTS, lottery::PARAMS, lottery::OWN_PARAMS, ANY_GRAPH, PEER_NETWORK].concat()
+        [PAYMENTS, lottery::PARAMS, GRAPH_DETAILS].concat()
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        let lottery = Some(lottery::configure(reader, participants));
-        Config::new(config::configure(reader, participants, lottery))
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        let lottery = Some(lottery::configure(reader, members));
+        Config::new(config::configure(reader, lottery))
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -230,7 +179,7 @@ impl Protocol for Lottery {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        Box::new(NetworkRun::new(scenario, record))
+        Box::new(PaymentsRun::new(scenario, record))
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
@@ -239,11 +188,10 @@ impl Protocol for Lottery {
     }
 
     fn notice(&self, scenario: &Scenario) -> Option<Notice> {
-        unreachable_height(scenario)
+        lottery::notice(scenario, scenario.config::<PaymentsConfig>().lottery.as_ref()?)
     }
-}
 
-/// The notice that some peers cannot reach the height at which a lottery ends.
-fn unreachable_height(scenario: &Scenario) -> Option<Notice> {
-    lottery::notice(scenario, scenario.config::<PaymentsConfig>().any_lottery()?)
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        derived(scenario, key)
+    }
 }

@@ -9,7 +9,6 @@ use crate::protocol::report::Named;
 use crate::protocol::run::refusal;
 use crate::protocol::{Capabilities, Scenario};
 use bivouac_scenario::{InputError, Notice, Source, ValueName};
-use bivouac_sim::network::Downtime;
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick, Value};
@@ -47,25 +46,26 @@ pub struct Valid {
     pub capabilities: Capabilities,
     /// The properties of its run.
     pub properties: Vec<PropertyInfo>,
-    /// How many participants.
+    /// How many nodes.
     pub n: u32,
     /// How many clients beside them.
     pub clients: u32,
     /// The depth of OM(m), among generals.
     pub m: Option<u32>,
     /// The ids of the faulty, ascending.
-    pub bad: Vec<NodeId>,
+    pub faulty: Vec<NodeId>,
     /// The commander's order before any lie, among generals.
     pub order: Named,
-    /// What each participant and client holds at the start; empty if the protocol has no inputs.
+    /// What each node and client holds at the start; empty if the protocol has no inputs.
     pub inputs: Vec<ValueName>,
     /// The seed, as text, because JavaScript has no such large numbers.
     pub seed: String,
-    /// The moment at which to open the run, as text.
-    pub at: Option<String>,
+    /// The tick at which to open the run.
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub at: Option<Tick>,
     /// The title of the run.
     pub title: Option<String>,
-    /// The names of the participants and clients.
+    /// The names of the nodes and clients.
     pub names: Vec<String>,
     /// The digest the run is expected to have, or its beginning.
     pub digest: Option<String>,
@@ -108,15 +108,12 @@ pub struct Nearest {
     pub messages: String,
 }
 
-/// The notice that the honest peers are in several groups without connections to each other. After
-/// gossip, all peers can reach each other.
+/// The notice that the honest nodes are in several groups without connections to each other.
 fn separate(scenario: &Scenario) -> Option<Notice> {
-    if scenario.settings.word("then").is_some_and(|then| then != "none") {
-        return None;
-    }
     let mut groups = scenario.groups()?;
     groups.retain(|group| group.iter().any(|&peer| scenario.is_honest(peer)));
-    (groups.len() > 1).then_some(Notice::Groups { key: "topo", groups: groups.len() as u32 })
+    let key = if scenario.settings.has("edges") { "edges" } else { "graph" };
+    (groups.len() > 1).then_some(Notice::Groups { key, groups: groups.len() as u32 })
 }
 
 /// Reads a text without running it.
@@ -128,11 +125,8 @@ pub fn preview(text: &str, source: Source) -> Preview {
         reading.scenario.as_ref().and_then(|scenario| refusal(scenario, Record::Everything)),
     );
     let mut notices = reading.notices;
-    notices.extend(reading.scenario.iter().flat_map(about_run));
-    let known = |notice: &Notice| matches!(notice, Notice::Apart { .. } | Notice::NoBlocks { .. });
-    if !notices.iter().any(known) {
-        notices.extend(reading.scenario.as_ref().and_then(separate));
-    }
+    // After an error the scenario is not the one that was meant.
+    notices.extend(reading.scenario.iter().filter(|_| valid_text).flat_map(about_run));
     Preview {
         ok: valid_text && errors.is_empty(),
         errors,
@@ -154,9 +148,9 @@ fn valid(scenario: &Scenario) -> Valid {
         capabilities: scenario.capabilities(),
         properties: scenario.properties(),
         n: scenario.n,
-        clients: scenario.clients,
+        clients: scenario.clients(),
         m: generals.map(|om| om.m),
-        bad: scenario.faulty.clone(),
+        faulty: scenario.faulty.clone(),
         order: generals.map(|om| name(om.order)),
         inputs: scenario
             .inputs
@@ -164,7 +158,7 @@ fn valid(scenario: &Scenario) -> Valid {
             .map(|&value| scenario.value_name(&value_names, value))
             .collect(),
         seed: scenario.seed.to_string(),
-        at: scenario.at.map(|at| at.to_string()),
+        at: scenario.at,
         title: scenario.title.clone(),
         names: scenario.names.clone(),
         digest: scenario.expected_digest.clone(),
@@ -189,12 +183,8 @@ fn cost(scenario: &Scenario) -> Cost {
 
 /// The notices about a run.
 fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    let mut notices = Vec::from_iter(scenario.protocol.notice(scenario));
-    notices.extend(unused(scenario));
-    notices.extend(without_partition(scenario));
-    notices.extend(overridden(scenario));
-    notices.extend(too_late(scenario));
-    notices
+    let own = scenario.protocol.notice(scenario).or_else(|| separate(scenario));
+    own.into_iter().chain(unused(scenario)).chain(overridden(scenario)).collect()
 }
 
 /// The settings that were given, but have no effect without another one.
@@ -205,54 +195,28 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         let chosen = |key: &str, choices: &[&str]| {
             settings.word(key).is_none_or(|word| choices.contains(&word))
         };
+        if param.key == "faulty" && settings.word("faulty").is_some() && !settings.has("t") {
+            return Some(Notice::Unused { key: param.key, needs: vec!["t".into()] });
+        }
         let (key, choices) = param.needs.iter().find(|(key, choices)| !chosen(key, choices))?;
         let needs = choices.iter().map(|choice| format!("{key}={choice}")).collect();
         Some(Notice::Unused { key: param.key, needs })
     })
 }
 
-/// The times of a partition that were given without its nodes.
-fn without_partition(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    let is_unused = |key: &&str| scenario.settings.has(key) && !scenario.settings.has("part");
-    let keys = ["part_from", "part_to"].into_iter().filter(is_unused);
-    keys.map(|key| Notice::Unused { key, needs: vec!["part".into()] })
-}
-
 /// The settings that were given, but leave nothing to choose beside another one.
 fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
-    let is_fixed = matches!(
-        scenario.graph,
-        Graph::Complete | Graph::Ring | Graph::Grid | Graph::Star | Graph::Listed(_)
-    );
-    // The inputs and the links of clients are always random.
-    let no_clients = scenario.clients == 0;
-    let rules = [
-        ("p_pm", "p_ppm", settings.has("p_ppm")),
-        ("share_pm", "inputs", settings.has("inputs") && no_clients),
-        (
-            "values",
-            if settings.has("domain") { "domain" } else { "inputs" },
-            scenario.domain.is_some(),
-        ),
-        ("topo_seed", "topo", is_fixed && no_clients),
-        ("bandwidth_sd", "bandwidth", settings.word("bandwidth").is_some()),
-    ];
-    let found = rules.into_iter().filter(|&(key, _, applies)| applies && settings.has(key));
-    found.map(|(key, by, _)| Notice::Overridden { key, by })
-}
-
-/// The settings that were given, but have an effect only after the last tick.
-fn too_late(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    let network = scenario.network_config.as_ref();
-    let partition = network.and_then(|it| Some(("part", it.partition.as_ref()?.from)));
-    let offline = network.and_then(|it| match &it.downtime {
-        Downtime::Listed(times) => Some(("down_list", times.iter().map(|time| time.1).min()?)),
-        _ => None,
-    });
-    let payments = scenario.number("produce_from").map(|from| ("produce_from", from));
-    let until = network.map_or(Tick::MAX, |it| it.until);
-    let late = [partition, offline, payments].into_iter().flatten();
-    late.filter(move |&(key, from)| from >= until && scenario.settings.has(key))
-        .map(move |(key, _)| Notice::TooLate { key, until })
+    let is_random = matches!(scenario.graph, Graph::Random { .. } | Graph::Regular { .. });
+    let has_jitter = settings.has("latency") || scenario.network.regions.is_none();
+    settings.params().filter(|param| settings.has(param.key)).filter_map(move |param| {
+        let by = match param.key {
+            // The links of a client are always random.
+            "graph_seed" if !is_random && scenario.clients() == 0 => "graph",
+            "jitter" if !has_jitter => "network",
+            "values" if scenario.domain.is_some() && settings.int("values").is_some() => "inputs",
+            _ => param.overridden_by.filter(|other| settings.has(other))?,
+        };
+        Some(Notice::Overridden { key: param.key, by })
+    })
 }

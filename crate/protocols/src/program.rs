@@ -9,7 +9,6 @@ mod host;
 mod log;
 mod node;
 mod params;
-mod payment_votes;
 mod properties;
 mod python;
 mod reachable;
@@ -23,8 +22,7 @@ mod table;
 mod watch;
 
 pub use content::{Content, write_fields};
-pub use params::{End, ProgramConfig};
-pub(crate) use payment_votes::normalize_then;
+pub use params::{ProgramConfig, Stop};
 pub use supervisor::{USUAL_DELAYS, grace};
 pub use table::Table;
 pub use watch::{ProgramCall, Variable, last_call};
@@ -33,15 +31,14 @@ use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
 use crate::protocol::monitor::{PropertyInfo, listed};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, OF_A_MESSAGE, Participants, PaymentVotes,
-    Protocol, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Capabilities, Config, Members, OF_A_MESSAGE, Protocol, ProtocolRun,
+    STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
-use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader, escape, step_lie_error};
+use bivouac_scenario::{Alphabet, ParamReader, escape};
 use bivouac_sim::trace::{EventKind, Record};
 use bivouac_sim::{NodeId, Value};
-use payment_votes::Votes;
 
 /// An algorithm in Python.
 pub(super) struct InPython {
@@ -50,17 +47,11 @@ pub(super) struct InPython {
     defaults: &'static [(&'static str, &'static str)],
     /// The program that runs unless the scenario has one.
     text: &'static str,
-    /// How it decides about payments after gossip, if it can.
-    votes: Option<&'static Votes>,
 }
 
 /// The algorithm that a reader writes.
-pub(super) static OWN_PROGRAM: InPython = InPython {
-    algorithm: &ALGORITHM,
-    defaults: &[],
-    text: params::FIRST,
-    votes: Some(&Votes::Own),
-};
+pub(super) static OWN_PROGRAM: InPython =
+    InPython { algorithm: &ALGORITHM, defaults: &[], text: params::FIRST };
 
 /// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
 #[allow(clippy::unreadable_literal, reason = "the list is generated")]
@@ -80,7 +71,6 @@ const STEPS: &[AlgorithmStep] = &[
 
 const ALGORITHM: Algorithm = Algorithm {
     name: "program",
-    settings: &["n", "f", "adv", "problem", "seed"],
     alphabet: Alphabet::Letters,
     capabilities: Capabilities {
         votes: true,
@@ -133,18 +123,18 @@ impl Protocol for InPython {
             Some(text) if text == self.text => reader.remove(params::KEY),
             Some(_) => {
                 // A deadline takes the place of a default time limit.
-                let has_deadline = reader.has("deadline") && !reader.has("timeout");
+                let has_deadline = reader.has("deadline") && !reader.has("until");
                 reader.change_algorithm(ALGORITHM.name);
                 if has_deadline {
-                    reader.remove("timeout");
+                    reader.remove("until");
                 }
             }
             None => {}
         }
     }
 
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        params::configure(reader, participants, self.text)
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members, self.text)
     }
 
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
@@ -156,24 +146,15 @@ impl Protocol for InPython {
         Box::new(run::ProgramRun::begin(scenario, record))
     }
 
-    /// A program may send many messages in a round, so their phases are not limited.
-    fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
-        step_lie_error(lie, n, true)
-    }
-
     fn capabilities(&self, scenario: &Scenario) -> Capabilities {
         let config: &ProgramConfig = scenario.config();
         let [timers, requests] = ["wake", "request"].map(|name| config.program.defines(name));
         Capabilities {
             timers,
             requests,
-            observer: config.end == End::Agreed,
+            observer: config.stop == Stop::Agreed,
             ..self.algorithm.capabilities
         }
-    }
-
-    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        self.votes.map(|votes| votes as &dyn PaymentVotes)
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

@@ -5,7 +5,6 @@ mod algorithm;
 pub mod conditions;
 pub mod cost;
 pub mod monitor;
-mod payment_votes;
 pub(crate) mod properties;
 pub mod report;
 pub mod rounding;
@@ -16,7 +15,6 @@ pub mod violation;
 
 pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
-pub use payment_votes::{ContestedPayment, ContestedPayments, Decision, PaymentVotes};
 pub use report::ProtocolReport;
 pub(crate) use run::EngineRun;
 pub use run::ProtocolRun;
@@ -27,8 +25,9 @@ use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, Lie, Notice, ParamReader, vote_lie_error};
+use bivouac_scenario::{Allowed, Notice, ParamReader};
 use bivouac_sim::NodeId;
+use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::Record;
 use std::any::Any;
 use std::fmt;
@@ -39,13 +38,13 @@ pub trait Protocol: Sync {
     /// Its name and all else that is the same for every scenario.
     fn algorithm(&self) -> &'static Algorithm;
 
-    /// Its parameters, beside those that every scenario has. `n` must be among them. Their order
-    /// does not matter. Nodes have inputs only with `groups::INPUTS`, and lie only with `adv`.
+    /// Its parameters, beside those that every scenario has. `n` and `until` must be among
+    /// them. Nodes have inputs only with `groups::INPUTS`, and lie only with `groups::strategy`.
     fn params(&self) -> Vec<Param>;
 
-    /// Reads its parameters. A value that the table allows, but the participants do not, is
+    /// Reads its parameters. A value that the table allows, but the nodes do not, is
     /// refused.
-    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config;
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
     /// The properties by which [`ProtocolRun::judge`] judges the run, in the same order.
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
@@ -77,9 +76,10 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// What would be allowed in place of a lie that no message of `n` participants can carry.
-    fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
-        vote_lie_error(lie, n, self.algorithm().capabilities.proposals)
+    /// What would be allowed in place of a message to a node that the protocol does not have.
+    fn message_error(&self, key: &MessageKey, _to: NodeId, _n: u32, _: &Config) -> Option<Allowed> {
+        matches!(key, MessageKey::Path(_))
+            .then(|| Allowed::OnlyWith { needs: vec!["alg=om".into()] })
     }
 
     /// What kind of run a scenario makes.
@@ -92,11 +92,6 @@ pub trait Protocol: Sync {
     fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
         None
     }
-
-    /// How it decides on one version of each payment that gossip left contested, if it can.
-    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        None
-    }
 }
 
 impl dyn Protocol {
@@ -106,9 +101,9 @@ impl dyn Protocol {
     }
 }
 
-/// The participants of a scenario, as far as a protocol's parameters depend on them.
+/// The nodes of a scenario, as far as a protocol's parameters depend on them.
 #[derive(Clone, Copy, Debug)]
-pub struct Participants<'a> {
+pub struct Members<'a> {
     /// How many, without clients.
     pub n: u32,
     /// The ids of the faulty, ascending.
@@ -147,7 +142,7 @@ pub(crate) mod purposes {
     pub(crate) const CLIENT: Purpose = Purpose(40);
     /// What a client pays.
     pub(crate) const PAYMENT: Purpose = Purpose(22);
-    /// How long a peer waits until it wins, or who wins a slot.
+    /// How long a node waits until it wins, or who wins a slot.
     pub(crate) const LOTTERY: Purpose = Purpose(23);
     /// The module `random` of a program.
     pub(crate) const PROGRAM: Purpose = Purpose(26);

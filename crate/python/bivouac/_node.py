@@ -42,8 +42,6 @@ class Node(Protocol):
     """The milliseconds since the program started."""
     rounds: int
     """The most rounds for which `end_round` runs."""
-    payment: str
-    """Only after gossip: the payment that the program decides about."""
     value: Any
     """The value that it holds, which the page shows. A program can change it."""
     round: int

@@ -33,8 +33,8 @@ def _node(node, decision):
 def picture(report, heading):
     """An SVG of what each node decided; where there are payments, about the first one."""
     decisions, caption = report["decisions"], "What each node decided"
-    if report.get("instances"):
-        first = report["instances"][0]
+    if report.get("payments"):
+        first = report["payments"][0]
         decisions, caption = first["decisions"], f"Each node's version of payment {first['id']}"
     elif "order" in report:
         caption = "What each general decided: attack (A) or retreat (R). General 0 is the commander"

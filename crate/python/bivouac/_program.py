@@ -11,8 +11,8 @@ def program(*parts, **settings) -> str:
     """The scenario in which every node runs a program, for `run`, `sweep` and `check`.
 
     Each part is a text, or a function such as `start` or `receive`. Only the source of a function
-    is used: what it calls must be a part, too. If the settings name an algorithm, the program runs
-    after it. By default there are four nodes, or as many as the program's first line states.
+    is used: what it calls must be a part, too. By default there are four nodes, or as many as the
+    program's first line states.
     """
     if not parts:
         raise TypeError("a program needs a text or at least one function")
@@ -21,6 +21,5 @@ def program(*parts, **settings) -> str:
         for part in parts
     ]
     stated = re.match(r"\s*# *bivouac:.*\bn=(\d+)", sources[0])
-    kind = "then" if "alg" in settings else "alg"
-    defaults = {"v": 1, kind: "program", "n": stated[1] if stated else 4}
+    defaults = {"v": 2, "alg": "program", "n": stated[1] if stated else 4}
     return ScenarioText("&".join(pairs({**defaults, **settings, "py": "\n".join(sources)})))

@@ -27,15 +27,15 @@ class Violation:
     """Its name, such as 'agreement' or 'invariant_one_leader'."""
     reason: str
     """What is wrong, such as 'disagreement'."""
-    t: int
-    """When it is violated, in ticks."""
+    ms: float
+    """When it is violated."""
     nodes: list[int]
     """The nodes that show it."""
 
 
 @dataclass(frozen=True)
 class Run:
-    """One run. Times are in ticks: microseconds of simulated time.
+    """One run. Times are milliseconds of simulated time.
 
     As the last value of a cell, it plays in a notebook.
     """
@@ -48,7 +48,7 @@ class Run:
     rounds: int
     messages: int
     """How many were sent."""
-    ticks: int = field(repr=False)
+    duration_ms: float = field(repr=False)
     digest: str = field(repr=False)
     measures: dict[str, int] = field(repr=False)
     """`describe()["measures"]` explains them."""
@@ -92,7 +92,7 @@ class CheckResult:
     violation: Violation | None
     scenario: str | None
     """The counterexample."""
-    faults: list[str]
+    schedule: list[str]
     """The entries of its schedule."""
     report: dict
     """All that the command reports."""
@@ -146,7 +146,7 @@ def _report(answer):
 
 
 def _violation(found):
-    return found and Violation(found["property"], found["reason"], found["t"], found["nodes"])
+    return found and Violation(found["property"], found["reason"], found["ms"], found["nodes"])
 
 
 def run(scenario=None, /, **settings) -> Run:
@@ -162,10 +162,10 @@ def run(scenario=None, /, **settings) -> Run:
         error = ProgramError("\n".join(answer.notes))
         error.report = report
         for printed in report["output"]["printed"]:
-            error.add_note("node {node} printed at tick {t}: {text}".format(**printed))
+            error.add_note("node {node} printed at {ms:.12g} ms: {text}".format(**printed))
         raise error
     answer.warn()
-    same = ("scenario", "verdict", "rounds", "ticks", "digest", "measures")
+    same = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
     return Run(
         **{key: report[key] for key in same},
         decisions=[_value(name) for name in report["decisions"]],
@@ -197,5 +197,5 @@ def check(
     given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
     given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)
     report = _report(call("check", *given, progress=progress).warn())
-    known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
+    known = {key: report[key] for key in ("result", "runs", "scenario", "schedule")}
     return CheckResult(**known, violation=_violation(report["violation"]), report=report)

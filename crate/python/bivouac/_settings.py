@@ -13,10 +13,6 @@ import numpy
 
 from ._command import describe
 
-# The keys whose value may be a literal of Python, and those whose value may be in a file.
-_LITERALS = ("inputs", "domain", "disk")
-_PROGRAMS = ("py", "properties")
-
 
 class ScenarioText(str):
     """The text of a scenario. Its repr leaves out the program."""
@@ -41,47 +37,60 @@ def _plain(value):
 
 
 @cache
-def _types():
-    """The type of each key. A key such as `loss`, which stands for `loss_pm`, is a share."""
-    types = {param["key"]: param["kind"]["type"] for param in describe()["params"]}
-    return {key.removesuffix("_pm"): "share" for key in types} | types
+def _types(key):
+    """The types that a key has in any algorithm."""
+    return {param["kind"]["type"] for param in describe()["params"] if param["key"] == key}
 
 
 def _item(key, value):
     match value:
-        case int() | float() if _types().get(key) == "share":
-            return f"{round(100 * value, 9):g}%"
         case bool():
             return "on" if value else "off"
-        case float() if round(value, 9).is_integer():
-            return str(round(value))
+        case float():
+            return f"{value:.9f}".rstrip("0").rstrip(".")
         case timedelta():
-            return str(value // timedelta(microseconds=1))
+            return f"{value // timedelta(microseconds=1)}us"
         case list() | tuple():
-            return "-".join(_item(key, part) for part in value)
+            return ("-" if "edges" in _types(key) else ",").join(_item(key, it) for it in value)
         case str() if re.fullmatch(r"[\d.]+%", value):
             return value
-        case str() | int() | float():
+        case str() | int():
             return quote(str(value), safe="")
     allowed = "a text, a number, a bool, a timedelta, or a list of these"
     raise TypeError(f"{key}: got {value!r}; allowed is {allowed}")
 
 
+def _edges(key, graph):
+    """Those of a graph of networkx. Unless its nodes are 0 to n - 1, they count in their order."""
+    nodes = list(graph.nodes)
+    if set(nodes) == set(range(len(nodes))):
+        nodes.sort()
+    ids = {node: id for id, node in enumerate(nodes)}
+    edges = {tuple(sorted((ids[one], ids[other]))) for one, other in graph.edges()}
+    if not edges:
+        raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
+    return sorted(edges)
+
+
 def text(key, value):
     """A value as it stands after `key=`."""
+    types = _types(key)
     is_path = isinstance(value, os.PathLike) or re.fullmatch(r".*\.py", str(value))
-    if key in _PROGRAMS and is_path:
+    if "program" in types and is_path:
         value = Path(value).read_text(encoding="utf-8")
+    if "edges" in types and hasattr(value, "edges"):
+        value = _edges(key, value)
     value = _plain(value)
-    if key in _LITERALS and isinstance(value, list | tuple | dict):
-        is_letters = all(isinstance(item, str) and re.fullmatch("[a-h]", item) for item in value)
-        if not is_letters:
-            return quote(repr(value if isinstance(value, dict) else list(value)), safe="")
-    if is_list(value) and _types().get(key) in ("int", "int_or", "choice", "share"):
+    if isinstance(value, dict) and "text" in types:
+        return quote(repr(value), safe="")
+    if not is_list(value):
+        return _item(key, value).replace("%2C", ",")
+    if types & {"literals", "count_or_literals"}:
+        if not all(isinstance(item, str) and re.fullmatch("[a-h]", item) for item in value):
+            return quote(repr(list(value)), safe="")
+    elif types & {"int", "count", "choice", "share", "time"}:
         raise TypeError(f"{key}: got {value}; allowed is one value. A sweep takes several in vary")
-    if is_list(value):
-        return ".".join(_item(key, item).replace(".", "%2E") for item in value)
-    return _item(key, value)
+    return ",".join(_item(key, item) for item in value)
 
 
 def pairs(settings):

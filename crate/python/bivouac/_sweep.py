@@ -21,6 +21,7 @@ def sweep(
     *,
     vary=None,
     seeds=100,
+    duration=False,
     threads=None,
     executor: Executor | None = None,
     tasks=None,
@@ -32,6 +33,8 @@ def sweep(
     `vary` names keys and their values: {"n": range(4, 17), "loss": [0, 0.05]}. Keys that vary
     together are a tuple: {("n", "t"): [(4, 1), (7, 2)]}. There is a row for each run.
 
+    om, majority and neighbours have the column `duration_ms` only with duration=True. It is slower.
+
     Without an `executor`, all cores of this machine work, or so many `threads`. An executor gets 64
     or so many `tasks`, each for one core. Its workers need this package, but no shared files.
     """
@@ -39,6 +42,7 @@ def sweep(
         raise TypeError("threads is allowed only without an executor, and tasks only with one")
     axes = _axes({} if vary is None else vary)
     grid = [*options(seeds=seeds), "--each=run", "--format=json", *map(_vary, axes)]
+    grid += ["--measures=duration_ms"] * duration
     given = words(scenario, settings)
     if executor is None:
         answer = call("sweep", *given, *grid, *options(threads=threads), progress=progress)
@@ -49,7 +53,7 @@ def sweep(
     for key, values in columns.items():
         # Shares and paths are shown as they were given.
         labels = {text(key, value): value for value in values if not is_list(value)}
-        if key in table and labels and not any(label.isdecimal() for label in labels):
+        if key in table and not all(label.isdecimal() for label in labels):
             table[key] = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
     return table
 
@@ -71,10 +75,9 @@ def _axes(vary):
 
 
 def _vary(axis):
-    """The option of the command. There, hyphens separate the keys and the values of a cell."""
-    hyphen = "%2D" if len(axis) > 1 else "-"
-    texts = [[text(key, it).replace("-", hyphen) for it in row] for key, row in axis.items()]
-    cells = "".join("-".join(cell) + "," for cell in zip(*texts, strict=True))
+    """The option of the command. In brackets, a value may have commas and hyphens."""
+    texts = [[f"[{text(key, it)}]" for it in row] for key, row in axis.items()]
+    cells = ",".join("-".join(cell) for cell in zip(*texts, strict=True))
     return f"--vary={'-'.join(axis)}={cells}"
 
 

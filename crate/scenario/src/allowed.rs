@@ -17,23 +17,6 @@ pub enum Allowed {
         /// How the greatest follows from other parameters, such as `n - 2`.
         formula: &'static str,
     },
-    /// A time in ticks, or with a unit.
-    Time {
-        /// The fewest ticks.
-        #[cfg_attr(feature = "types", ts(type = "number"))]
-        min: u64,
-        /// The most, as text.
-        max: String,
-    },
-    /// A percentage. Its numbers are decimal.
-    Percentage {
-        /// The least.
-        min: String,
-        /// The greatest.
-        max: String,
-        /// The distance between two.
-        step: String,
-    },
     /// An even number from 0.
     EvenUpTo {
         /// The greatest.
@@ -66,26 +49,16 @@ pub enum Allowed {
         /// The greatest.
         max: u32,
     },
-    /// Lies whose path fits the number of generals and the depth.
+    /// A path from the commander to the sender that fits the number of generals and the depth.
     PathsUpTo {
         /// The greatest id.
         max: u32,
         /// The most ids before the receiver.
         hops: u32,
     },
-    /// Lies whose sender is faulty.
-    OfTheFaulty {
-        /// The sender that is not.
-        sender: u32,
-    },
-    /// One round trip for each two places, a place with itself included.
-    PlacePairs {
-        /// The greatest place.
-        max: u8,
-    },
-    /// Times offline that do not overlap.
-    DowntimesUpTo {
-        /// The greatest id.
+    /// A square table of times, row by row.
+    Square {
+        /// The most rows.
         max: u32,
     },
     /// Values from a.
@@ -137,13 +110,15 @@ pub enum Allowed {
     },
     /// The key only where one of these is set.
     OnlyWith {
-        /// Pairs such as `then=om`.
+        /// Pairs such as `problem=generals`.
         needs: Vec<String>,
     },
-    /// A later tick than that of another key.
-    After {
-        /// The other key.
-        key: &'static str,
+    /// Only the complete graph, because the algorithm needs all links.
+    AllLinks,
+    /// Another key in place of one of version 1.
+    Renamed {
+        /// The new key.
+        to: &'static str,
     },
     /// UTF-8 with valid percent-encoding.
     Utf8,

@@ -2,8 +2,8 @@
 //! `www/i18n`, and in the command in English.
 
 use crate::allowed::Allowed;
-use crate::labels;
-use bivouac_sim::{NodeId, Tick};
+use crate::{labels, unescape};
+use bivouac_sim::NodeId;
 use serde::Serialize;
 
 /// One thing that is wrong with a scenario.
@@ -68,7 +68,7 @@ impl Reason {
 pub const SCENARIO: &str = "scenario";
 
 /// The longest piece of somebody's input that an error repeats, in characters.
-const GOT_MAX: usize = 40;
+const GOT_MAX: usize = 60;
 
 impl InputError {
     /// An error about a key; `got` is cut to a length that can be shown.
@@ -85,6 +85,11 @@ impl InputError {
             _ => Reason::NotAllowed,
         };
         Self::new(reason, key, got, allowed)
+    }
+
+    /// The same for a value as the text has it. People see it without its escapes.
+    pub fn escaped(key: &str, raw: &str, allowed: Allowed) -> Self {
+        Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
 
     /// A fault of the program in a key, with the line in which it is.
@@ -123,7 +128,12 @@ pub enum Notice {
     Unknown {
         /// The key.
         key: String,
-        /// The known key that is most similar.
+    },
+    /// The same, and a known key was probably meant.
+    Misspelt {
+        /// The key.
+        key: String,
+        /// The known key.
         nearest: &'static str,
     },
     /// The checksum does not fit the rest: the link was cut or changed.
@@ -131,34 +141,32 @@ pub enum Notice {
     Cut,
     /// The link was damaged by another program, and has been repaired.
     Repaired,
-    /// The run ends at a certain height of the chain, and this peer has no links to most others.
+    /// The run ends at a certain height of the chain, and this node has no links to most others.
     Apart {
         /// The key that sets the height.
         key: &'static str,
-        /// The peer.
-        peer: NodeId,
+        /// The node.
+        node: NodeId,
     },
-    /// The run ends at a certain height of the chain, which this peer never reaches: it gets no
+    /// The run ends at a certain height of the chain, which this node never reaches: it gets no
     /// block.
     NoBlocks {
         /// The key that sets the height.
         key: &'static str,
-        /// The peer.
-        peer: NodeId,
+        /// The node.
+        node: NodeId,
     },
-    /// Some honest peers cannot reach each other, so they may decide differently.
+    /// Some honest nodes cannot reach each other, so they may decide differently.
     Groups {
         /// The key of the graph.
         key: &'static str,
         /// How many groups without connections to each other there are.
         groups: u32,
     },
-    /// Most messages only make connections and check them, although no peer goes offline.
-    MostlyChecks {
-        /// The key that decides whether there are such messages.
-        key: &'static str,
-        /// Their share of all messages, by estimate.
-        percent: u32,
+    /// The text is of version 1, and its run may differ now.
+    Converted {
+        /// What has changed or is gone, such as `hello=on`. It may have been a default.
+        differences: Vec<String>,
     },
     /// A setting has no effect, because another setting has the wrong value.
     Unused {
@@ -173,13 +181,5 @@ pub enum Notice {
         key: &'static str,
         /// The other setting.
         by: &'static str,
-    },
-    /// A setting has no effect, because the run ends before.
-    TooLate {
-        /// Its key.
-        key: &'static str,
-        /// The last tick of the run.
-        #[cfg_attr(feature = "types", ts(type = "number"))]
-        until: Tick,
     },
 }

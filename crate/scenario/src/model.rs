@@ -1,8 +1,8 @@
-//! The fault model, which says what a checker may choose, and the problem that a program must solve.
-//! The model only bounds the checker: it changes no event and no verdict of a run.
+//! The fault model, which says what a checker may choose, and the problem that a program must
+//! solve. The model only bounds the checker: it changes no event and no verdict of a run.
 
 use crate::params::Fallback::{Derived, Nothing, Value};
-use crate::params::{Group, NODES_OR_NONE, Param, SOME_TICKS, SWITCH, choice, param};
+use crate::params::{DURATION, NODES_OR_NONE, Param, Role, SWITCH, choice, param};
 use crate::{Allowed, ParamReader, ParamType, Settings, escape};
 use bivouac_interpreter::MILLION_STEPS;
 use bivouac_sim::NodeId;
@@ -11,22 +11,22 @@ use std::collections::BTreeSet;
 
 /// The keys of every algorithm.
 pub(crate) const PARAMS: &[Param] = &[
-    param("faults", Group::Model, choice(FaultKind::NAMES), Nothing),
-    param("t_max", Group::Model, NODES_OR_NONE, Nothing).unit("faulty"),
-    param("trusted", Group::Model, ParamType::Ids, Nothing),
-    param("timing", Group::Model, choice(&["sync", "async"]), Nothing),
-    param("channels", Group::Model, choice(&["reliable", "lossy"]), Value("reliable")),
+    param("faults", Role::Model, choice(FaultKind::NAMES), Nothing),
+    param("t_max", Role::Model, NODES_OR_NONE, Nothing).unit("faulty"),
+    param("trusted", Role::Model, ParamType::Ids, Nothing),
+    param("timing", Role::Model, choice(&["sync", "async"]), Nothing),
+    param("channels", Role::Model, choice(&["reliable", "lossy"]), Value("reliable")),
 ];
 
 /// The further keys of programs.
 pub const PROGRAM_PARAMS: &[Param] = &[
-    param("signatures", Group::Model, choice(SWITCH), Nothing),
-    param("problem", Group::Model, choice(ProblemKind::NAMES), Derived("consensus")),
-    param("requests", Group::Model, choice(SWITCH), Derived("problem=log")),
-    param("deadline", Group::Model, SOME_TICKS, Nothing).unit("ticks"),
-    param("steps_max", Group::Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
-    param("properties", Group::Model, ParamType::Program { max: 16_384 }, Nothing),
-    param("assignment", Group::Model, ParamType::Text { max: 100_000 }, Nothing),
+    param("signatures", Role::Model, choice(SWITCH), Nothing),
+    param("problem", Role::Model, choice(ProblemKind::NAMES), Derived("consensus")).prominent(),
+    param("requests", Role::Model, choice(SWITCH), Derived("problem=log")),
+    param("deadline", Role::Model, DURATION, Nothing),
+    param("steps_max", Role::Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
+    param("properties", Role::Code, ParamType::Program { max: 16_384 }, Nothing),
+    param("assignment", Role::Code, ParamType::Text { max: 100_000 }, Nothing),
 ];
 
 crate::choice! {
@@ -103,7 +103,7 @@ impl Model {
             ScheduleEntry::At(_, Action::Crash(node)) => may_crash(*node),
             ScheduleEntry::At(_, Action::Restart(_)) => self.faults == FaultKind::Restart,
             ScheduleEntry::At(_, Action::Inject(key, ..)) => lies(key.sender()),
-            ScheduleEntry::At(_, Action::Fire(..)) => self.asynchronous,
+            ScheduleEntry::At(_, Action::Timeout(..)) => self.asynchronous,
             ScheduleEntry::At(..) => false,
             ScheduleEntry::On(id, fault) => match fault {
                 MessageFault::Crash(_) => may_crash(id.from),

@@ -4,6 +4,7 @@
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Reason};
+use crate::params::{ParamTable, Role};
 use crate::text::{self, Pair, TEXT_MAX};
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -11,15 +12,22 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 /// The key of the packed part.
 const KEY: &str = "z";
-/// The keys that are not packed, because they must be known before.
-const BESIDE: [&str; 3] = ["v", "c", "req"];
+
+/// Whether a key is never packed, because it must be known before.
+fn is_beside(table: &ParamTable, key: &str) -> bool {
+    table.role(key) == Some(Role::Text)
+}
 
 /// Removes the packed part from the pairs and unpacks it. `None` if there is none, or if it cannot
 /// be unpacked, which is an error.
-pub(super) fn take(pairs: &mut Vec<Pair>, errors: &mut Vec<InputError>) -> Option<String> {
+pub(super) fn take(
+    table: &ParamTable,
+    pairs: &mut Vec<Pair>,
+    errors: &mut Vec<InputError>,
+) -> Option<String> {
     let index = pairs.iter().position(|(key, _)| *key == KEY)?;
     let (_, packed) = pairs.remove(index);
-    let unpacked = match pairs.iter().find(|(key, _)| !BESIDE.contains(key)) {
+    let unpacked = match pairs.iter().find(|(key, _)| !is_beside(table, key)) {
         Some((key, _)) => Err(damaged(key, Allowed::UnpackedKeys)),
         None => unpack(packed).map_err(|allowed| damaged(packed, allowed)),
     };
@@ -27,10 +35,14 @@ pub(super) fn take(pairs: &mut Vec<Pair>, errors: &mut Vec<InputError>) -> Optio
 }
 
 /// The pairs of what was unpacked, without those that may not be in it.
-pub(super) fn pairs<'a>(unpacked: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
+pub(super) fn pairs<'a>(
+    table: &ParamTable,
+    unpacked: &'a str,
+    errors: &mut Vec<InputError>,
+) -> Vec<Pair<'a>> {
     let mut pairs = text::split(unpacked, errors);
     pairs.retain(|(key, _)| {
-        let fits = ![KEY, "e"].contains(key) && !BESIDE.contains(key);
+        let fits = *key != KEY && !is_beside(table, key);
         if !fits {
             errors.push(damaged(key, Allowed::UnpackedKeys));
         }
@@ -44,9 +56,9 @@ fn damaged(got: &str, allowed: Allowed) -> InputError {
 }
 
 /// Whether the whole scenario is in a part that cannot be unpacked. Then no other error is useful.
-pub(super) fn hides_all(pairs: &[Pair], errors: &[InputError]) -> bool {
+pub(super) fn hides_all(table: &ParamTable, pairs: &[Pair], errors: &[InputError]) -> bool {
     let broken = errors.iter().any(|error| error.reason == Reason::Damaged);
-    broken && pairs.iter().all(|(key, _)| BESIDE.contains(key))
+    broken && pairs.iter().all(|(key, _)| is_beside(table, key))
 }
 
 /// The text that was packed. If it cannot be unpacked, what would be allowed.

@@ -2,15 +2,18 @@
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Reason};
-use crate::script::{self, Lie};
-use crate::text::{escape, escape_item, unescape, with_safe_end};
+use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end};
+use crate::units::{millionths, millionths_text, time, time_text};
 use crate::value_table::{SHUFFLED, parse_list};
 use crate::{Alphabet, labels};
-use bivouac_sim::network::RoundTrip;
-use bivouac_sim::{NodeId, Tick, VALUES_MAX, Value};
+use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
+/// The word for a number or for ids that the seed chooses.
+pub(crate) const RANDOM: &str = "random";
+/// The longest latency.
+const LATENCY_MAX: Tick = 1_000_000_000;
 /// The most characters of a list of values.
 const LITERALS_MAX: usize = 40_000;
 
@@ -29,42 +32,57 @@ pub enum ParamType {
         #[cfg_attr(feature = "types", ts(type = "string"))]
         max: u64,
     },
-    /// A whole number or one word.
-    IntOr {
-        /// The least.
-        #[cfg_attr(feature = "types", ts(type = "number"))]
-        min: u64,
-        /// The greatest, as text.
-        #[serde(serialize_with = "as_text")]
+    /// A time with its unit.
+    Time {
+        /// The fewest ticks.
+        #[serde(serialize_with = "as_time")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
-        max: u64,
-        /// The word.
-        word: &'static str,
+        min: Tick,
+        /// The most.
+        #[serde(serialize_with = "as_time")]
+        #[cfg_attr(feature = "types", ts(type = "string"))]
+        max: Tick,
+    },
+    /// A share from 0, such as `0.05` or `5%`.
+    Share {
+        /// The greatest, in millionths.
+        #[serde(serialize_with = "as_share")]
+        #[cfg_attr(feature = "types", ts(type = "string"))]
+        max: u32,
+        /// The distance between two, in millionths.
+        #[serde(serialize_with = "as_share")]
+        #[cfg_attr(feature = "types", ts(type = "string"))]
+        step: u32,
+    },
+    /// A number of nodes, a share of them, or `random`.
+    Count {
+        /// The greatest number.
+        max: u32,
     },
     /// One of a list of names.
     Choice {
         /// The names.
         values: &'static [&'static str],
     },
-    /// Node ids, split by dots, each once.
+    /// Node ids, each once. Like all lists, they have commas between them.
     Ids,
-    /// Lies in reports: the path, the receiver and the value.
-    Paths,
-    /// Lies in votes: the round, the phase, the sender, the receiver and the value.
-    Steps,
+    /// The same, or `random`.
+    IdsOrRandom,
     /// A fault schedule. Its entries are read when the nodes and values are known.
-    Interventions,
-    /// Pairs of ids, split by dots.
+    Schedule,
+    /// Pairs of ids, such as `0-1`.
     Edges,
-    /// Round trips between two places, split by dots.
-    RoundTrips,
-    /// Times offline, split by dots: the peer, the first tick and the tick at which it is back.
-    Downtimes,
-    /// Values, split by dots.
+    /// Times.
+    Times,
+    /// Decimal numbers or percentages, of which only the ratios count.
+    Weights,
+    /// Letters.
     Values,
-    /// Values of a program: letters or integers split by dots, a list of Python, or `shuffled`.
+    /// Values of a program: letters, integers, a list of Python, or `shuffled`.
     Literals,
-    /// Whole numbers, split by dots.
+    /// The same, or a number of letters.
+    CountOrLiterals,
+    /// Whole numbers.
     Numbers {
         /// The greatest.
         max: u32,
@@ -79,7 +97,7 @@ pub enum ParamType {
         /// The most characters.
         max: usize,
     },
-    /// Labels for people, split by dots.
+    /// Labels for people.
     Labels {
         /// The most characters in each.
         max: usize,
@@ -88,8 +106,6 @@ pub enum ParamType {
     Checksum,
     /// 8 to 16 hexadecimal digits.
     Digest,
-    /// Feature names, split by dots.
-    Tokens,
 }
 
 // The signature is serde's.
@@ -98,23 +114,37 @@ fn as_text<S: serde::Serializer>(number: &u64, out: S) -> Result<S::Ok, S::Error
     out.collect_str(number)
 }
 
+#[allow(clippy::trivially_copy_pass_by_ref)]
+fn as_time<S: serde::Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::Error> {
+    out.serialize_str(&time_text(*ticks))
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref)]
+fn as_share<S: serde::Serializer>(share: &u32, out: S) -> Result<S::Ok, S::Error> {
+    out.serialize_str(&millionths_text((*share).into()))
+}
+
 /// A value of some kind, read and checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParamValue {
     /// A whole number.
     Int(u64),
+    /// A time.
+    Time(Tick),
+    /// A share, in millionths.
+    Share(u64),
     /// The name of a choice.
     Word(&'static str),
     /// Ids, ascending.
     Ids(Vec<NodeId>),
-    /// Lies.
-    Script(Vec<Lie>),
+    /// A fault schedule, without escapes.
+    Schedule(String),
     /// Pairs of ids, the smaller first.
     Edges(Vec<(NodeId, NodeId)>),
-    /// Round trips between locations.
-    RoundTrips(Vec<LocationPair>),
-    /// Nodes, each with the start and the end of a downtime.
-    Downtimes(Vec<(NodeId, Tick, Tick)>),
+    /// Times.
+    Times(Vec<Tick>),
+    /// Weights, in millionths.
+    Weights(Vec<u64>),
     /// Values.
     Values(Vec<Value>),
     /// Whole numbers.
@@ -132,53 +162,69 @@ impl ParamType {
     /// If it is badly escaped, or no value of this type.
     pub fn read(&self, key: &str, raw: &str) -> Result<ParamValue, InputError> {
         let pieces: Option<Vec<String>> = match self {
-            Self::Labels { .. } | Self::Tokens => raw.split('.').map(unescape).collect(),
+            Self::Labels { .. } => raw.split(',').map(unescape).collect(),
+            // People do not escape the sign of a percentage.
+            Self::Share { .. } | Self::Count { .. } | Self::Weights => {
+                Some(vec![unescape(raw).unwrap_or_else(|| raw.into())])
+            }
             _ => unescape(raw).map(|piece| vec![piece]),
         };
         let pieces =
             pieces.ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
-        self.typed(&pieces).ok_or_else(|| InputError::value(key, raw, self.allowed(raw)))
+        self.typed(&pieces).ok_or_else(|| {
+            let got = pieces.join(",");
+            InputError::value(key, &got, self.allowed(&got))
+        })
     }
 
     fn typed(&self, pieces: &[String]) -> Option<ParamValue> {
         let whole = pieces.first()?.as_str();
+        let share = |max: u64| millionths(whole).filter(|&share| share <= max);
         match *self {
-            Self::IntOr { word, .. } if whole == word => Some(ParamValue::Word(word)),
-            Self::Int { min, max } | Self::IntOr { min, max, .. } => {
-                number(whole, min, max).map(ParamValue::Int)
+            Self::Int { min, max } => number(whole, min, max).map(ParamValue::Int),
+            Self::Time { min, max } => {
+                time(whole).filter(|ticks| (min..=max).contains(ticks)).map(ParamValue::Time)
             }
+            Self::Share { max, step } => {
+                share(max.into()).filter(|it| it.is_multiple_of(step.into())).map(ParamValue::Share)
+            }
+            Self::Count { .. } | Self::IdsOrRandom if whole == RANDOM => {
+                Some(ParamValue::Word(RANDOM))
+            }
+            Self::Count { .. } if whole.contains(['.', '%']) => share(MILLION)
+                .map(|it| if it == 0 { ParamValue::Int(0) } else { ParamValue::Share(it) }),
+            Self::Count { max } => number(whole, 0, max.into()).map(ParamValue::Int),
             Self::Choice { values } => {
                 values.iter().find(|&&name| name == whole).map(|&name| ParamValue::Word(name))
             }
-            Self::Ids => ids(whole).map(ParamValue::Ids),
-            Self::Paths => {
-                items(whole).map(script::report).collect::<Option<_>>().map(ParamValue::Script)
+            Self::Ids | Self::IdsOrRandom => ids(whole).map(ParamValue::Ids),
+            Self::Schedule => Some(ParamValue::Schedule(whole.into())),
+            Self::Edges => list(whole, edge).map(ParamValue::Edges),
+            Self::Times => {
+                let latency = |text: &str| time(text).filter(|it| (1..=LATENCY_MAX).contains(it));
+                list(whole, latency).map(ParamValue::Times)
             }
-            Self::Steps => {
-                items(whole).map(script::vote).collect::<Option<_>>().map(ParamValue::Script)
+            Self::Weights => {
+                let weight = |text: &str| millionths(text).filter(|&it| it <= MILLION * MILLION);
+                list(whole, weight).map(ParamValue::Weights)
             }
-            Self::Interventions => Some(ParamValue::Text(whole.into())),
-            Self::Edges => items(whole).map(edge).collect::<Option<_>>().map(ParamValue::Edges),
-            Self::RoundTrips => {
-                items(whole).map(round_trip).collect::<Option<_>>().map(ParamValue::RoundTrips)
+            Self::Values => list(whole, value).map(ParamValue::Values),
+            Self::CountOrLiterals if whole.parse::<i64>().is_ok() => {
+                number(whole, 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
-            Self::Downtimes => {
-                items(whole).map(downtime).collect::<Option<_>>().map(ParamValue::Downtimes)
-            }
-            Self::Values => items(whole).map(value).collect::<Option<_>>().map(ParamValue::Values),
-            Self::Literals => labels::checked(whole, LITERALS_MAX)
+            Self::Literals | Self::CountOrLiterals => labels::checked(whole, LITERALS_MAX)
                 .filter(|text| ["", SHUFFLED].contains(&&**text) || parse_list(text).is_some())
+                .map(|text| if text.starts_with('[') { text } else { text.replace(' ', "") })
                 .map(ParamValue::Text),
             Self::Numbers { max } => {
-                let small = |text| number(text, 0, u64::from(max)).map(|number| number as u32);
-                items(whole).map(small).collect::<Option<_>>().map(ParamValue::Numbers)
+                let small = |text: &str| number(text, 0, max.into()).map(|number| number as u32);
+                list(whole, small).map(ParamValue::Numbers)
             }
             Self::Text { max } => labels::checked(whole, max).map(ParamValue::Text),
             Self::Program { max } => program(whole, max),
             Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
             Self::Checksum => hexadecimal(whole, 4..=4),
             Self::Digest => hexadecimal(whole, 8..=16),
-            Self::Tokens => Some(ParamValue::Texts(pieces.to_vec())),
         }
     }
 
@@ -195,43 +241,44 @@ impl ParamValue {
     /// Whether it is an empty list or text. That means the same as no key.
     pub fn is_empty(&self) -> bool {
         match self {
-            Self::Ids(ids) => ids.is_empty(),
-            Self::Script(lies) => lies.is_empty(),
-            Self::Edges(edges) => edges.is_empty(),
-            Self::RoundTrips(trips) => trips.is_empty(),
-            Self::Downtimes(downtimes) => downtimes.is_empty(),
-            Self::Values(values) => values.is_empty(),
-            Self::Numbers(numbers) => numbers.is_empty(),
-            Self::Text(text) => text.is_empty(),
-            Self::Texts(texts) => texts.is_empty(),
-            _ => false,
+            Self::Int(_) | Self::Time(_) | Self::Share(_) | Self::Word(_) => false,
+            Self::Text(text) | Self::Schedule(text) => text.is_empty(),
+            list => list.plain().is_empty(),
         }
     }
 
     /// The value as the scenario's text has it.
     pub fn text(&self) -> String {
         match self {
-            Self::Int(number) => number.to_string(),
-            Self::Word(word) => (*word).into(),
-            Self::Ids(ids) => joined(ids.iter().map(ToString::to_string)),
-            Self::Script(lies) => joined(lies.iter().map(script::text)),
-            Self::Edges(edges) => joined(edges.iter().map(|(one, two)| format!("{one}-{two}"))),
-            Self::RoundTrips(trips) => joined(trips.iter().map(round_trip_text)),
-            Self::Downtimes(downtimes) => {
-                joined(downtimes.iter().map(|(id, from, to)| format!("{id}-{from}-{to}")))
-            }
-            Self::Values(values) => {
-                joined(values.iter().map(|&value| Alphabet::Letters.name(value).to_string()))
-            }
-            Self::Numbers(numbers) => joined(numbers.iter().map(ToString::to_string)),
+            Self::Schedule(text) => escape_schedule(text),
             Self::Text(text) => with_safe_end(escape(text)),
-            Self::Texts(texts) => with_safe_end(joined(texts.iter().map(|text| escape_item(text)))),
+            Self::Texts(texts) => with_safe_end(joined(texts, |text| escape_item(text))),
+            _ => self.plain(),
+        }
+    }
+
+    /// The same without escapes, for people.
+    pub fn plain(&self) -> String {
+        match self {
+            Self::Int(number) => number.to_string(),
+            Self::Time(ticks) => time_text(*ticks),
+            // Without its point it could be a number of nodes.
+            Self::Share(MILLION) => "1.0".into(),
+            Self::Share(share) => millionths_text(*share),
+            Self::Word(word) => (*word).into(),
+            Self::Ids(numbers) | Self::Numbers(numbers) => joined(numbers, ToString::to_string),
+            Self::Edges(edges) => joined(edges, |(one, two)| format!("{one}-{two}")),
+            Self::Times(times) => joined(times, |&ticks| time_text(ticks)),
+            Self::Weights(weights) => joined(weights, |&weight| millionths_text(weight)),
+            Self::Values(values) => joined(values, |&value| Alphabet::Letters.name(value).into()),
+            Self::Text(text) | Self::Schedule(text) => text.clone(),
+            Self::Texts(texts) => texts.join(","),
         }
     }
 }
 
-fn joined(items: impl Iterator<Item = String>) -> String {
-    items.collect::<Vec<_>>().join(".")
+fn joined<T>(items: &[T], text: impl Fn(&T) -> String) -> String {
+    items.iter().map(text).collect::<Vec<_>>().join(",")
 }
 
 fn hexadecimal(text: &str, length: RangeInclusive<usize>) -> Option<ParamValue> {
@@ -248,14 +295,14 @@ pub(crate) fn number(text: &str, min: u64, max: u64) -> Option<u64> {
 }
 
 fn ids(text: &str) -> Option<Vec<NodeId>> {
-    let mut ids = items(text).map(id).collect::<Option<Vec<_>>>()?;
+    let mut ids = list(text, id)?;
     ids.sort_unstable();
     ids.windows(2).all(|pair| pair[0] != pair[1]).then_some(ids)
 }
 
-/// The items of a list; an empty text is an empty list.
-fn items(text: &str) -> impl Iterator<Item = &str> {
-    text.split('.').filter(move |_| !text.is_empty())
+/// Reads each item of a list, without the spaces around it. An empty text is an empty list.
+fn list<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+    text.split(',').filter(|_| !text.is_empty()).map(|item| read(item.trim())).collect()
 }
 
 pub(crate) fn id(text: &str) -> Option<NodeId> {
@@ -286,56 +333,4 @@ fn labels(pieces: &[String], max: usize) -> Option<Vec<String>> {
     let named = labels.iter().rposition(|label| !label.is_empty()).map_or(0, |last| last + 1);
     labels.truncate(named);
     Some(labels)
-}
-
-/// Two places and the round trips between them.
-pub(crate) type LocationPair = (u8, u8, RoundTrip);
-
-/// The most places.
-pub(crate) const LOCATIONS_MAX: u64 = 16;
-/// The greatest parameter of a distribution: a thousand seconds in millionths of a millisecond.
-const PARAMETER_MAX: u64 = 1_000_000_000_000;
-/// The greatest shape; the least is a tenth.
-const SHAPES: (u64, u64) = (100_000, 1_000_000_000);
-/// The last tick of a time offline.
-const TICK_MAX: u64 = 1_000_000_000_000;
-
-/// Reads two places and a distribution.
-pub(crate) fn round_trip(text: &str) -> Option<LocationPair> {
-    let pieces: Vec<&str> = text.split('-').collect();
-    let index = |text| number(text, 0, LOCATIONS_MAX - 1).map(|index| index as u8);
-    let millionths = |text| number(text, 0, PARAMETER_MAX);
-    match pieces[..] {
-        [one, two, "n", mean, sd] => {
-            let trip = RoundTrip::Normal { mean_e6: millionths(mean)?, sd_e6: millionths(sd)? };
-            Some((index(one)?, index(two)?, trip))
-        }
-        [one, two, "g", shape, loc, scale] => {
-            let trip = RoundTrip::InverseGamma {
-                shape_e6: number(shape, SHAPES.0, SHAPES.1)?,
-                loc_e6: millionths(loc)?,
-                scale_e6: millionths(scale)?,
-            };
-            Some((index(one)?, index(two)?, trip))
-        }
-        _ => None,
-    }
-}
-
-/// The text of two places and a distribution.
-pub(crate) fn round_trip_text((one, two, trip): &LocationPair) -> String {
-    match trip {
-        RoundTrip::Normal { mean_e6, sd_e6 } => format!("{one}-{two}-n-{mean_e6}-{sd_e6}"),
-        RoundTrip::InverseGamma { shape_e6, loc_e6, scale_e6 } => {
-            format!("{one}-{two}-g-{shape_e6}-{loc_e6}-{scale_e6}")
-        }
-    }
-}
-
-/// Reads who is offline from when to when.
-pub(crate) fn downtime(text: &str) -> Option<(NodeId, Tick, Tick)> {
-    let pieces: Vec<&str> = text.split('-').collect();
-    let [who, from, to] = pieces[..] else { return None };
-    let (from, to) = (number(from, 0, TICK_MAX)?, number(to, 0, TICK_MAX)?);
-    (from < to).then_some((id(who)?, from, to))
 }

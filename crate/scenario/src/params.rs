@@ -5,6 +5,7 @@
 pub mod groups;
 
 use crate::param_types::{ParamType, ParamValue};
+use bivouac_sim::{MILLION, Tick};
 use serde::Serialize;
 use std::fmt;
 
@@ -18,10 +19,20 @@ pub struct Param {
     pub kind: ParamType,
     /// The value if the key is missing.
     pub default: Fallback,
-    /// The part of the editor that shows it.
-    pub group: Group,
-    /// What a number counts, such as `per_mille`; empty for anything else.
+    /// Other defaults. Of each, the third text is the default if the first key has the second
+    /// value.
+    pub defaults_with: &'static [(&'static str, &'static str, &'static str)],
+    /// What it is about.
+    pub role: Role,
+    /// Whether the editor shows it at first.
+    pub prominent: bool,
+    /// What a whole number counts, such as `rounds`; empty for anything else.
     pub unit: &'static str,
+    /// The key that leaves it without an effect, and without a default.
+    pub overridden_by: Option<&'static str>,
+    /// Words that people try in place of its key. An error about them suggests it.
+    #[serde(skip)]
+    pub guesses: &'static [&'static str],
     /// What must be chosen for the parameter to have an effect.
     pub needs: Needs,
     /// The algorithms that have it; empty for all.
@@ -46,57 +57,52 @@ pub enum Fallback {
     Nothing,
 }
 
-/// A part of the editor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+/// What a parameter is about. A canonical text has its keys in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum Group {
-    /// The text itself: versions and checks.
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ParamRole"))]
+pub enum Role {
+    /// The text itself. These keys are never packed, and change no run.
     Text,
-    /// The participants and the faulty among them.
-    Generals,
-    /// What the algorithm does.
+    /// A whole number on which the cost of a run depends.
+    Size,
+    /// Which nodes are faulty, and what they do.
+    Faulty,
+    /// What the algorithm does, and when it ends.
     Algorithm,
-    /// How messages travel.
+    /// Who can reach whom.
+    Graph,
+    /// How long messages take.
     Network,
-    /// The fault model, for the checker.
+    /// The fault model and the problem.
     Model,
-    /// Seed, moment and title.
-    Run,
+    /// Faults beside those of the faulty nodes. A checker chooses them itself.
+    Fault,
+    /// The random seed.
+    Seed,
+    /// What is only shown, and changes no run.
+    Label,
+    /// A program or an assignment.
+    Code,
 }
 
-/// The order of keys in a canonical text. Checksums and old links depend on it, so no key may ever
-/// change its place. A key that is not listed comes before `seed`, in the order of declaration.
-const ORDER: &str = "
-    v c e req alg n clients bad t t_pm pick m order values domain inputs share_pm mode f coin
-    rule tie update stop stable after rounds adv say topo p_pm p_ppm links degree rewire_pm
-    attach edges topo_seed order_seed messengers delay jitter_pm loss_pm miss timeout
-    gossip fanout ttl pull_every pull_after pull_after_sd known sign validate client ties
-    produce_from produce_every produce_count produce_fanout balance overdraft
-    mine mine_mean mine_sd power winners leader valid block_max block_fanout block_ttl confirm shop
-    ship lead give_up follow_pm blocks hello ping_every silence loc lat places bandwidth
-    bandwidth_sd downtime down_after down_after_sd up up_sd down down_sd down_list part part_from
-    part_to
-    until then then_adv then_m then_f then_rounds
-    faults t_max trusted timing channels signatures problem requests deadline
-    seed disk do at title names d";
-
-/// The most peers. With this many, a round of votes among neighbours may have a million messages.
-pub const PEERS_MAX: u64 = 10_000;
+/// The most nodes. With this many, a round of votes among neighbours may have a million messages.
+pub const NODES_MAX: u64 = 10_000;
+/// The latest time of a setting: about eleven days.
+pub const TICKS_MAX: Tick = 1_000_000_000_000;
 
 /// A number of rounds.
 pub const ROUNDS: ParamType = ParamType::Int { min: 1, max: 10_000 };
 /// A number of nodes, from 1.
-pub const NODES: ParamType = ParamType::Int { min: 1, max: PEERS_MAX };
+pub const NODES: ParamType = ParamType::Int { min: 1, max: NODES_MAX };
 /// A number of nodes, from 0.
-pub const NODES_OR_NONE: ParamType = ParamType::Int { min: 0, max: PEERS_MAX };
+pub const NODES_OR_NONE: ParamType = ParamType::Int { min: 0, max: NODES_MAX };
 /// Any 64 bits.
 pub const SEED: ParamType = ParamType::Int { min: 0, max: u64::MAX };
-pub(crate) const PER_MILLE: ParamType = ParamType::Int { min: 0, max: 1_000 };
-/// A time, from 0.
-pub const TICKS: ParamType = ParamType::Int { min: 0, max: 1_000_000_000_000 };
-/// A time, from 1.
-pub const SOME_TICKS: ParamType = ParamType::Int { min: 1, max: 1_000_000_000_000 };
+/// A probability.
+pub const SHARE: ParamType = ParamType::Share { max: MILLION as u32, step: 1 };
+/// A time, more than 0.
+pub const DURATION: ParamType = ParamType::Time { min: 1, max: TICKS_MAX };
 /// A count, from 1.
 pub const SOME: ParamType = ParamType::Int { min: 1, max: 10_000 };
 /// The names of a switch.
@@ -108,8 +114,20 @@ pub const fn choice(values: &'static [&'static str]) -> ParamType {
 }
 
 /// A parameter without a unit that always has an effect.
-pub const fn param(key: &'static str, group: Group, kind: ParamType, default: Fallback) -> Param {
-    Param { key, kind, default, group, unit: "", needs: &[], algorithms: &[] }
+pub const fn param(key: &'static str, role: Role, kind: ParamType, default: Fallback) -> Param {
+    Param {
+        key,
+        kind,
+        default,
+        defaults_with: &[],
+        role,
+        prominent: false,
+        unit: "",
+        overridden_by: None,
+        guesses: &[],
+        needs: &[],
+        algorithms: &[],
+    }
 }
 
 impl Param {
@@ -123,6 +141,38 @@ impl Param {
     #[must_use]
     pub const fn unit(self, unit: &'static str) -> Self {
         Self { unit, ..self }
+    }
+
+    /// The same, with [other defaults](Self::defaults_with).
+    #[must_use]
+    pub const fn defaults_with(
+        self,
+        defaults_with: &'static [(&'static str, &'static str, &'static str)],
+    ) -> Self {
+        Self { defaults_with, ..self }
+    }
+
+    /// The same, shown at first.
+    #[must_use]
+    pub const fn prominent(self) -> Self {
+        Self { prominent: true, ..self }
+    }
+
+    /// The same, without an effect beside another key.
+    #[must_use]
+    pub const fn overridden_by(self, key: &'static str) -> Self {
+        Self { overridden_by: Some(key), ..self }
+    }
+
+    /// The same, suggested for these words.
+    #[must_use]
+    pub const fn guesses(self, guesses: &'static [&'static str]) -> Self {
+        Self { guesses, ..self }
+    }
+
+    /// The value of a text in the table.
+    pub(crate) fn value(&self, text: &str) -> ParamValue {
+        self.kind.read(self.key, text).expect("a default is a value of its own type")
     }
 
     /// Whether scenarios of `algorithm` have this key.
@@ -157,14 +207,13 @@ impl ParamTable {
         algorithms: &'static [&'static str],
         suggested: Vec<&'static str>,
     ) -> Self {
-        params.extend(groups::SHARED);
-        params.extend(crate::model::PARAMS);
-        params.push(param("alg", Group::Algorithm, choice(algorithms), Fallback::Required));
-        let position = |key: &str| ORDER.split_whitespace().position(|other| other == key);
-        params.sort_by_cached_key(|param| position(param.key).or_else(|| position("seed")));
-        let default = |param: &Param| {
-            let Fallback::Value(text) = param.default else { return None };
-            Some(param.kind.read(param.key, text).expect("a default is a value of its own type"))
+        params.splice(0..0, groups::SHARED.iter().chain(crate::model::PARAMS).copied());
+        let algorithm = param("alg", Role::Algorithm, choice(algorithms), Fallback::Required);
+        params.push(algorithm.guesses(&["algorithm", "protocol"]));
+        params.sort_by_key(|it| (it.role != Role::Text, it.key != "alg", it.key != "n", it.role));
+        let default = |param: &Param| match param.default {
+            Fallback::Value(text) => Some(param.value(text)),
+            _ => None,
         };
         let mut sorted: Vec<_> = params.iter().map(|param| (*param, default(param))).collect();
         sorted.sort_by_key(|(param, _)| sort_key(param.key));
@@ -181,21 +230,16 @@ impl ParamTable {
         self.entry(key, algorithm).map(|(param, _)| param)
     }
 
-    /// The key that a pair sets. With a percentage, `loss` stands for `loss_pm`.
-    pub fn key_of<'a>(&self, key: &'a str, raw: &str) -> &'a str {
-        let mut keys = self.params.iter().map(|param| param.key);
-        let share = |_| keys.find(|it| it.strip_suffix("_pm") == Some(key));
-        crate::units::percentage(raw).and_then(share).unwrap_or(key)
-    }
-
-    pub(super) fn default(&self, key: &str, algorithm: &str) -> Option<&ParamValue> {
-        self.entry(key, algorithm)?.1.as_ref()
-    }
-
-    fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
+    /// A parameter with its usual default.
+    pub(crate) fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
         let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
         let mut same = self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
         same.find(|(param, _)| param.belongs_to(algorithm))
+    }
+
+    /// The role of a key of any algorithm.
+    pub fn role(&self, key: &str) -> Option<Role> {
+        self.params.iter().find(|param| param.key == key).map(|param| param.role)
     }
 
     /// The suggested algorithms that have a key; `None` if none has it.

@@ -1,36 +1,42 @@
-//! Reads, checks and writes the fault schedule, the value of `do`. `docs/faults.md` has its forms.
+//! Reads, checks and writes the fault schedule. An entry begins with its verb, and small words say
+//! what each number is. `docs/faults.md` has its forms.
 
 use crate::allowed::Allowed;
-use crate::param_types::{ParamType, ParamValue, id, number};
-use crate::script::{self, Lie};
+use crate::param_types::{ParamValue, id, number};
+use crate::params::TICKS_MAX;
+use crate::units::{time, time_text};
 use crate::{Alphabet, ParamReader, labels};
 use bivouac_interpreter::Arguments;
-use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Tick, Value};
+use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, Step};
+use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use std::fmt::Display;
 
-const KEY: &str = "do";
+const KEY: &str = "schedule";
 /// The most entries.
-const ENTRIES_MAX: usize = 4_096;
+const ENTRIES_MAX: usize = 20_000;
 /// The most characters in the parentheses of an entry.
 pub const PAYLOAD_MAX: usize = 4_096;
-/// The last tick, and the longest delay.
-pub const TICKS_MAX: Tick = 1_000_000_000_000;
 
-/// Each verb with the form of its entries.
-const FORMS: [(&str, &str); 13] = [
-    ("crash", "TICK-crash-NODE, crash-FROM-TO-COUNT, crash-FROM-TO-COUNT-NODE-NODE"),
-    ("restart", "TICK-restart-NODE"),
-    ("turn", "TICK-turn-NODE"),
-    ("partition", "TICK-partition-NODE-NODE"),
-    ("cut", "TICK-cut-NODE-NODE"),
-    ("heal", "TICK-heal"),
-    ("inject", "TICK-inject-ROUND-PHASE-FROM-TO-VALUE(term=3), TICK-inject-PATH-TO-VALUE"),
-    ("fire", "TICK-fire-NODE, TICK-fire-NODE('name')"),
-    ("request", "TICK-request-NODE('command')"),
-    ("drop", "drop-FROM-TO-COUNT"),
-    ("delay", "delay-FROM-TO-COUNT-TICKS"),
-    ("duplicate", "duplicate-FROM-TO-COUNT-TICKS"),
-    ("alter", "alter-FROM-TO-COUNT-VALUE, alter-FROM-TO-COUNT(term=3)"),
+/// Each verb with examples of its entries.
+const FORMS: [(&str, &str); 14] = [
+    ("crash", "crash-2-at-5ms, crash-0-to-1-msg-1-reaching-2"),
+    ("restart", "restart-2-at-9ms"),
+    ("corrupt", "corrupt-2-at-5ms"),
+    ("restore", "restore-2-at-9ms"),
+    ("isolate", "isolate-0-1-at-60ms"),
+    ("cut", "cut-0-from-1-at-60ms"),
+    ("heal", "heal-at-90ms"),
+    ("timeout", "timeout-2-at-5ms, timeout-2-at-5ms('election')"),
+    ("request", "request-2-at-5ms('x')"),
+    ("inject", "inject-3-to-1-round-2-says-a-at-5ms, inject-3-to-0-at-5ms(kind='vote')"),
+    ("drop", "drop-0-to-1, drop-0-to-1-msg-3, drop-0-to-1-from-20ms-until-80ms"),
+    ("delay", "delay-0-to-1-msg-3-by-5ms, delay-0-to-1-round-2-by-5ms"),
+    ("duplicate", "duplicate-0-to-1-msg-3-by-5ms"),
+    (
+        "alter",
+        "alter-3-to-1-round-2-says-a, alter-3-to-1-via-0-2-3-says-r, alter-0-to-1-msg-3(term=7)",
+    ),
 ];
 
 /// What the entries of a scenario may name.
@@ -39,8 +45,8 @@ pub struct Limits<'a> {
     pub alphabet: Alphabet,
     /// Whether a message may carry no proposal.
     pub proposals: bool,
-    /// What would be allowed in place of a message that the protocol does not have.
-    pub lie_error: &'a dyn Fn(&Lie) -> Option<Allowed>,
+    /// What would be allowed in place of a message to a node that the protocol does not have.
+    pub message_error: &'a dyn Fn(&MessageKey, NodeId) -> Option<Allowed>,
     /// How many nodes there are, without clients.
     pub n: u32,
     /// The same with clients.
@@ -55,7 +61,7 @@ impl ParamReader<'_> {
         let Some(whole) = self.text(KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
         let mut all = Vec::new();
-        for entry in entries(&whole) {
+        for entry in entries(&whole, ',').map(str::trim) {
             let one = read(entry, alphabet).ok_or_else(|| form_of(entry));
             let allowed = match one.and_then(|one| limits.error(&one).map_or(Ok(one), Err)) {
                 Ok(_) if all.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
@@ -70,13 +76,13 @@ impl ParamReader<'_> {
         }
         all.sort_by_key(ScheduleEntry::order);
         let texts: Vec<String> = all.iter().map(|one| text(one, alphabet)).collect();
-        self.settings.put(KEY, ParamValue::Text(texts.join(".")));
+        self.settings.put(KEY, ParamValue::Schedule(texts.join(",")));
         all
     }
 }
 
-/// Splits a schedule at the dots that are outside parentheses.
-fn entries(whole: &str) -> impl Iterator<Item = &str> {
+/// Splits a schedule at the separators that are outside parentheses.
+pub(crate) fn entries(whole: &str, separator: char) -> impl Iterator<Item = &str> {
     let (mut depth, mut quote, mut escaped) = (0, None, false);
     whole.split(move |c| {
         match (quote, c) {
@@ -88,7 +94,7 @@ fn entries(whole: &str) -> impl Iterator<Item = &str> {
             (None, ')') => depth -= 1,
             _ => {}
         }
-        c == '.' && depth == 0
+        c == separator && depth == 0
     })
 }
 
@@ -96,7 +102,71 @@ fn entries(whole: &str) -> impl Iterator<Item = &str> {
 fn form_of(entry: &str) -> Allowed {
     let known = |word| FORMS.iter().find(|(verb, _)| *verb == word);
     let found = entry.split(['-', '(']).find_map(known);
-    found.map_or(Allowed::Type(ParamType::Interventions), |&(_, form)| Allowed::Form { form })
+    let verbs = || Allowed::OneOf { values: FORMS.map(|(verb, _)| format!("{verb}-…")).to_vec() };
+    found.map_or_else(verbs, |&(_, form)| Allowed::Form { form })
+}
+
+/// The words of an entry that have not been read yet.
+struct Words<'a>(&'a [&'a str]);
+
+impl Words<'_> {
+    /// Takes the next word, if `read` can read it.
+    fn take<T>(&mut self, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+        let (first, rest) = self.0.split_first()?;
+        read(first).inspect(|_| self.0 = rest)
+    }
+
+    /// Takes a small word and the one after it, or neither.
+    fn after<T>(&mut self, word: &str, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+        let [first, second, rest @ ..] = self.0 else { return None };
+        (*first == word).then(|| read(second))?.inspect(|_| self.0 = rest)
+    }
+
+    fn time(&mut self, word: &str) -> Option<Tick> {
+        self.after(word, |text| time(text).filter(|&ticks| ticks <= TICKS_MAX))
+    }
+
+    fn count(&mut self, word: &str, max: u32) -> Option<u32> {
+        self.after(word, |text| number(text, 1, max.into())).map(|count| count as u32)
+    }
+
+    /// This id and those that follow it.
+    fn ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
+        std::iter::successors(first, |_| self.take(id)).collect()
+    }
+
+    /// The same, ascending and each once.
+    fn set(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
+        let mut ids = self.ids(first);
+        ids.sort_unstable();
+        ids.dedup();
+        ids
+    }
+
+    /// Which messages of a sender are meant.
+    fn which(&mut self, sender: NodeId) -> Option<Which> {
+        if let Some(number) = self.count("msg", u32::MAX) {
+            return Some(Which::Number(number));
+        }
+        if let Some(round) = self.count("round", Round::MAX.into()) {
+            let phase = self.count("phase", u8::MAX.into());
+            return Some(Which::Round(round as Round, phase.map(|phase| phase as u8)));
+        }
+        if let Some(origin) = self.after("via", id) {
+            return path(&self.ids(Some(origin)))
+                .filter(|it| it.sender() == sender)
+                .map(Which::Path);
+        }
+        let (from, until) =
+            (self.time("from").unwrap_or(0), self.time("until").unwrap_or(Tick::MAX));
+        (from < until).then_some(Which::Period(from, until))
+    }
+}
+
+fn path(hops: &[NodeId]) -> Option<Path> {
+    let fits = hops.len() <= HOPS_MAX && hops.iter().all(|&hop| hop <= Path::HOP_MAX.into());
+    let (&origin, relays) = hops.split_first().filter(|_| fits)?;
+    Some(relays.iter().fold(Path::from_origin(origin), |path, &hop| path.then(hop)))
 }
 
 fn read(entry: &str, alphabet: Alphabet) -> Option<ScheduleEntry> {
@@ -105,55 +175,84 @@ fn read(entry: &str, alphabet: Alphabet) -> Option<ScheduleEntry> {
         None => (entry, Arguments::default()),
     };
     labels::checked(&arguments.to_string(), PAYLOAD_MAX)?;
-    let words: Vec<&str> = head.split('-').collect();
-    if let Some(tick) = number(words[0], 0, TICKS_MAX) {
-        return Some(ScheduleEntry::At(tick, action(&words[1..], &arguments, alphabet)?));
-    }
-    let [verb, from, to, count, rest @ ..] = words.as_slice() else { return None };
-    let count = number(count, 1, u32::MAX.into())? as u32;
-    let fault = match (*verb, rest, arguments.values.len(), arguments.named.len()) {
-        ("crash", receivers, 0, 0) => MessageFault::Crash(ids(receivers)?),
-        ("drop", [], 0, 0) => MessageFault::Drop,
-        ("delay", [ticks], 0, 0) => MessageFault::Delay(number(ticks, 1, TICKS_MAX)?),
-        ("duplicate", [ticks], 0, 0) => MessageFault::Duplicate(number(ticks, 1, TICKS_MAX)?),
-        ("alter", [], 0, 1..) => MessageFault::Alter(None, arguments.to_string()),
-        ("alter", [value], 0, _) => {
-            MessageFault::Alter(Some(alphabet.value(value)?), arguments.to_string())
-        }
-        _ => return None,
+    let all: Vec<&str> = head.split('-').collect();
+    let (verb, words) = (all[0], &mut Words(&all[1..]));
+    let node = words.take(id);
+    let entry = if let Some(to) = words.after("to", id) {
+        let selector = Selector { from: node?, to, which: words.which(node?)? };
+        on_link(verb, selector, words, &arguments, alphabet)?
+    } else {
+        let action = action(verb, node, words, &arguments)?;
+        ScheduleEntry::At(words.time("at")?, action)
     };
-    Some(ScheduleEntry::On(MessageId { from: id(from)?, to: id(to)?, count }, fault))
+    words.0.is_empty().then_some(entry)
 }
 
-fn action(words: &[&str], arguments: &Arguments, alphabet: Alphabet) -> Option<Action> {
-    let payload = arguments.to_string();
-    Some(match (words, arguments.values.len(), arguments.named.len()) {
-        (["crash", node], 0, 0) => Action::Crash(id(node)?),
-        (["restart", node], 0, 0) => Action::Restart(id(node)?),
-        (["turn", node], 0, 0) => Action::ToggleFaulty(id(node)?),
-        (["partition", side @ ..], 0, 0) if !side.is_empty() => Action::Partition(ids(side)?),
-        (["cut", one, two], 0, 0) => {
-            let (one, two) = (id(one)?, id(two)?);
+fn action(
+    verb: &str,
+    node: Option<NodeId>,
+    words: &mut Words,
+    arguments: &Arguments,
+) -> Option<Action> {
+    Some(match (verb, node, arguments.values.len(), arguments.named.len()) {
+        ("crash", Some(node), 0, 0) => Action::Crash(node),
+        ("restart", Some(node), 0, 0) => Action::Restart(node),
+        ("corrupt", Some(node), 0, 0) => Action::Corrupt(node),
+        ("restore", Some(node), 0, 0) => Action::Restore(node),
+        ("isolate", Some(_), 0, 0) => Action::Isolate(words.set(node)),
+        ("cut", Some(one), 0, 0) => {
+            let two = words.after("from", id)?;
             Action::Cut(one.min(two), one.max(two))
         }
-        (["heal"], 0, 0) => Action::Heal,
-        (["inject", message @ ..], 0, _) => {
-            let read = if alphabet == Alphabet::Orders { script::report } else { script::vote };
-            let Lie { key, to, says } = read(&message.join("-"))?;
-            Action::Inject(key, to, says?, payload)
-        }
-        (["fire", node], ..=1, 0) => Action::Fire(id(node)?, payload),
-        (["request", node], ..=1, 0) => Action::Request(id(node)?, payload),
+        ("heal", None, 0, 0) => Action::Heal,
+        ("timeout", Some(node), ..=1, 0) => Action::Timeout(node, arguments.to_string()),
+        ("request", Some(node), ..=1, 0) => Action::Request(node, arguments.to_string()),
         _ => return None,
     })
 }
 
-/// These ids, ascending and each once.
-fn ids(words: &[&str]) -> Option<Vec<NodeId>> {
-    let mut ids = words.iter().map(|word| id(word)).collect::<Option<Vec<_>>>()?;
-    ids.sort_unstable();
-    ids.dedup();
-    Some(ids)
+fn on_link(
+    verb: &str,
+    selector: Selector,
+    words: &mut Words,
+    arguments: &Arguments,
+    alphabet: Alphabet,
+) -> Option<ScheduleEntry> {
+    let says = words.after("says", |name| alphabet.value(name));
+    let fields = arguments.values.is_empty().then(|| arguments.to_string())?;
+    let mut by = || words.time("by").filter(|&ticks| ticks > 0);
+    let fault = match (verb, says.is_some() || !fields.is_empty()) {
+        ("inject", _) => {
+            let (key, value) = (key_of(selector, alphabet)?, says.unwrap_or(NO_PROPOSAL));
+            let action = Action::Inject(key, selector.to, value, fields);
+            return Some(ScheduleEntry::At(words.time("at")?, action));
+        }
+        ("alter", true) => MessageFault::Alter(says, fields),
+        ("drop", false) => MessageFault::Drop,
+        ("delay", false) => MessageFault::Delay(by()?),
+        ("duplicate", false) => MessageFault::Duplicate(by()?),
+        ("crash", false) => {
+            let first = words.after("reaching", id);
+            MessageFault::Crash(words.set(first))
+        }
+        _ => return None,
+    };
+    Some(ScheduleEntry::On(selector, fault))
+}
+
+/// The key of an injected message. It is of round 1 and phase 1, unless it says otherwise.
+fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
+    let which = if which == Which::ALL { Which::Round(1, None) } else { which };
+    match (which, alphabet) {
+        (Which::Path(path), _) => Some(MessageKey::Path(path)),
+        // Only these rounds of OM(m) have one path for each sender.
+        (Which::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
+        (Which::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
+        (Which::Round(round, phase), Alphabet::Letters) => {
+            Some(MessageKey::Step(Step { round, phase: phase.unwrap_or(1), from }))
+        }
+        _ => None,
+    }
 }
 
 impl Limits<'_> {
@@ -161,8 +260,12 @@ impl Limits<'_> {
     fn error(&self, entry: &ScheduleEntry) -> Option<Allowed> {
         match entry {
             ScheduleEntry::At(_, action) => self.action_error(action),
-            ScheduleEntry::On(message, fault) => {
-                self.pair_error(message.from, message.to).or_else(|| match fault {
+            &ScheduleEntry::On(Selector { from, to, which }, ref fault) => {
+                let of_path = || match which {
+                    Which::Path(path) => (self.message_error)(&MessageKey::Path(path), to),
+                    _ => None,
+                };
+                self.pair_error(from, to).or_else(of_path).or_else(|| match fault {
                     MessageFault::Crash(receivers) => id_error(*receivers.last()?, self.nodes),
                     MessageFault::Alter(value, _) => self.value_error((*value)?),
                     _ => None,
@@ -175,18 +278,19 @@ impl Limits<'_> {
         match *action {
             Action::Crash(node)
             | Action::Restart(node)
-            | Action::Fire(node, _)
+            | Action::Timeout(node, _)
             | Action::Request(node, _) => id_error(node, self.nodes),
-            Action::ToggleFaulty(node) => id_error(node, self.n),
-            Action::Partition(ref side) => {
+            Action::Corrupt(node) | Action::Restore(node) => id_error(node, self.n),
+            Action::Isolate(ref side) => {
                 let wrong = side.len() as u32 == self.nodes || *side.last()? >= self.nodes;
                 wrong.then_some(Allowed::NotAllIds { max: self.nodes - 1 })
             }
             Action::Cut(one, two) => self.pair_error(one, two),
             Action::Heal => None,
             Action::Inject(key, to, value, _) => self
-                .value_error(value)
-                .or_else(|| (self.lie_error)(&Lie { key, to, says: Some(value) })),
+                .pair_error(key.sender(), to)
+                .or_else(|| (self.message_error)(&key, to))
+                .or_else(|| self.value_error(value)),
         }
     }
 
@@ -208,36 +312,68 @@ fn id_error(node: NodeId, nodes: u32) -> Option<Allowed> {
 
 /// An entry as a scenario writes it, before it is escaped.
 pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
-    let list = |ids: &[NodeId]| ids.iter().fold(String::new(), |text, id| format!("{text}-{id}"));
-    let with =
-        |payload: &str| if payload.is_empty() { String::new() } else { format!("({payload})") };
-    match entry {
-        ScheduleEntry::At(tick, action) => match action {
-            Action::Crash(node) => format!("{tick}-crash-{node}"),
-            Action::Restart(node) => format!("{tick}-restart-{node}"),
-            Action::ToggleFaulty(node) => format!("{tick}-turn-{node}"),
-            Action::Partition(side) => format!("{tick}-partition{}", list(side)),
-            Action::Cut(one, two) => format!("{tick}-cut-{one}-{two}"),
-            Action::Heal => format!("{tick}-heal"),
-            Action::Inject(key, to, value, fields) => {
-                let message = script::text(&Lie { key: *key, to: *to, says: Some(*value) });
-                format!("{tick}-inject-{message}{}", with(fields))
-            }
-            Action::Fire(node, name) => format!("{tick}-fire-{node}{}", with(name)),
-            Action::Request(node, command) => format!("{tick}-request-{node}{}", with(command)),
-        },
-        ScheduleEntry::On(MessageId { from, to, count }, fault) => {
-            let (verb, rest) = match fault {
-                MessageFault::Crash(receivers) => ("crash", list(receivers)),
-                MessageFault::Alter(None, fields) => ("alter", with(fields)),
-                MessageFault::Alter(Some(value), fields) => {
-                    ("alter", format!("-{}{}", alphabet.name(*value), with(fields)))
+    let says = |value: Option<Value>| named("says", value.map(|value| alphabet.name(value)));
+    let (words, payload) = match entry {
+        ScheduleEntry::At(tick, action) => {
+            let (words, payload) = match action {
+                Action::Crash(node) => (format!("crash-{node}"), ""),
+                Action::Restart(node) => (format!("restart-{node}"), ""),
+                Action::Corrupt(node) => (format!("corrupt-{node}"), ""),
+                Action::Restore(node) => (format!("restore-{node}"), ""),
+                Action::Isolate(side) => (format!("isolate{}", list(side)), ""),
+                Action::Cut(one, two) => (format!("cut-{one}-from-{two}"), ""),
+                Action::Heal => ("heal".into(), ""),
+                Action::Timeout(node, name) => (format!("timeout-{node}"), &**name),
+                Action::Request(node, command) => (format!("request-{node}"), &**command),
+                Action::Inject(key, to, value, fields) => {
+                    let link = link(Selector { from: key.sender(), to: *to, which: which_of(key) });
+                    let value = Some(*value).filter(|&value| value != NO_PROPOSAL);
+                    (format!("inject{link}{}", says(value)), &**fields)
                 }
-                MessageFault::Duplicate(ticks) => ("duplicate", format!("-{ticks}")),
-                MessageFault::Delay(ticks) => ("delay", format!("-{ticks}")),
-                MessageFault::Drop => ("drop", String::new()),
             };
-            format!("{verb}-{from}-{to}-{count}{rest}")
+            (format!("{words}-at-{}", time_text(*tick)), payload)
         }
+        ScheduleEntry::On(selector, fault) => {
+            let by = |ticks: &Tick| named("by", Some(time_text(*ticks)));
+            let (verb, rest, payload) = match fault {
+                MessageFault::Crash(ids) if ids.is_empty() => ("crash", String::new(), ""),
+                MessageFault::Crash(ids) => ("crash", format!("-reaching{}", list(ids)), ""),
+                MessageFault::Alter(value, fields) => ("alter", says(*value), &**fields),
+                MessageFault::Duplicate(ticks) => ("duplicate", by(ticks), ""),
+                MessageFault::Delay(ticks) => ("delay", by(ticks), ""),
+                MessageFault::Drop => ("drop", String::new(), ""),
+            };
+            (format!("{verb}{}{rest}", link(*selector)), payload)
+        }
+    };
+    if payload.is_empty() { words } else { format!("{words}({payload})") }
+}
+
+/// The shortest way to name the message with a key, for [`key_of`].
+fn which_of(key: &MessageKey) -> Which {
+    match (*key, key.round(), key.phase()) {
+        (MessageKey::Path(path), 3.., _) => Which::Path(path),
+        (_, 1, 1) => Which::ALL,
+        (_, round, phase) => Which::Round(round, Some(phase).filter(|&phase| phase > 1)),
     }
+}
+
+fn link(Selector { from, to, which }: Selector) -> String {
+    let time = |word, tick, usual| named(word, (tick != usual).then(|| time_text(tick)));
+    let which = match which {
+        Which::Number(number) => format!("-msg-{number}"),
+        Which::Round(round, phase) => format!("-round-{round}{}", named("phase", phase)),
+        Which::Path(path) => format!("-via{}", list(path.hops())),
+        Which::Period(from, until) => time("from", from, 0) + &time("until", until, Tick::MAX),
+    };
+    format!("-{from}-to-{to}{which}")
+}
+
+/// A small word and its value; nothing without a value.
+fn named(word: &str, value: Option<impl Display>) -> String {
+    value.map(|value| format!("-{word}-{value}")).unwrap_or_default()
+}
+
+fn list(ids: &[impl Display]) -> String {
+    ids.iter().fold(String::new(), |text, id| format!("{text}-{id}"))
 }

@@ -1,13 +1,12 @@
 //! The values that a text gives, checked one by one, and their canonical text.
 
-use crate::allowed::{Allowed, nearest};
+use crate::allowed::Allowed;
 use crate::error::{InputError, Notice, Reason};
-use crate::packed;
-use crate::param_types::ParamValue;
-use crate::params::{Fallback, Param, ParamTable};
+use crate::param_types::{ParamType, ParamValue};
+use crate::params::{Param, ParamTable, Role};
 use crate::text::{self, Pair, Source, checksum, escaped_again};
-use crate::units;
-use bivouac_sim::NodeId;
+use crate::{packed, version_1};
+use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 
 /// The values that a text gives. Unknown keys are kept as they are.
@@ -19,8 +18,8 @@ pub struct Settings {
     unknown: Vec<(String, String)>,
 }
 
-/// Lists that must not be empty: without an entry their key has no meaning.
-const NEVER_EMPTY: [&str; 5] = ["part", "lat", "places", "down_list", "power"];
+/// The most unknown keys that are kept.
+const UNKNOWN_MAX: usize = 64;
 
 impl Settings {
     /// Reads a text. `None` if no part of it may be used; then `errors` says why.
@@ -35,25 +34,25 @@ impl Settings {
         if errors.iter().any(InputError::refuses_all) {
             return None;
         }
-        // Early links have `e`, a version of the rules. It only counts for their checksum.
-        let rules = pairs.iter().position(|(key, _)| *key == "e").map(|at| pairs.remove(at).1);
-        let unpacked = packed::take(&mut pairs, errors);
+        let is_old = version_1::recognise(&mut pairs);
+        let unpacked = packed::take(table, &mut pairs, errors);
         if let Some(inner) = &unpacked {
-            pairs.extend(packed::pairs(inner, errors));
-        } else if packed::hides_all(&pairs, errors) {
+            pairs.extend(packed::pairs(table, inner, errors));
+        } else if packed::hides_all(table, &pairs, errors) {
             return None;
+        }
+        if !checksum_fits(table, &pairs, if is_old { text::hash } else { checksum }) {
+            notices.push(Notice::Cut);
+        }
+        let converted = is_old.then(|| version_1::convert(&pairs, notices));
+        if let Some(converted) = &converted {
+            pairs = text::split(converted, errors);
         }
         if source == Source::Link && pairs.iter().all(|(key, _)| *key != "v") {
             errors.push(InputError::value("v", "", Allowed::First));
         }
         let settings = Self::read(table, &pairs, errors, notices);
-        if errors.iter().any(InputError::refuses_all) {
-            return None;
-        }
-        if settings.as_ref().is_some_and(|settings| !settings.checksum_fits(rules)) {
-            notices.push(Notice::Cut);
-        }
-        settings
+        settings.filter(|_| !errors.iter().any(InputError::refuses_all))
     }
 
     /// Reads the pairs by the table of their algorithm; `None` if that is missing or unknown. A
@@ -100,57 +99,64 @@ impl Settings {
     }
 
     fn take(&mut self, index: usize, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
-        let Some(param) = self.table.find(self.table.key_of(key, raw), self.algorithm) else {
+        let Some(param) = self.table.find(key, self.algorithm) else {
             return self.take_unknown(key, raw);
         };
-        if self.has(param.key) {
-            return Err(InputError::value(key, raw, Allowed::Once));
+        if self.has(key) {
+            return Err(InputError::escaped(key, raw, Allowed::Once));
         }
         if key == "v" && index != 0 {
-            return Err(InputError::value(key, raw, Allowed::First));
+            return Err(InputError::escaped(key, raw, Allowed::First));
         }
-        let newer = || InputError::new(Reason::Newer, key, raw, param.kind.allowed(""));
-        let setting = units::read(param, key, raw).unwrap_or_else(|| param.kind.read(key, raw));
-        let setting = setting.map_err(|error| match key {
-            "v" if is_number(raw) => newer(),
+        let setting = param.kind.read(key, raw).map_err(|error| match param.kind {
+            _ if key == "v" && is_number(raw) => {
+                InputError::new(Reason::Newer, key, raw, param.kind.allowed(""))
+            }
+            ParamType::Choice { values: [_] } if param.role == Role::Graph => {
+                InputError::escaped(key, raw, Allowed::AllLinks)
+            }
             _ => error,
         })?;
-        if key == "req" {
-            return Err(newer());
-        }
-        if setting.is_empty() && NEVER_EMPTY.contains(&key) {
-            return Err(InputError::value(key, "", param.kind.allowed("")));
-        }
         if !setting.is_empty() {
             self.given.insert(param.key, setting);
         }
         Ok(None)
     }
 
-    /// Keeps an unknown key. A key of another algorithm is an error.
+    /// Keeps an unknown key. A key of another algorithm or of version 1 is an error.
     fn take_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
-        if let Some(algorithms) = self.table.algorithms_for(key) {
-            let needs = algorithms.iter().map(|name| format!("alg={name}")).collect();
-            return Err(InputError::value(key, raw, Allowed::OnlyWith { needs }));
+        let refusal = match self.table.algorithms_for(key) {
+            Some(_) if self.table.role(key) == Some(Role::Graph) => Some(Allowed::AllLinks),
+            Some(names) => Some(Allowed::OnlyWith {
+                needs: names.iter().map(|name| format!("alg={name}")).collect(),
+            }),
+            None if self.unknown.len() == UNKNOWN_MAX => {
+                Some(Allowed::Entries { max: UNKNOWN_MAX })
+            }
+            None => version_1::successor(key),
+        };
+        if let Some(allowed) = refusal {
+            return Err(InputError::escaped(key, raw, allowed));
         }
         let value = escaped_again(raw)
             .ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         self.unknown.push((key.into(), value));
-        let notice = || Notice::Unknown { key: key.into(), nearest: self.nearest_key(key) };
+        let notice = || match self.nearest_key(key) {
+            Some(nearest) => Notice::Misspelt { key: key.into(), nearest },
+            None => Notice::Unknown { key: key.into() },
+        };
         Ok((!key.starts_with("x_")).then(notice))
     }
 
-    /// The key that was probably meant: one that was written out, as in `peers=4`, one without its
-    /// end, as in `loss=5`, or else the one with the nearest spelling.
-    fn nearest_key(&self, unknown: &str) -> &'static str {
-        let keys = || self.params().map(|param| param.key);
-        let continues =
-            |key: &&str| key.strip_prefix(unknown).is_some_and(|it| it.starts_with('_'));
-        match unknown {
-            "nodes" | "peers" | "generals" => "n",
-            "faulty" | "traitors" | "byzantine" => "t",
-            _ => keys().find(continues).unwrap_or_else(|| nearest(unknown, keys())),
-        }
+    /// The key that was probably meant. It or one of its guesses differs in at most a third of the
+    /// letters.
+    fn nearest_key(&self, unknown: &str) -> Option<&'static str> {
+        let distance = |param: &Param| {
+            let words = param.guesses.iter().chain([&param.key]);
+            words.map(|word| strsim::osa_distance(unknown, word)).min().unwrap_or(usize::MAX)
+        };
+        let nearest = self.params().min_by_key(|param| distance(param))?;
+        (3 * distance(nearest) <= unknown.len()).then_some(nearest.key)
     }
 
     /// What the table allows for one of the algorithm's keys.
@@ -173,11 +179,6 @@ impl Settings {
         self.given.contains_key(key)
     }
 
-    /// The known keys that were given, in any order.
-    pub fn given(&self) -> impl Iterator<Item = &'static str> {
-        self.given.keys().copied()
-    }
-
     /// The known keys that were given, in the table's order.
     pub fn keys(&self) -> Vec<&'static str> {
         self.params().map(|param| param.key).filter(|key| self.has(key)).collect()
@@ -185,16 +186,38 @@ impl Settings {
 
     /// The value that was given for the key, or its default.
     pub fn get(&self, key: &str) -> Option<ParamValue> {
-        if let Some(setting) = self.given.get(key) {
-            return Some(setting.clone());
+        self.given.get(key).cloned().or_else(|| self.default(key))
+    }
+
+    fn default(&self, key: &str) -> Option<ParamValue> {
+        let (param, usual) = self.table.entry(key, self.algorithm)?;
+        if param.overridden_by.is_some_and(|other| self.has(other)) {
+            return None;
         }
-        self.table.default(key, self.algorithm).cloned()
+        let other = param.defaults_with.iter().find(|(key, word, _)| self.word(key) == Some(word));
+        other.map(|(.., text)| param.value(text)).or_else(|| usual.clone())
     }
 
     /// A whole number, given or by default.
     pub fn int(&self, key: &str) -> Option<u64> {
         match self.get(key) {
             Some(ParamValue::Int(number)) => Some(number),
+            _ => None,
+        }
+    }
+
+    /// A time, given or by default.
+    pub fn time(&self, key: &str) -> Option<Tick> {
+        match self.get(key) {
+            Some(ParamValue::Time(ticks)) => Some(ticks),
+            _ => None,
+        }
+    }
+
+    /// A share in millionths, given or by default.
+    pub fn share(&self, key: &str) -> Option<u64> {
+        match self.get(key) {
+            Some(ParamValue::Share(share)) => Some(share),
             _ => None,
         }
     }
@@ -218,7 +241,7 @@ impl Settings {
     /// Plain text given.
     pub fn string(&self, key: &str) -> Option<String> {
         match self.get(key) {
-            Some(ParamValue::Text(text)) => Some(text),
+            Some(ParamValue::Text(text) | ParamValue::Schedule(text)) => Some(text),
             _ => None,
         }
     }
@@ -231,19 +254,16 @@ impl Settings {
         }
     }
 
-    /// The canonical text: `v=1`, then the table's order, defaults and checksum omitted, unknown
+    /// The canonical text: `v=2`, then the table's order, defaults and checksum omitted, unknown
     /// keys last.
     pub fn canonical(&self) -> String {
-        let rest = self.pairs();
-        if rest.is_empty() { "v=1".into() } else { format!("v=1&{rest}") }
-    }
-
-    /// Whether the checksum, if there is one, fits the rest. `rules` is the value of `e`, if given.
-    pub(crate) fn checksum_fits(&self, rules: Option<&str>) -> bool {
-        let Some(given) = self.string("c") else { return true };
-        let pairs = self.pairs();
-        given == checksum(&pairs)
-            || rules.is_some_and(|e| given == checksum(&format!("e={e}&{pairs}")))
+        let known = self.params().filter(|param| param.role != Role::Text).filter_map(|param| {
+            let value = self.given.get(param.key)?;
+            let is_default = self.default(param.key).as_ref() == Some(value);
+            (!is_default).then(|| format!("{}={}", param.key, value.text()))
+        });
+        let unknown = self.unknown.iter().map(|(key, raw)| format!("{key}={raw}"));
+        ["v=2".into()].into_iter().chain(known).chain(unknown).collect::<Vec<_>>().join("&")
     }
 
     /// The parameters of the algorithm, in the table's order.
@@ -251,16 +271,14 @@ impl Settings {
         let algorithm = self.algorithm;
         self.table.all().iter().filter(move |param| param.belongs_to(algorithm))
     }
+}
 
-    fn pairs(&self) -> String {
-        let known = self.params().filter(|param| !matches!(param.key, "v" | "c")).filter_map(|p| {
-            let text = self.given.get(p.key)?.text();
-            let plain = matches!(p.default, Fallback::Value(default) if default == text);
-            (!plain).then(|| format!("{}={text}", p.key))
-        });
-        let unknown = self.unknown.iter().map(|(key, raw)| format!("{key}={raw}"));
-        known.chain(unknown).collect::<Vec<_>>().join("&")
-    }
+/// Whether the checksum, if there is one, is that of the other pairs.
+fn checksum_fits(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> String) -> bool {
+    let Some((_, given)) = pairs.iter().find(|(key, _)| *key == "c") else { return true };
+    let covered = pairs.iter().filter(|(key, _)| table.role(key) != Some(Role::Text));
+    *given
+        == checksum(&covered.map(|(key, raw)| format!("{key}={raw}")).collect::<Vec<_>>().join("&"))
 }
 
 /// The algorithm that the pairs name.

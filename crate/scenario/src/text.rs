@@ -15,12 +15,9 @@ pub enum Source {
 }
 
 /// The longest text in bytes: in a link, in a file, and after unpacking.
-pub const TEXT_MAX: usize = 256 * 1024;
-/// The most keys in one scenario. Those in [`ADDED`] do not count.
-const KEYS_MAX: usize = 96;
-/// Keys that are always allowed. A share link adds the first three, and every scenario gets `n`. So
-/// every scenario that can be read can also be shared.
-const ADDED: [&str; 4] = ["v", "c", "at", "n"];
+pub const TEXT_MAX: usize = 1024 * 1024;
+/// The most pairs in one text. The table and the unknown keys that are kept are fewer together.
+const PAIRS_MAX: usize = 256;
 /// The most characters in one key.
 const KEY_LENGTH_MAX: usize = 24;
 
@@ -34,21 +31,17 @@ pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair
         return Vec::new();
     }
     let mut pairs: Vec<Pair> = Vec::new();
-    // One place is kept free for `n`, because every scenario gets it.
-    let mut left = KEYS_MAX - 1;
-    for piece in text.split('&').filter(|piece| !piece.is_empty()) {
+    for (index, piece) in text.split('&').filter(|piece| !piece.is_empty()).enumerate() {
         let (key, value) = piece.split_once('=').unwrap_or((piece, ""));
-        let added = ADDED.contains(&key) && pairs.iter().all(|(other, _)| *other != key);
-        if left == 0 && !added {
+        if index == PAIRS_MAX {
             let count = text.split('&').count().to_string();
-            errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: KEYS_MAX }));
+            errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: PAIRS_MAX }));
             break;
         }
-        left -= usize::from(!added);
         let checked = if is_key(key) {
             check(key, value, &pairs)
         } else {
-            Err(InputError::value(SCENARIO, piece, Allowed::Pair))
+            Err(InputError::escaped(SCENARIO, piece, Allowed::Pair))
         };
         match checked {
             Ok(()) => pairs.push((key, value)),
@@ -67,7 +60,7 @@ fn is_key(text: &str) -> bool {
 
 fn check(key: &str, value: &str, before: &[Pair]) -> Result<(), InputError> {
     if before.iter().any(|(other, _)| *other == key) {
-        return Err(InputError::value(key, value, Allowed::Once));
+        return Err(InputError::escaped(key, value, Allowed::Once));
     }
     Ok(())
 }
@@ -93,21 +86,30 @@ fn hex(digit: u8) -> Option<u8> {
     char::from(digit).to_digit(16).map(|digit| digit as u8)
 }
 
-/// Percent-encodes all but letters, digits and `-_.~`.
+/// Percent-encodes all but letters, digits and `-_.~,`.
 pub fn escape(text: &str) -> String {
+    escape_all_but(text, b"-_.~,")
+}
+
+/// The same, but people can still read what an entry has in parentheses.
+pub(crate) fn escape_schedule(text: &str) -> String {
+    escape_all_but(text, b"-_.~,()'=")
+}
+
+/// Escapes an item of a list, and also its commas.
+pub(crate) fn escape_item(text: &str) -> String {
+    escape_all_but(text, b"-_.~")
+}
+
+fn escape_all_but(text: &str, marks: &[u8]) -> String {
     text.bytes().fold(String::with_capacity(text.len()), |mut out, byte| {
-        if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
+        if byte.is_ascii_alphanumeric() || marks.contains(&byte) {
             out.push(char::from(byte));
         } else {
             let _ = write!(out, "%{byte:02X}");
         }
         out
     })
-}
-
-/// Escapes an item of a list, and also its dots, because dots split the list.
-pub(crate) fn escape_item(text: &str) -> String {
-    escape(text).replace('.', "%2E")
 }
 
 /// The same value, with its last character escaped if it is punctuation, because chat programs
@@ -124,8 +126,8 @@ pub(crate) fn with_safe_end(mut value: String) -> String {
 
 /// The value of an unknown key, escaped as in a canonical text. `None` if it is badly escaped.
 pub(crate) fn escaped_again(raw: &str) -> Option<String> {
-    let items = raw.split('.').map(|item| Some(escape_item(&unescape(item)?)));
-    Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(".")))
+    let items = raw.split(',').map(|item| Some(escape_item(&unescape(item)?)));
+    Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(",")))
 }
 
 /// Characters that other programs and people leave at the end of a link. The last ones are escaped,
@@ -188,14 +190,26 @@ pub fn repaired(text: &str) -> Option<String> {
         }
     }
     let mut whole = plain.as_str();
+    // An entry of the schedule may end with its own parenthesis.
+    let mut extra = whole.matches(')').count().saturating_sub(whole.matches('(').count());
     while let Some(shorter) = TAILS.iter().find_map(|tail| whole.strip_suffix(tail)) {
+        if whole.ends_with(')') {
+            let Some(fewer) = extra.checked_sub(1) else { break };
+            extra = fewer;
+        }
         whole = shorter;
     }
     (whole.len() < text.len()).then(|| whole.into())
 }
 
-/// The checksum of the pairs that follow it: the low 16 bits of FNV-1a-32, as four hex digits.
+/// The checksum of a text's pairs without `v` and `c`, in their order. It is the hash of the pairs
+/// without their escapes, because browsers and other programs add some.
 pub fn checksum(pairs: &str) -> String {
+    hash(unescape(pairs).as_deref().unwrap_or(pairs))
+}
+
+/// The low 16 bits of FNV-1a-32, as four hex digits.
+pub(crate) fn hash(pairs: &str) -> String {
     let hash = pairs
         .bytes()
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));

@@ -1,38 +1,37 @@
-//! Numbers with units, such as `delay=10ms` and `loss=5%`. The canonical text has only whole numbers.
+//! Times and shares as people write them: `10ms`, `0.05` and `5%`.
 
-use crate::allowed::Allowed;
-use crate::error::InputError;
-use crate::param_types::{ParamType, ParamValue};
-use crate::params::Param;
+use bivouac_sim::{MILLION, MILLISECOND, Tick};
 
+const SECOND: Tick = 1_000 * MILLISECOND;
 /// The units of time, and how many ticks each has. Of two with the same end, the longer is first.
-const TIMES: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
+const TIMES: [(&str, Tick); 4] =
+    [("us", 1), ("ms", MILLISECOND), ("s", SECOND), ("min", 60 * SECOND)];
 
-/// The number of a percentage. Its sign may be escaped.
-pub(crate) fn percentage(raw: &str) -> Option<&str> {
-    raw.strip_suffix("%25").or_else(|| raw.strip_suffix('%'))
+/// The ticks of a time such as `1.5s`. `None` without a unit, and for a part of a microsecond.
+pub fn time(text: &str) -> Option<Tick> {
+    TIMES.into_iter().find_map(|(unit, ticks)| scaled(text.strip_suffix(unit)?.trim_end(), ticks))
 }
 
-/// Reads the text after `key=`. `None` if it has no unit, or the parameter takes none.
-///
-/// # Errors
-/// The unit is unknown, or the value is out of range or not a whole number of the parameter's unit.
-pub(crate) fn read(param: &Param, key: &str, raw: &str) -> Option<Result<ParamValue, InputError>> {
-    let ParamType::Int { min, max } = param.kind else { return None };
-    let (number, allowed) = match param.unit {
-        "ticks" if raw.ends_with(char::is_alphabetic) => {
-            let time = |(unit, ticks)| scaled(raw.strip_suffix(unit)?, ticks);
-            (TIMES.into_iter().find_map(time), Allowed::Time { min, max: max.to_string() })
-        }
-        "per_mille" | "per_million" => {
-            let factor = if param.unit == "per_mille" { 10 } else { 10_000 };
-            let [min, max, step] = [min, max, 1].map(|it| (it as f64 / factor as f64).to_string());
-            (scaled(percentage(raw)?, factor), Allowed::Percentage { min, max, step })
-        }
-        _ => return None,
-    };
-    let number = number.filter(|number| (min..=max).contains(number));
-    Some(number.map(ParamValue::Int).ok_or_else(|| InputError::value(key, raw, allowed)))
+/// A time in milliseconds, or in seconds if it is that long and needs at most three decimals.
+pub fn time_text(ticks: Tick) -> String {
+    if ticks >= SECOND && ticks.is_multiple_of(MILLISECOND) {
+        format!("{}s", decimal(ticks, SECOND))
+    } else {
+        format!("{}ms", decimal(ticks, MILLISECOND))
+    }
+}
+
+/// The millionths of a number such as `0.05`, `5%` or `30`. `None` for a part of a millionth.
+pub fn millionths(text: &str) -> Option<u64> {
+    match text.strip_suffix('%') {
+        Some(percent) => scaled(percent.trim_end(), MILLION / 100),
+        None => scaled(text, MILLION),
+    }
+}
+
+/// Millionths as a decimal number.
+pub fn millionths_text(millionths: u64) -> String {
+    decimal(millionths, MILLION)
 }
 
 /// A decimal number times a factor, if that is a whole number.
@@ -40,7 +39,41 @@ fn scaled(text: &str, factor: u64) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = [whole, fraction].concat();
     let digits: u64 = digits.parse().ok().filter(|_| !digits.starts_with('+'))?;
-    let (product, divisor) =
-        (digits.checked_mul(factor)?, 10_u64.checked_pow(fraction.len() as u32)?);
-    product.is_multiple_of(divisor).then_some(product / divisor)
+    let product = u128::from(digits) * u128::from(factor);
+    let divisor = 10_u128.checked_pow(fraction.len() as u32)?;
+    product.is_multiple_of(divisor).then(|| (product / divisor).try_into().ok())?
+}
+
+/// A quotient by a power of ten, without zeros at its end.
+fn decimal(number: u64, divisor: u64) -> String {
+    let places = divisor.ilog10() as usize;
+    let text = format!("{}.{:0places$}", number / divisor, number % divisor);
+    text.trim_end_matches('0').trim_end_matches('.').into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_needs_a_unit_and_is_written_in_a_short_one() {
+        for (text, ticks, written) in [
+            ("0s", 0, "0ms"),
+            ("1us", 1, "0.001ms"),
+            ("0.01s", 10_000, "10ms"),
+            ("5200 ms", 5_200_000, "5.2s"),
+            ("1000001us", 1_000_001, "1000.001ms"),
+            ("2min", 120_000_000, "120s"),
+        ] {
+            assert_eq!((time(text), &*time_text(ticks)), (Some(ticks), written));
+        }
+        assert_eq!(["10", "ms", "0.5us", "-1s", "1h"].map(time), [None; 5]);
+    }
+
+    #[test]
+    fn a_share_is_a_decimal_number_or_a_percentage() {
+        assert_eq!(["0.0005", "0.05%", ".0005"].map(millionths), [Some(500); 3]);
+        assert_eq!([500, 0, 30_000_000].map(millionths_text), ["0.0005", "0", "30"]);
+        assert_eq!(["0.0000001", "0,5", "%", "1e-3"].map(millionths), [None; 4]);
+    }
 }

@@ -5,7 +5,7 @@
 use crate::{Allowed, Alphabet, ParamReader, ParamType, RETREAT, labels};
 use bivouac_interpreter::{Arguments, Data, Problem};
 use bivouac_sim::rng::{Purpose, Stream};
-use bivouac_sim::{NO_PROPOSAL, NOTHING, TAMPERED, VALUES_MAX, Value};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, VALUES_MAX, Value};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -29,8 +29,6 @@ pub struct ValueTable {
     by_key: BTreeMap<String, Value>,
     /// How many of them are the scenario's.
     given: usize,
-    /// Whether it refuses new values.
-    closed: bool,
 }
 
 /// No value contains NaN.
@@ -42,12 +40,6 @@ impl ValueTable {
         let letters = Alphabet::Letters.names()[..count.into()].iter();
         let values = letters.map(|&letter| letter.into()).collect();
         Self { values, given: count.into(), ..Self::default() }
-    }
-
-    /// The same table, which takes no new values.
-    #[must_use]
-    pub fn closed(self) -> Self {
-        Self { closed: true, ..self }
     }
 
     /// How many values it has.
@@ -78,10 +70,9 @@ impl ValueTable {
     pub fn find(&self, data: &Data) -> Option<Value> {
         match data {
             Data::None => Some(NO_PROPOSAL),
-            Data::Text(_) => match self.values.iter().position(|known| known == data) {
-                Some(index) => Some(Value(index as u8)),
-                None => (self.closed && *data == self.data(TAMPERED)).then_some(TAMPERED),
-            },
+            Data::Text(_) => {
+                self.values.iter().position(|known| known == data).map(|it| Value(it as u8))
+            }
             _ => self.by_key.get(&key(data)?).copied(),
         }
     }
@@ -89,7 +80,7 @@ impl ValueTable {
     /// The index of a value, which is added if it is new. `None` is no proposal.
     ///
     /// # Errors
-    /// If it is too long or contains NaN or a message, or if the table is full or closed.
+    /// If it is too long or contains NaN or a message, or if the table is full.
     pub fn intern(&mut self, data: &Data) -> Result<Value, Problem> {
         self.find(data).map_or_else(|| self.add(data), Ok)
     }
@@ -104,9 +95,6 @@ impl ValueTable {
 
     fn add(&mut self, data: &Data) -> Result<Value, Problem> {
         let found = || labels::shown(&data.to_string(), 40);
-        if self.closed {
-            return Err(Problem::NotAValue { found: found(), values: self.names().join(", ") });
-        }
         let key = key(data)
             .ok_or_else(|| Problem::ValueType { found: found(), most: LENGTH_MAX as u32 })?;
         if let Some(&value) = self.by_key.get(&key) {
@@ -146,7 +134,8 @@ impl ValueTable {
         found
     }
 
-    /// Puts a value in place of all values of the scenario within the data, or of a number or string.
+    /// Puts a value in place of all values of the scenario within the data, or of a number or
+    /// string.
     pub fn replace_within(&self, data: &mut Data, value: Value) {
         if is_scalar(data) {
             *data = self.data(value);
@@ -276,11 +265,12 @@ fn another(data: &Data) -> Data {
     }
 }
 
-/// Reads `a.b.a`, `3.7.5` or `[(1, 'x'), (2, 'y')]`.
+/// Reads `a,b,a`, `3,7,5` or `[(1, 'x'), (2, 'y')]`.
 pub(crate) fn parse_list(text: &str) -> Option<Vec<Data>> {
     if !text.starts_with('[') {
-        let letters = text.split('.').map(|item| letter(&item.into()).map(|_| item.into()));
-        let numbers = || text.split('.').map(|item| item.parse().ok().map(Data::Int)).collect();
+        let items = || text.split(',').map(str::trim);
+        let letters = items().map(|item| letter(&item.into()).map(|_| item.into()));
+        let numbers = || items().map(|item| item.parse().ok().map(Data::Int)).collect();
         return letters.collect::<Option<_>>().or_else(numbers);
     }
     let Arguments { values, named } = Arguments::parse(text)?;
@@ -316,7 +306,7 @@ fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<V
 impl ParamReader<'_> {
     /// The values of a program and the inputs of its `n` nodes; `None` if the values are letters.
     pub fn program_values(&mut self, n: u32, seed: u64) -> Option<(ValueTable, Vec<Value>)> {
-        let domain = self.literals("domain", n, seed);
+        let domain = self.literals("values", n, seed);
         let inputs = self.literals("inputs", n, seed);
         if domain.is_empty() && letters_of(&inputs).is_some() {
             let letters = self.optional_int("values").filter(|_| !inputs.is_empty())?;
@@ -329,12 +319,12 @@ impl ParamReader<'_> {
             return self.program_values(n, seed);
         }
         let Some((table, mut inputs)) = table_of(domain, &inputs) else {
-            let key = if self.has("domain") { "domain" } else { "inputs" };
+            let key = if self.text("values").is_some() { "values" } else { "inputs" };
             self.refuse(key, Allowed::Type(ParamType::Literals));
             return self.program_values(n, seed);
         };
         if inputs.is_empty() {
-            inputs = self.inputs(n, 0, table.count(), seed);
+            inputs = self.inputs(n, table.count(), seed);
         }
         Some((table, inputs))
     }

@@ -4,10 +4,6 @@
 use crate::message_key::MessageKey;
 use crate::rng::{DrawState, Purpose, below, draw, start_draw};
 use crate::{NO_PROPOSAL, NOTHING, NodeId, TAMPERED, Value};
-use std::collections::BTreeMap;
-
-/// The values of single messages, by key and receiver; `None` stands for silence.
-pub type Script = BTreeMap<(MessageKey, NodeId), Option<Value>>;
 
 /// What a faulty node sends in place of the true value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +25,7 @@ pub enum Behaviour {
     /// One random value for the whole run.
     Same,
     /// As `Same` in phase 1, and as `Random` in later phases.
-    Cell,
+    Course,
     /// The truth, until the node crashes while it sends.
     Crash,
     /// Nothing.
@@ -43,21 +39,14 @@ pub enum Behaviour {
 pub struct Adversary {
     faulty: Vec<bool>,
     behaviour: Behaviour,
-    script: Script,
     values: u8,
     seed: u64,
 }
 
 impl Adversary {
     /// An adversary that controls the nodes marked in `faulty`, and chooses among `values` values.
-    pub fn new(
-        faulty: Vec<bool>,
-        behaviour: Behaviour,
-        script: Script,
-        values: u8,
-        seed: u64,
-    ) -> Self {
-        Self { faulty, behaviour, script, values, seed }
+    pub fn new(faulty: Vec<bool>, behaviour: Behaviour, values: u8, seed: u64) -> Self {
+        Self { faulty, behaviour, values, seed }
     }
 
     /// Whether a node follows the protocol.
@@ -73,14 +62,8 @@ impl Adversary {
         } else if self.crashes() && self.has_crashed(key, to) {
             None
         } else {
-            self.faulty_value(key, to, held)
+            self.strategy_value(key, to, held)
         }
-    }
-
-    /// The value that a Byzantine node sends. The listed lies take precedence over the strategy.
-    pub(crate) fn faulty_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
-        let scripted = self.script.get(&(*key, to));
-        scripted.copied().unwrap_or_else(|| self.strategy_value(key, to, held))
     }
 
     /// Whether the strategy depends only on the receiver and the true value.
@@ -105,22 +88,22 @@ impl Adversary {
             Behaviour::Flip | Behaviour::Alternate => self.next_value(held, &[one, two, to_all]),
             Behaviour::Split(even, _) if to.is_multiple_of(2) => even,
             Behaviour::Split(_, odd) => odd,
-            Behaviour::Cell if key.phase() == 1 => self.random_value(&[from]),
-            Behaviour::Random | Behaviour::Cell => self.random_value(&[one, two]),
+            Behaviour::Course if key.phase() == 1 => self.random_value(&[from]),
+            Behaviour::Random | Behaviour::Course => self.random_value(&[one, two]),
             Behaviour::Equivocate => self.random_value(&[one, two, to_all]),
             Behaviour::Same => self.random_value(&[from]),
             Behaviour::Silent => return None,
         })
     }
 
-    /// Whether faulty nodes crash. Until then they are honest, apart from the listed lies.
+    /// Whether faulty nodes crash. Until then they are honest.
     #[inline]
     pub fn crashes(&self) -> bool {
         self.behaviour == Behaviour::Crash
     }
 
-    /// Whether a Byzantine node crashed before this message. It crashes in one of the first four rounds,
-    /// in one of two phases, after it has sent to all receivers below a random id.
+    /// Whether a Byzantine node crashed before this message. It crashes in one of the first four
+    /// rounds, in one of two phases, after it has sent to all receivers below a random id.
     pub fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = draw(self.seed, Purpose::LIE, &[u64::from(key.sender())]);
         let (last, phase) = (1 + below(4, bits), 1 + (bits & 1));

@@ -1,365 +1,301 @@
 //! The engine takes events in order, passes them to nodes, does what the nodes ask, and records all
-//! of it.
+//! of it. A run advances by a budget of events, so it can be stopped and continued.
 //!
-//! Several instances of a protocol may run at the same time on one network, each about another
-//! subject. A run advances by a budget of events, so it can be stopped and continued.
-//!
-//! When no event of an instance is left, the engine tells its nodes that no message of round 1 can
-//! arrive any more, then the same for round 2, and so on. So nodes notice every missing message
-//! (Lamport's assumption A3). With a time-out, all messages that are still on their way at that
-//! tick are cut off. Some protocols need an [`Observer`] that ends the run.
+//! When no event is left, the engine tells the nodes that no message of round 1 can arrive any
+//! more, then the same for round 2, and so on. So nodes notice every missing message (Lamport's
+//! assumption A3). With a time limit, all messages that are still on their way at that tick are cut
+//! off. Some protocols need an [`Observer`] that ends the run.
 
 mod changes;
 mod delivery;
 mod event;
 mod faults;
 mod hooks;
-mod instance;
 mod nodes;
 mod observer;
 
 use event::{Event, Step};
+use faults::Deferred;
 pub use faults::Faults;
 use hooks::Hooks;
 pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
-pub use instance::Instance;
 pub use nodes::{AnyNodes, Input, Nodes};
 pub use observer::{Look, Observation, Observer};
 
+use crate::adversary::Adversary;
 use crate::network::Network;
 use crate::node::{Effect, Node};
 use crate::queue::Queue;
 use crate::trace::{Change, EventKind, NONE, Outcome, Trace};
-use crate::{NodeId, Tick, Value};
+use crate::{NodeId, Round, Tick, Value};
 use std::any::Any;
+use std::collections::BTreeMap;
 
-/// What all instances share: the network, the trace, and the time.
+/// All that a run needs beside its nodes.
 #[derive(Debug)]
-pub struct World {
+pub struct Setup {
     /// The network.
     pub network: Network,
-    /// The trace.
+    /// An empty trace.
     pub trace: Trace,
-    /// The tick of the current event.
-    pub now: Tick,
-    /// The most messages that may be sent.
-    pub limit: u32,
     /// The fault schedule.
     pub faults: Faults,
-    hooks: Option<Box<Hooks>>,
+    /// What chooses the messages of Byzantine nodes.
+    pub adversary: Adversary,
+    /// The seed from which nodes draw.
+    pub seed: u64,
+    /// The most messages that may be sent.
+    pub limit: u32,
+    /// The tick before which the run ends, if there is one.
+    pub until: Option<Tick>,
+    /// How many rounds have an end that nodes are told about.
+    pub rounds: Round,
+    /// The observer, if it ends the run.
+    pub observer: Option<Observer>,
+    /// The checker's source of faults.
+    pub source: Option<Box<dyn FaultSource>>,
+    /// What sees each step from outside the nodes.
+    pub supervisor: Option<Box<dyn Supervisor>>,
 }
 
-impl World {
-    /// The state at the start of a run that sends at most `limit` messages.
-    pub fn new(network: Network, faults: Faults, trace: Trace, limit: u32) -> Self {
-        let trace = if network.has_inboxes() { trace.with_network_columns() } else { trace };
-
-        Self { network, trace, now: 0, limit, faults, hooks: None }
-    }
-
-    /// Whether a node is online now.
-    fn online(&self, node: NodeId) -> bool {
-        self.faults.omissions.online(node, self.now) && !self.faults.crashed(node)
-    }
-}
-
-/// A run in progress, with nodes of any protocol.
+/// A run in progress, with nodes of any protocol. [`Setup`] describes the first fields.
 #[derive(Debug)]
 pub struct Engine<T: ?Sized = dyn AnyNodes> {
-    world: World,
-    instances: Vec<Instance>,
-    timeout: Option<Tick>,
-    /// Otherwise the rounds that are left end at the time-out, so that nodes stop waiting.
-    timeout_ends_rounds: bool,
-    /// The events to come, with their instances.
-    queue: Queue<(u32, Event)>,
+    network: Network,
+    trace: Trace,
+    faults: Faults,
+    adversary: Adversary,
+    seed: u64,
+    limit: u32,
+    until: Option<Tick>,
+    rounds: Round,
+    observer: Option<Observer>,
+    hooks: Option<Box<Hooks>>,
+    /// The tick of the current event.
+    now: Tick,
+    /// Otherwise the rounds that are left end at the time limit, so that nodes stop waiting.
+    until_ends_rounds: bool,
+    queue: Queue<Event>,
     /// What a node asks for. It is kept between events so that its memory can be used again.
     effects: Vec<Effect>,
     /// Whether anything may still be sent.
     open: bool,
+    /// The last round that has ended, and when.
+    ended: Round,
     last_round_end: Option<Tick>,
+    /// How many correct nodes have decided, and which must decide to end the run.
+    decided: u32,
+    awaited: Option<Vec<NodeId>>,
+    /// What crashed nodes catch up on when they restart.
+    deferred: BTreeMap<NodeId, Vec<Deferred>>,
+    size: u32,
     nodes: T,
 }
 
 impl<N: Node + 'static> Engine<Nodes<N>> {
-    /// A run of one instance. Its first messages are in the queue.
-    pub fn new(
-        world: World,
-        instance: Instance,
-        nodes: Vec<N>,
-        timeout: Option<Tick>,
-    ) -> Box<Self> {
-        let mut engine = Self::among(world, vec![instance], vec![nodes]);
-        engine.timeout = timeout;
-        Engine::start(&mut *engine);
-        engine
-    }
-
-    /// A run of several instances that continues in `world`. Their first messages are in the queue.
-    pub fn several(world: World, instances: Vec<Instance>, nodes: Vec<Vec<N>>) -> Box<Self> {
-        let mut engine = Self::among(world, instances, nodes);
-        Engine::start(&mut *engine);
-        engine
-    }
-
-    fn among(world: World, mut instances: Vec<Instance>, nodes: Vec<Vec<N>>) -> Box<Self> {
-        for (instance, nodes) in instances.iter_mut().zip(&nodes) {
-            instance.size = nodes.len() as u32;
-        }
-        Box::new(Self {
-            world,
-            instances,
-            timeout: None,
-            timeout_ends_rounds: false,
+    /// A run whose first messages are in the queue.
+    pub fn new(setup: Setup, nodes: Vec<N>) -> Box<Self> {
+        let Setup { network, trace, faults, adversary, seed, limit, until, rounds, .. } = setup;
+        let mut engine = Box::new(Self {
+            trace: if network.has_inboxes() { trace.with_network_columns() } else { trace },
+            network,
+            faults,
+            adversary,
+            seed,
+            limit,
+            until,
+            rounds,
+            observer: setup.observer,
+            hooks: Hooks::new(setup.source, setup.supervisor),
+            now: 0,
+            until_ends_rounds: false,
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
+            ended: 0,
             last_round_end: None,
+            decided: 0,
+            awaited: None,
+            deferred: BTreeMap::new(),
+            size: nodes.len() as u32,
             nodes: Nodes::new(nodes),
-        })
+        });
+        Engine::start(&mut *engine);
+        engine
     }
 
-    /// The nodes of the first instance.
+    /// The nodes, by id.
     pub fn nodes(&self) -> &[N] {
-        &self.nodes.nodes[0]
-    }
-
-    /// The world and the nodes of the first instance, when the run is over.
-    pub fn into_parts(mut self) -> (World, Vec<N>) {
-        (self.world, self.nodes.nodes.swap_remove(0))
+        &self.nodes.nodes
     }
 }
 
 impl Engine {
-    /// Ends the run at a tick. Until then nodes go offline and a partition may happen, as the
-    /// scenario says.
-    pub fn end_at(&mut self, until: Tick) {
-        for (tick, node, recovered) in self.world.faults.omissions.changes() {
-            self.queue.push(tick, (0, Event::Online(node, recovered)));
-        }
-        if let Some(partition) = &self.world.faults.omissions.partition {
-            self.queue.push(partition.from, (0, Event::Partition(true)));
-            self.queue.push(partition.to, (0, Event::Partition(false)));
-        }
-        self.queue.push(until, (0, Event::Until));
-    }
-
-    /// Ends the run when all honest ones of the first `n` nodes have decided. For protocols whose
+    /// Ends the run when all correct ones of the first `n` nodes have decided. For protocols whose
     /// nodes never stop.
     pub fn end_when_all_decided(&mut self, n: u32) {
-        for instance in &mut self.instances {
-            instance.end_when_all_decided(n, &self.world.faults);
-        }
+        self.awaited = Some((0..n).filter(|&id| self.faults.is_correct(id)).collect());
     }
 
     fn start(&mut self) {
         self.add_twins();
         self.apply_before_start();
-        for it in 0..self.instances.len() {
-            self.enter(it);
-            if let Some(first) = self.instances[it].observer.as_ref().map(Observer::first) {
-                self.push(self.world.now + first, it, Event::Observe);
-            }
-            for node in 0..self.instances[it].size {
-                self.run_node(it, node, NONE, Input::Start);
-            }
+        if let Some(first) = self.observer.as_ref().map(Observer::first) {
+            self.queue.push(first, Event::Observe);
+        }
+        for node in 0..self.size {
+            self.run_node(node, NONE, Input::Start);
         }
     }
 
     /// Handles at most `budget` events, and says whether the run is over.
     pub fn advance(&mut self, budget: u32) -> bool {
         for _ in 0..budget {
+            if self.churn_is_due() {
+                self.apply_churn();
+                continue;
+            }
             if self.action_is_due() {
                 self.apply_next_action();
                 self.after_step(None);
-                (0..self.instances.len()).for_each(|it| self.end_what_is_over(it));
+                self.end_what_is_over();
                 continue;
             }
-            if self.times_out() {
-                self.world.now = self.timeout.unwrap_or(self.world.now);
+            if self.reaches_until() {
+                self.now = self.until.unwrap_or(self.now);
                 self.cut();
             }
-            match self.queue.next_tick() {
-                Some(tick) => self.handle(tick),
-                None if self.end_rounds() => {}
+            match self.queue.pop() {
+                Some((tick, event)) => self.handle(tick, event),
+                None if self.end_round() => {}
                 None => return true,
             }
         }
-        self.queue.is_empty()
-            && self.instances.iter().all(Instance::rounds_are_over)
-            && !self.action_is_due()
+        self.queue.is_empty() && self.rounds_are_over() && !self.action_is_due()
     }
 
     /// The faults and their effects.
     pub fn faults(&self) -> &Faults {
-        &self.world.faults
+        &self.faults
     }
 
     /// The tick of the current event.
     pub fn now(&self) -> Tick {
-        self.world.now
+        self.now
     }
 
     /// The trace so far.
     pub fn trace(&self) -> &Trace {
-        &self.world.trace
+        &self.trace
     }
 
-    /// The first node of the first instance, if there is one of this type.
+    /// The first node, if there is one of this type.
     pub fn first_node<N: Node + 'static>(&self) -> Option<&N> {
-        (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>()?.nodes.first()?.first()
+        (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>()?.nodes.first()
     }
 
-    /// What every node of an instance holds.
-    pub fn held(&self, instance: usize) -> Vec<Option<Value>> {
-        self.nodes.held(instance)
+    /// What every node holds.
+    pub fn held(&self) -> Vec<Option<Value>> {
+        self.nodes.held()
     }
 
-    /// What the observer of an instance has seen, if there is an observer.
-    pub fn observation(&self, instance: usize) -> Option<&Observation> {
-        self.instances[instance].observer.as_ref().map(Observer::observation)
+    /// What the observer has seen, if there is one.
+    pub fn observation(&self) -> Option<&Observation> {
+        self.observer.as_ref().map(Observer::observation)
     }
 
-    /// Whether an instance has sums of its own: if there are several, or if it is about one
-    /// subject.
-    fn stands_apart(&self, it: usize) -> bool {
-        self.instances.len() > 1 || self.instances[it].subject_id != NONE
+    /// Whether a node is neither offline nor crashed.
+    fn online(&self, node: NodeId) -> bool {
+        self.faults.omissions.online(node) && !self.faults.crashed(node)
     }
 
-    /// The next rows belong to this instance.
-    fn enter(&mut self, it: usize) {
-        if self.stands_apart(it) {
-            self.world.trace.enter(it + 1, self.instances[it].subject_id);
-        }
-    }
-
-    #[inline]
-    fn push(&mut self, tick: Tick, it: usize, event: Event) {
-        self.instances[it].pending += u32::from(event.counts());
-        self.queue.push(tick, (it as u32, event));
-    }
-
-    /// Handles the next event.
-    fn handle(&mut self, tick: Tick) {
-        self.world.now = tick;
-        let Some((_, (it, event))) = self.queue.pop() else { return };
-        let it = it as usize;
-        self.instances[it].pending -= u32::from(event.counts());
-        self.enter(it);
+    fn handle(&mut self, tick: Tick, event: Event) {
+        self.now = tick;
         match event {
-            Event::Message(delivery) => self.step(it, delivery),
-            Event::Own(id, slot, row) => self.run_node(it, id, row, Input::Receive(slot)),
-            Event::Wake(id, timer) => self.run_node(it, id, NONE, Input::Wake(timer)),
-            Event::Observe => self.observe(it),
-            Event::Online(id, recovered) => self.go_online(it, id, recovered),
-            Event::Partition(begins) => {
-                let kind =
-                    if begins { EventKind::PARTITION_START } else { EventKind::PARTITION_END };
-                self.world.trace.add_event(tick, kind, NONE);
-            }
-            Event::Until => self.cut(),
+            Event::Message(delivery) => self.step(delivery),
+            Event::Own(id, slot, row) => self.run_node(id, row, Input::Receive(slot)),
+            Event::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
+            Event::Observe => self.observe(),
         }
-        if self.instances[it].pending == 0 || self.instances[it].all_decided() {
-            self.end_what_is_over(it);
-        }
+        self.end_what_is_over();
     }
 
-    /// A node goes offline or comes back, unless a fault made it crash.
-    fn go_online(&mut self, it: usize, id: NodeId, recovered: bool) {
-        if self.world.faults.crashed(id) {
-            return;
+    /// Ends a run whose nodes have decided, and tells the nodes about rounds that are over.
+    #[inline]
+    fn end_what_is_over(&mut self) {
+        if self.open && self.awaited.as_ref().is_some_and(|it| it.len() == self.decided as usize) {
+            self.cut();
         }
-        let kind = if recovered { EventKind::ONLINE } else { EventKind::OFFLINE };
-        self.world.trace.add_event(self.world.now, kind, id);
-        if recovered {
-            self.run_node(it, id, NONE, Input::Recover);
-        }
+        while !self.rounds_are_over() && self.queue.is_empty() && self.end_round() {}
     }
 
-    /// Ends an instance whose nodes have decided, and tells its nodes about rounds that are over.
-    fn end_what_is_over(&mut self, it: usize) {
-        let instance = &self.instances[it];
-        if self.open && instance.open && instance.all_decided() {
-            self.close(it);
-        }
-        while self.instances[it].pending == 0 && self.end_round(it) {}
-    }
-
-    /// Ends the next round of every instance, and says whether any had one.
-    fn end_rounds(&mut self) -> bool {
-        (0..self.instances.len()).filter(|&it| self.end_round(it)).count() > 0
+    fn rounds_are_over(&self) -> bool {
+        self.ended >= self.rounds
     }
 
     /// Tells every node that no message of the next round can arrive any more. Says whether there
     /// is such a round.
-    fn end_round(&mut self, it: usize) -> bool {
-        if self.instances[it].rounds_are_over() || self.rounds_wait() {
+    fn end_round(&mut self) -> bool {
+        if self.rounds_are_over() || self.rounds_wait() {
             return false;
         }
-        self.last_round_end = Some(self.world.now);
-        let instance = &mut self.instances[it];
-        instance.ended += 1;
-        let round = instance.ended;
-        self.enter(it);
-        self.world.trace.announce_round_end(self.world.now);
-        for node in 0..self.instances[it].size {
-            self.run_node(it, node, NONE, Input::RoundEnded(round));
+        self.last_round_end = Some(self.now);
+        self.ended += 1;
+        let round = self.ended;
+        self.trace.announce_round_end(self.now);
+        for node in 0..self.size {
+            self.run_node(node, NONE, Input::RoundEnded(round));
         }
         true
     }
 
     /// Lets the observer look at the values of all nodes. When no message may be sent any more,
     /// nothing can change, so the observer would draw wrong conclusions.
-    fn observe(&mut self, it: usize) {
+    fn observe(&mut self) {
         if !self.open {
             return self.cut();
         }
-        if self.world.faults.awaits_recovery() {
-            self.instances[it].forget_history();
+        if self.faults.awaits_recovery() {
+            self.forget_history();
         }
-        let held = self.nodes.held(it);
-        let Some((look, round)) = self.instances[it].look(&held) else { return };
-        if let Some((value, first)) = round {
-            self.world.trace.note(self.world.now, EventKind::UNANIMOUS, NONE, (value, first), NONE);
+        let Some(observer) = &mut self.observer else { return };
+        let Look { unanimous, again } = observer.look(&self.nodes.held(), self.decided);
+        if let Some(value_and_round) = unanimous {
+            self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value_and_round, NONE);
         }
-        match look {
-            Some(ticks) => self.push(self.world.now + ticks, it, Event::Observe),
-            None => self.close(it),
+        match again {
+            Some(ticks) => self.queue.push(self.now + ticks, Event::Observe),
+            None => self.cut(),
         }
     }
 
-    fn times_out(&mut self) -> bool {
-        let Some(timeout) = self.timeout.filter(|_| self.open) else { return false };
-        self.queue.next_tick().is_some_and(|next| next >= timeout)
+    /// After a fault, what the observer saw says nothing about the future.
+    fn forget_history(&mut self) {
+        if let Some(observer) = &mut self.observer {
+            observer.forget_history();
+        }
     }
 
-    /// Ends an instance, and with the last one the run.
-    fn close(&mut self, it: usize) {
-        self.instances[it].open = false;
-        if self.instances.iter().all(|instance| !instance.open) {
-            self.cut();
-        }
+    fn reaches_until(&mut self) -> bool {
+        let Some(until) = self.until.filter(|_| self.open) else { return false };
+        self.queue.next_tick().is_some_and(|next| next >= until)
     }
 
     /// Cuts off all messages that are on their way. No more are sent.
     fn cut(&mut self) {
         self.open = false;
-        if self.timeout_ends_rounds {
+        if self.until_ends_rounds {
             self.limit_rounds(0);
         }
         let mut left = self.queue.drain();
         // Messages are cut off in the order in which they were sent.
-        let sequence =
-            |event: &Event| -> u32 { event.delivery().map_or(0, |delivery| delivery.sequence) };
-        left.sort_by_key(|(_, (_, event))| sequence(event));
-        for (_, (it, event)) in left {
-            self.instances[it as usize].pending -= u32::from(event.counts());
+        left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
+        for (_, event) in left {
             if let Event::Wake(id, timer) = event {
-                self.record_timer((it as usize, id), timer, Change::TimerCancelled, "");
+                self.record_timer(id, timer, Change::TimerCancelled, "");
             }
             let Event::Message(delivery) = event else { continue };
-            self.enter(it as usize);
-            let (trace, now) = (&mut self.world.trace, self.world.now);
+            let (trace, now) = (&mut self.trace, self.now);
             let number = delivery.number(trace);
             match delivery.step {
                 Step::Handle | Step::Reject => trace.handle(now, number, Outcome::Cut, NONE),

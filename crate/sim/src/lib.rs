@@ -15,11 +15,17 @@ pub mod rng;
 pub mod schedule;
 pub mod trace;
 
-/// A participant: `0..n`.
+/// A node: `0..n`.
 pub type NodeId = u32;
 
 /// Simulated time in whole ticks; one tick is one microsecond.
 pub type Tick = u64;
+
+/// The ticks of a millisecond. Reports and tables have milliseconds.
+pub const MILLISECOND: Tick = 1_000;
+
+/// A share or a probability is a number of millionths. This is 1.
+pub const MILLION: u64 = 1_000_000;
 
 /// The round of a message or a decision, the first being 1; 0 where there is none.
 pub type Round = u16;
@@ -37,8 +43,13 @@ pub const NOTHING: Value = Value(255);
 /// The value of a message that a faulty node has tampered with.
 pub const TAMPERED: Value = Value(253);
 
-/// The subject that a message, a row or an instance is about, by number.
+/// The subject that a message or an event is about, by number.
 pub type SubjectId = u32;
 
 /// The most values that are counted in arrays. Most runs have no others.
 pub const VALUES_MAX: u8 = 8;
+
+/// A time in milliseconds.
+pub fn milliseconds(ticks: Tick) -> f64 {
+    ticks as f64 / MILLISECOND as f64
+}

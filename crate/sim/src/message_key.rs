@@ -1,6 +1,6 @@
 //! The key of a message. No other message of the same sender has it.
 //!
-//! Listed lies and all random draws about a message use it.
+//! The fault schedule and all random draws about a message use it.
 
 use crate::{NodeId, Round};
 

@@ -1,9 +1,8 @@
 //! The network: when a message departs and when it arrives. Only faults make it lose one.
 //!
-//! Nodes with messengers lie on a circle, so a message takes as long as the
-//! straight line between two nodes. Peers are equally far apart, or have places with their own
-//! distances. The time of each message varies at random. It may depend on the size of the message,
-//! but not on its value.
+//! Nodes are equally far apart, or in regions. Those with messengers lie on a circle, so a message
+//! takes as long as the straight line between two nodes. The time of each message varies at random.
+//! It does not depend on its value.
 
 mod config;
 
@@ -16,10 +15,7 @@ use crate::message_key::MessageKey;
 use crate::node::MessageMeta;
 use crate::rng::{DrawState, Draws, Purpose, below, start_draw};
 use crate::{NodeId, Tick, Value};
-pub use config::{
-    Bandwidth, Channels, Downtime, Locations, Messengers, NetworkConfig, Normal, Partition,
-    RoundTrip, Validation,
-};
+pub use config::{Churn, Latency, Messengers, NetworkConfig, Normal, Regions, Validation};
 
 use inbox::Inboxes;
 
@@ -34,27 +30,11 @@ pub struct Route {
     pub lost: bool,
 }
 
-/// The sender and receiver of a message in the network, and its size. With several instances, nodes
-/// may have other ids in an instance, and the same key occurs in each of them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Transfer {
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
-    /// Its size in bytes.
-    pub bytes: u32,
-    /// The number of its instance; 0 if there is only one.
-    pub instance: u64,
-}
-
-impl Transfer {
-    /// The counters of draws about its message, and how many of them are used.
-    #[inline]
-    pub(crate) fn counters(&self, key: &MessageKey, to: NodeId) -> ([u64; 4], usize) {
-        let [one, two] = key.counters();
-        ([one, two, u64::from(to), self.instance], if self.instance == 0 { 3 } else { 4 })
-    }
+/// The counters of draws about a message to a node.
+#[inline]
+pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
+    let [one, two] = key.counters();
+    [one, two, u64::from(to)]
 }
 
 /// The network of a run.
@@ -64,108 +44,66 @@ pub struct Network {
     /// The draw of the time of a message, without its counters.
     travel: DrawState,
     jitter_pm: u64,
-
     /// The time between two nodes, by the difference of their ids.
     base_delays: Vec<Tick>,
+    regions: Option<Regions>,
     messengers: MessengerPool,
-    peers: Option<PeerNetwork>,
-}
-
-/// What only networks between peers have.
-#[derive(Debug)]
-struct PeerNetwork {
-    places: Option<Locations>,
-    inboxes: Inboxes,
+    inboxes: Option<Inboxes>,
 }
 
 impl Network {
-    /// The network at the start: of `nodes` nodes, of which the first `n` are no clients.
-    pub fn new(
-        network: &Channels,
-        peers: Option<&NetworkConfig>,
-        (n, nodes): (u32, u32),
-
-        seed: u64,
-    ) -> Self {
-        let base_delays = match network.messengers {
-            Some(_) => chords(n, network.delay),
-            None => vec![network.delay; nodes as usize],
+    /// The network of so many nodes at the start.
+    pub fn new(config: &NetworkConfig, nodes: u32, seed: u64) -> Self {
+        let base_delays = match config.messengers {
+            Some(_) => chords(nodes, config.delay),
+            None => vec![config.delay; nodes as usize],
         };
         Self {
             seed,
             travel: start_draw(seed, Purpose::JITTER),
-            jitter_pm: network.jitter_pm,
-
+            jitter_pm: config.jitter_pm,
             base_delays,
-            messengers: MessengerPool::new(network.messengers, n),
-            peers: peers.map(|peers| PeerNetwork {
-                places: peers.places.clone(),
-                inboxes: Inboxes::new(
-                    seed,
-                    nodes,
-                    &peers.bandwidth,
-                    (peers.validation, peers.signed),
-                ),
-            }),
+            regions: config.regions.clone(),
+            messengers: MessengerPool::new(config.messengers, nodes),
+            inboxes: config.validation.map(|validation| Inboxes::new(seed, nodes, validation)),
         }
     }
 
     /// Whether messages wait in inboxes.
     pub fn has_inboxes(&self) -> bool {
-        self.peers.is_some()
+        self.inboxes.is_some()
     }
 
     /// Puts a message into its receiver's inbox. Returns when the receiver has handled it.
     pub fn enqueue(&mut self, now: Tick, key: &MessageKey, to: NodeId, meta: &MessageMeta) -> Tick {
-        let [one, two] = key.counters();
-        self.peers
-            .as_mut()
-            .map_or(now, |peers| peers.inboxes.enqueue(now, to, meta, [one, two, u64::from(to)]))
-    }
-
-    /// Whether receivers check messages.
-    pub fn validates(&self) -> bool {
-        self.peers.as_ref().is_some_and(|peers| peers.inboxes.validates())
+        self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
 
     /// Whether a receiver rejects a message.
     pub fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
-        self.peers.as_ref().is_some_and(|peers| peers.inboxes.rejects(meta, says))
+        self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }
 
     /// Sends a message and returns its way.
-    pub fn route_message(
-        &mut self,
-        now: Tick,
-        key: &MessageKey,
-        to: NodeId,
-        transfer: &Transfer,
-    ) -> Route {
-        let (counters, length) = transfer.counters(key, to);
-        let counters = &counters[..length];
-        let travel_time =
-            self.travel_time(transfer.from, transfer.to, counters) + self.upload(transfer);
-        let departs = self.messengers.dispatch(transfer.from, now, travel_time);
+    pub fn route_message(&mut self, now: Tick, key: &MessageKey, to: NodeId) -> Route {
+        let travel_time = self.travel_time(key.sender(), to, &counters(key, to)).max(1);
+        let departs = self.messengers.dispatch(key.sender(), now, travel_time);
         Route { departs, arrives: departs + travel_time, lost: false }
     }
 
-    fn upload(&self, transfer: &Transfer) -> Tick {
-        self.peers.as_ref().map_or(0, |peers| peers.inboxes.upload(transfer.from, transfer.bytes))
-    }
-
-    /// How long a message takes, at least one tick.
     fn travel_time(&self, from: NodeId, to: NodeId, counters: &[u64]) -> Tick {
-        if let Some(places) = self.peers.as_ref().and_then(|peers| peers.places.as_ref()) {
-            let mut draws = Draws::new(self.seed, Purpose::LATENCY, counters);
-            return latency::one_way(places, from, to, &mut draws).max(1);
-        }
-        let base_delays = self.base_delays[from.abs_diff(to) as usize];
+        let usual = match self.regions.as_ref().map(|regions| regions.between(from, to)) {
+            None => self.base_delays[from.abs_diff(to) as usize],
+            Some(Latency::Fixed(ticks)) => ticks,
+            Some(random) => {
+                return random.sample(&mut Draws::new(self.seed, Purpose::LATENCY, counters));
+            }
+        };
         if self.jitter_pm == 0 {
-            return base_delays.max(1);
+            return usual;
         }
         let bits = self.travel.by(counters).bits();
-        let per_mille = 1_000 - self.jitter_pm + below(2 * self.jitter_pm + 1, bits);
-        (base_delays * per_mille / 1_000).max(1)
+        usual * (1_000 - self.jitter_pm + below(2 * self.jitter_pm + 1, bits)) / 1_000
     }
 }
 
@@ -185,7 +123,7 @@ fn chords(n: u32, across: Tick) -> Vec<Tick> {
 pub(crate) enum MessengerPool {
     /// One for each node, with the time when he is back.
     Own(Vec<Tick>),
-    /// One for each message. Peers need no messenger.
+    /// One for each message.
     Each,
 }
 

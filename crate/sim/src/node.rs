@@ -94,7 +94,7 @@ pub struct MessageView {
     pub meta: MessageMeta,
 }
 
-/// A participant. It always follows the protocol. Byzantine nodes run the same code, and the adversary
+/// A node. It always follows the protocol. Byzantine nodes run the same code, and the adversary
 /// changes what they send.
 pub trait Node {
     /// The messages between these nodes.
@@ -117,8 +117,8 @@ pub trait Node {
         true
     }
 
-    /// The node becomes a Byzantine node, or honest. The adversary changes its messages; this is for
-    /// Byzantine nodes that also act differently.
+    /// The node becomes a Byzantine node, or honest. The adversary changes its messages; this is
+    /// for Byzantine nodes that also act differently.
     fn set_byzantine(&mut self, _byzantine: bool) {}
 
     /// A message in the name of this node, for the fault schedule. `None` if the protocol has no
@@ -155,8 +155,11 @@ pub trait Node {
         false
     }
 
-    /// The node has restarted, or is back online.
+    /// The node has restarted.
     fn recover(&mut self, _cx: &mut Context<Self::Message>) {}
+
+    /// The node is back online.
+    fn reconnect(&mut self, _cx: &mut Context<Self::Message>) {}
 
     /// No message of `round` or an earlier one can arrive any more. Missing ones count as silence.
     fn round_ended(&mut self, _round: Round, _cx: &mut Context<Self::Message>) {}

@@ -1,67 +1,55 @@
-//! Omission faults that follow from a rule: random loss, missed messages, a partition for some
-//! time, and downtimes. The engine applies them together with the fault schedule.
+//! Omission faults that follow from a rule: random loss, missed messages, and churn. The engine
+//! applies them together with the fault schedule.
 //!
-//! A node that is offline sends nothing and handles no message. Its timers and links stay.
+//! A node that is offline sends nothing and handles no message. Its state and timers stay.
 
 use crate::message_key::MessageKey;
 use crate::network::latency::normal_ticks;
-use crate::network::{Channels, Downtime, NetworkConfig, Normal, Partition, Transfer};
+use crate::network::{Churn, NetworkConfig, counters};
 use crate::rng::{Draws, Purpose, below, draw};
-use crate::{NodeId, Tick};
+use crate::{MILLION, NodeId, Tick};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The most changes of one node. No run reaches this limit.
-const STRETCHES_MAX: usize = 100_000;
+/// How often nodes may go offline or come back, all together. Then the run ends.
+const CHANGES_MAX: u32 = 1_000_000;
 
 /// The omission faults of a run.
 #[derive(Debug, Default)]
 pub struct Omissions {
     seed: u64,
     n: u32,
-    loss_pm: u64,
+    loss: u64,
     miss: u32,
-    pub(crate) partition: Option<Partition>,
-    /// When each node changes its state. It is online at first, then offline, and so on.
-    changes: Vec<Vec<Tick>>,
+    churn: Option<Churn>,
+    /// When each node next goes offline or comes back, with its draws.
+    changes: BTreeMap<(Tick, NodeId), Draws>,
+    offline: BTreeSet<NodeId>,
+    changed: u32,
 }
 
 impl Omissions {
-    /// The faults among `n` nodes, clients not counted.
-    pub fn new(
-        channels: &Channels,
-        peers: Option<&NetworkConfig>,
-        n: u32,
-        faulty: &[NodeId],
-        seed: u64,
-    ) -> Self {
-        Self {
-            seed,
-            n,
-            loss_pm: channels.loss_pm,
-            miss: channels.miss,
-            partition: peers.and_then(|peers| peers.partition.clone()),
-            changes: peers.map_or_else(Vec::new, |peers| downtimes(peers, n, faulty, seed)),
-        }
+    /// The faults among `n` nodes. Clients and faulty nodes are always online.
+    pub fn new(config: &NetworkConfig, n: u32, faulty: &[NodeId], seed: u64) -> Self {
+        let NetworkConfig { loss, miss, churn, .. } = *config;
+        let first = |churn: Churn, node: NodeId| {
+            let mut draws = Draws::new(seed, Purpose::CHURN, &[u64::from(node)]);
+            let mut time = |normal| normal_ticks(normal, &mut draws).max(1);
+            let tick = match churn.warm_up {
+                Some(warm_up) => time(warm_up) + time(churn.up),
+                None => 1 + below(time(churn.up), draws.next_u64()),
+            };
+            ((tick, node), draws)
+        };
+        let honest = || (0..n).filter(|node| faulty.binary_search(node).is_err());
+        let changes = churn.iter().flat_map(|&it| honest().map(move |id| first(it, id))).collect();
+        Self { seed, n, loss, miss, churn, changes, offline: BTreeSet::new(), changed: 0 }
     }
 
-    /// Whether a message that is sent now is lost. `to` is its receiver's id in the instance.
+    /// Whether a message is lost.
     #[inline]
-    pub(crate) fn drops(
-        &self,
-        now: Tick,
-        key: &MessageKey,
-        to: NodeId,
-        transfer: &Transfer,
-    ) -> bool {
-        let by_chance = || {
-            let (counters, length) = transfer.counters(key, to);
-            below(1_000, draw(self.seed, Purpose::LOSS, &counters[..length])) < self.loss_pm
-        };
-        (self.loss_pm > 0 && by_chance())
-            || self
-                .partition
-                .as_ref()
-                .is_some_and(|it| it.separates(transfer.from, transfer.to, now))
-            || self.misses(key, to)
+    pub(crate) fn drops(&self, key: &MessageKey, to: NodeId) -> bool {
+        let bits = || draw(self.seed, Purpose::LOSS, &counters(key, to));
+        (self.loss > 0 && below(MILLION, bits()) < self.loss) || self.misses(key, to)
     }
 
     /// Whether the message is one of the `miss` messages that never reach `to` in its phase. Their
@@ -82,68 +70,37 @@ impl Omissions {
     }
 
     /// Whether a node is online.
-    pub fn online(&self, node: NodeId, now: Tick) -> bool {
-        let changes = self.changes.get(node as usize);
-        changes.is_none_or(|changes| {
-            changes.partition_point(|&change| change <= now).is_multiple_of(2)
-        })
+    #[inline]
+    pub(crate) fn online(&self, node: NodeId) -> bool {
+        !self.offline.contains(&node)
     }
 
-    /// Every change: when, which node, and whether it is online again.
-    pub(crate) fn changes(&self) -> impl Iterator<Item = (Tick, NodeId, bool)> + '_ {
-        self.changes.iter().enumerate().flat_map(|(node, changes)| {
-            let change = move |(index, &tick): (usize, &Tick)| {
-                (tick, node as NodeId, !index.is_multiple_of(2))
-            };
-            changes.iter().enumerate().map(change)
-        })
+    /// When the next node goes offline or comes back.
+    #[inline]
+    pub(crate) fn next_change(&self) -> Option<Tick> {
+        self.changes.first_key_value().map(|(&(tick, _), _)| tick)
     }
-}
 
-/// The changes of a scenario's peers. Clients are always online. Faulty peers go offline only
-/// if listed.
-fn downtimes(
-    network_config: &NetworkConfig,
-    n: u32,
-    faulty: &[NodeId],
-    seed: u64,
-) -> Vec<Vec<Tick>> {
-    match &network_config.downtime {
-        Downtime::None => Vec::new(),
-        Downtime::Listed(downtimes) => {
-            let of = |node: NodeId| {
-                let own = downtimes.iter().filter(|(id, ..)| *id == node);
-                let mut ends: Vec<Tick> = own.flat_map(|&(_, from, to)| [from, to]).collect();
-                ends.sort_unstable();
-                ends
-            };
-            (0..n).map(of).collect()
-        }
-        Downtime::Random { after, up, down } => {
-            let downtimes = |node| random((after, up, down), node, network_config.until, seed);
-            let of = |node| if faulty.contains(&node) { Vec::new() } else { downtimes(node) };
-            (0..n).map(of).collect()
-        }
+    /// Whether the run has ended because there were too many changes.
+    pub fn is_exhausted(&self) -> bool {
+        self.changed > CHANGES_MAX
     }
-}
 
-/// The changes of one node. Each state lasts for the absolute value of a normally distributed time.
-fn random(
-    (after, up, down): (&Normal, &Normal, &Normal),
-    node: NodeId,
-    until: Tick,
-    seed: u64,
-) -> Vec<Tick> {
-    let mut draws = Draws::new(seed, Purpose::DOWNTIME, &[u64::from(node)]);
-    let mut time = |&stretch: &Normal| normal_ticks(stretch, &mut draws).max(1);
-    let mut changes = Vec::new();
-    let mut now = time(after);
-    while changes.len() < STRETCHES_MAX {
-        now += time(if changes.len().is_multiple_of(2) { up } else { down });
-        if now >= until {
-            break;
+    /// Makes that change, and returns its tick and node. Each state lasts for the absolute value of
+    /// a normally distributed time. `None` if there have been too many changes.
+    pub(crate) fn change(&mut self) -> Option<(Tick, NodeId)> {
+        self.changed += 1;
+        if self.is_exhausted() {
+            return None;
         }
-        changes.push(now);
+        let (churn, ((tick, node), mut draws)) = (self.churn?, self.changes.pop_first()?);
+        let lasts = if self.offline.remove(&node) {
+            churn.up
+        } else {
+            self.offline.insert(node);
+            churn.down
+        };
+        self.changes.insert((tick + normal_ticks(lasts, &mut draws).max(1), node), draws);
+        Some((tick, node))
     }
-    changes
 }

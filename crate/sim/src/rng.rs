@@ -4,8 +4,8 @@
 //! It does not depend on other draws, so an additional draw changes no other one. Samplers that
 //! need many numbers have a stream of their own, for the same reason.
 
-use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{Rng, SeedableRng, TryRng};
+use rand::rngs::ChaCha8Rng;
+use rand::{Rng, SeedableRng, TryRng};
 use std::convert::Infallible;
 
 /// What a draw is for. Draws with different purposes are independent. Protocols have further
@@ -24,7 +24,7 @@ impl Purpose {
     pub const LOSS: Self = Self(5);
     /// Which edges a random graph has.
     pub const TOPOLOGY: Self = Self(6);
-    /// To which peers a client is linked.
+    /// To which nodes a client is linked.
     pub const CLIENT_LINKS: Self = Self(7);
     /// What a node holds at the start.
     pub const INPUT: Self = Self(8);
@@ -36,20 +36,16 @@ impl Purpose {
     pub const SWEEP: Self = Self(13);
     /// Which ids the faulty have.
     pub const FAULTY_IDS: Self = Self(14);
-    /// How long a message takes between two places.
+    /// How long a message takes between two regions.
     pub const LATENCY: Self = Self(15);
-    /// Where a node is.
-    pub const LOCATION: Self = Self(16);
-    /// The bandwidth of a node.
-    pub const BANDWIDTH: Self = Self(17);
+    /// In which region a node is.
+    pub const REGION: Self = Self(16);
     /// How long a receiver takes to validate a message.
     pub const VALIDATION: Self = Self(18);
     /// When a node is offline.
-    pub const DOWNTIME: Self = Self(19);
+    pub const CHURN: Self = Self(19);
     /// When a node's timers expire for the first time.
     pub const TIMER: Self = Self(21);
-    /// The seed of one instance among several.
-    pub const INSTANCE: Self = Self(25);
     /// The choices of the checker.
     pub const SEARCH: Self = Self(100);
 }

@@ -14,8 +14,8 @@ mod ticks;
 
 mod write;
 
+pub(crate) use changes::Change;
 pub use changes::{CHANGE_NAMES, Changes};
-pub(crate) use changes::{Change, Owner};
 pub use columns::{MessageDetails, Messages, Rows, Texts};
 pub use descriptions::Descriptions;
 pub use event_kinds::{EventKind, Missed, OUTCOME_NAMES, Outcome};
@@ -60,14 +60,9 @@ pub struct Trace {
     length: u32,
     ticks: Tick,
     faults: Vec<FaultDetail>,
-    /// How many messages were sent, and how many with those that were withheld.
-    sent: u32,
+    /// How many messages there are, with those that were withheld.
     numbered: u32,
-    /// The sums of each instance, and the instance to which the next rows belong.
-    tallies: Vec<Tally>,
-    at: usize,
-    /// What the rows of this instance are about, or [`NONE`].
-    subject_id: u32,
+    tally: Tally,
     /// Whether there are subjects and details of messages.
     network_columns: bool,
     /// The paths of all messages, one after another. A path equal to the one before it is not
@@ -98,11 +93,8 @@ impl Trace {
             length: 0,
             ticks: 0,
             faults: Vec::new(),
-            sent: 0,
             numbered: 0,
-            tallies: vec![Tally::new(nodes)],
-            at: 0,
-            subject_id: NONE,
+            tally: Tally::new(nodes),
             network_columns: false,
             hops: Vec::new(),
             last_path: 0,
@@ -125,23 +117,12 @@ impl Trace {
         self
     }
 
-    /// The next rows belong to this instance. They are about `subject_id`, unless a row has its
-    /// own.
-    pub fn enter(&mut self, instance: usize, subject_id: u32) {
-        while self.tallies.len() <= instance {
-            let nodes = self.tallies[0].decided.len() as u32;
-            self.tallies.push(Tally::new(nodes));
-        }
-        self.at = instance;
-        self.subject_id = subject_id;
-    }
-
     /// The same, with memory for this many messages. Without that, a table that doubles its size
     /// would for a moment need three times as much.
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all() {
-            self.rows.reserve(3 * messages + self.tallies[0].decided.len());
+            self.rows.reserve(3 * messages + self.tally.decided.len());
             self.messages.reserve(messages);
         }
         self
@@ -180,19 +161,14 @@ impl Trace {
         &self.hops[start..start + usize::from(self.messages.round[index])]
     }
 
-    /// The sums so far, of the first instance if there are several.
+    /// The sums so far.
     pub fn tally(&self) -> &Tally {
-        &self.tallies[0]
+        &self.tally
     }
 
-    /// The sums so far, one for each instance.
-    pub fn tallies(&self) -> &[Tally] {
-        &self.tallies
-    }
-
-    /// How many messages were sent, of all instances.
+    /// How many messages were sent.
     pub fn sent(&self) -> u32 {
-        self.sent
+        self.tally.sent
     }
 
     /// The subjects in messages that can contain several, one message after another.
@@ -255,7 +231,7 @@ impl Trace {
     }
 }
 
-/// The sums of a run, or of one of its instances.
+/// The sums of a run.
 #[derive(Clone, Debug)]
 pub struct Tally {
     /// Messages that entered a queue.

@@ -33,15 +33,10 @@ const MOMENTS = {
   'benor-cell': 0.6,
   'push-waves': 0.36,
   partition: 0.5,
-  'double-spend': 0.13,
+  'double-spend': 0.053,
   blockchain: 0.2,
   'lottery-forks': 0.315,
-  'no-rule': 0.555,
   'tampering-relays': 0.345,
-  'then-om': 0.99,
-  'then-benor': 0.97,
-  'then-majority': 0.5,
-  'then-lottery': 0.66,
   'two-places': 0.33,
 };
 

@@ -77,10 +77,10 @@ export async function tour() {
     await pause();
   };
   const runs = [
-    'v=1&alg=om&n=7&t=2&rule=flat',
-    'v=1&alg=benor&n=11&t=2&adv=split',
-    'v=1&alg=gossip&n=9&then=lottery',
-    'v=1&alg=om&n=30&m=10&colour=red',
+    'v=2&alg=om&n=7&t=2&rule=flat',
+    'v=2&alg=ben-or&n=11&t=2&strategy=split',
+    'v=2&alg=lottery&n=9&client=conflicting',
+    'v=2&alg=om&n=30&m=10&colour=red',
   ];
   for (const run of runs) {
     window.location.hash = run;

@@ -5,7 +5,7 @@ import { escapeXml } from '../../../www/draw/svg.js';
 import { goldens } from '../../page/support/gallery.js';
 
 /** Four generals, two of them traitors. */
-export const FOUR = 'v=1&alg=om&n=4&t=2&rule=flat&tie=first';
+export const FOUR = 'v=2&alg=om&n=4&t=2&rule=flat&tie=first';
 
 /** The stored digest of that run. */
 export const FOUR_DIGEST = goldens().find(({ name }) => name === 'notebook-4-2')?.digest ?? '';

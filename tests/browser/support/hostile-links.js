@@ -28,7 +28,7 @@ export function steps() {
   // Without a link, or with one too long to read, the page shows the first of its own runs.
   const cases = hostile().filter(({ text, codes }) => text && !codes.includes('E_LONG'));
   return sampleOf(cases, 4).flatMap(({ name, text, codes }, position) => {
-    const sound = `v=1&alg=om&n=4&m=1&bad=3&seed=${position + 2}`;
+    const sound = `v=2&alg=om&n=4&m=1&faulty=3&seed=${position + 2}`;
     return [
       { name, text, codes: shown(codes), digest: digestOf(text) },
       { name: `what follows ${name}`, text: sound, codes: '', digest: digestOf(sound) },

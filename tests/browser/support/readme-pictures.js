@@ -11,7 +11,7 @@ import { serve } from './site.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const README = readFileSync(new URL('README.md', ROOT), 'utf8');
-const PREVIEW = 'embed.html?controls=none#v=1&alg=om&n=7&t=2&at=151500';
+const PREVIEW = 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=151.5ms';
 /** How long the page may need to finish its transitions. */
 const SETTLE_MS = 1000;
 

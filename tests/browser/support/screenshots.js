@@ -23,7 +23,7 @@ const RUNS = [
   'benor-b',
   'crash-gossip',
   'two-places',
-  'then-majority',
+  'blockchain',
   'lottery-forks',
   'double-spend',
 ];

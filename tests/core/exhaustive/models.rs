@@ -59,7 +59,7 @@ fn crashes() -> Small {
             def receive(me, message):\n if me.round == 1: me.value = min(me.value, message.value)\n \
             elif message.sender < me.id: me.value = message.value\n\
             def end_round(me, round):\n tell(me) if round == 1 else me.decide(me.value)",
-        settings: "f=2 faults=crash timing=sync problem=custom rounds=2 values=3 inputs=c.b.a",
+        settings: "f=2 faults=crash timing=sync problem=custom rounds=2 values=3 inputs=c,b,a",
         fault: Fault::Crash,
         rounds: 2,
         seen: Arc::default(),
@@ -86,7 +86,7 @@ fn lies() -> Small {
             me.heard[message.sender] = message.value\n  \
             if message.sender == 0: tell(me, message.value)\n  \
             if len(me.heard) == 2: me.decide(max(me.heard.values()))",
-        settings: "f=1 faults=byzantine timing=async problem=custom values=3 inputs=b.a.a",
+        settings: "f=1 faults=byzantine timing=async problem=custom values=3 inputs=b,a,a",
         fault: Fault::Lie,
         rounds: 0,
         seen: Arc::default(),
@@ -112,7 +112,7 @@ fn losses() -> Small {
             def receive(me, message):\n me.count = min(me.count + 1, 4)\n \
             if me.count == 1:\n  me.value = min(me.value, message.value)\n  tell(me)\n \
             if me.count == 3: me.decide(min(me.value, message.value))",
-        settings: "f=0 faults=crash timing=async channels=lossy problem=custom values=3 inputs=c.b.a",
+        settings: "f=0 faults=crash timing=async channels=lossy problem=custom values=3 inputs=c,b,a",
         fault: Fault::Loss,
         rounds: 0,
         seen: Arc::default(),

@@ -28,11 +28,11 @@ pub(crate) fn file(bytes: &[u8]) {
 fn read(bytes: &[u8], source: Source) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     let seen = preview(text, source);
-    assert!(seen.errors.iter().all(|error| error.got.chars().count() <= 40), "{text:?}");
+    assert!(seen.errors.iter().all(|error| error.got.chars().count() <= 60), "{text:?}");
     let Some(scenario) = Scenario::read(text, source).scenario else { return };
     let canonical = scenario.text();
-    let rest = canonical.strip_prefix("v=1&").expect("a version");
-    let signed = format!("v=1&c={}&{rest}", checksum(rest));
+    let rest = canonical.strip_prefix("v=2&").expect("a version");
+    let signed = format!("v=2&c={}&{rest}", checksum(rest));
     for written in [canonical.as_str(), &signed] {
         if written.len() > bivouac::TEXT_MAX {
             continue;
@@ -40,7 +40,10 @@ fn read(bytes: &[u8], source: Source) {
         let again = Scenario::read(written, Source::File);
         assert!(again.errors.is_empty(), "{text:?} {:?}", again.errors);
         assert!(
-            again.notices.iter().all(|notice| matches!(notice, Notice::Unknown { .. })),
+            again
+                .notices
+                .iter()
+                .all(|notice| matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. })),
             "{text:?}"
         );
         assert_eq!(again.scenario.map(|same| same.text()).as_ref(), Some(&canonical), "{text:?}");
@@ -50,7 +53,7 @@ fn read(bytes: &[u8], source: Source) {
 /// Reads the other messages of a page: a moment of a run, or the axes of a sweep.
 pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
-        let run = Run::begin("alg=om&n=4&m=1&bad=3").expect("a valid scenario").finish();
+        let run = Run::begin("alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
         assert_eq!(om::reply(run.scenario(), run.trace(), t, node).is_some(), node < 4);
         assert_eq!(om::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
@@ -58,7 +61,7 @@ pub(crate) fn message(bytes: &[u8]) {
     // A grid of a million cells is allowed but slow. So long ranges and many values are skipped.
     let long = text.split(|c: char| !c.is_ascii_digit()).any(|number| number.len() > 3)
         || text.matches("..").count() > 1
-        || text.matches('.').count() > 12;
+        || text.matches(',').count() > 12;
     if let Some(axes) = serde_json::from_str::<Vec<String>>(text).ok().filter(|_| !long) {
         let grid = Grid::new("alg=om&n=4&m=1", &axes, 3);
         assert!(grid.err().is_none_or(|error| !error.key.is_empty()));
@@ -93,7 +96,7 @@ pub(crate) fn run(bytes: &[u8]) {
 /// Runs a program that a reader wrote. It may fail, but not panic.
 pub(crate) fn python(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
-    let mut scenario = "alg=program&n=3&bad=2&py=".to_owned();
+    let mut scenario = "alg=program&n=3&faulty=2&py=".to_owned();
     for byte in text.bytes() {
         write!(scenario, "%{byte:02X}").expect("a string takes all");
     }

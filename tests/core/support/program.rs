@@ -20,5 +20,5 @@ pub(crate) fn scenario(program: &str, settings: &str) -> String {
         write!(text, "%{byte:02X}").expect("a string takes all");
         text
     });
-    format!("v=1&alg=program&{settings}&py={escaped}")
+    format!("v=2&alg=program&{settings}&py={escaped}")
 }

@@ -24,14 +24,15 @@ impl Pick {
         choices[self.between(0, choices.len() as u32 - 1) as usize]
     }
 
-    /// This many different ids below n, sorted and with dots between them, as in a scenario's text.
+    /// This many different ids below n, sorted and with commas between them, as in a scenario's
+    /// text.
     pub(crate) fn ids(&mut self, n: u32, count: u32) -> String {
         let mut left: Vec<u32> = (0..n).collect();
         let mut ids: Vec<u32> = (0..count)
             .map(|_| left.remove(self.between(0, left.len() as u32 - 1) as usize))
             .collect();
         ids.sort_unstable();
-        ids.iter().map(u32::to_string).collect::<Vec<_>>().join(".")
+        ids.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
     }
 }
 
@@ -40,27 +41,27 @@ pub(crate) fn random_scenario(pick: &mut Pick) -> String {
     let n = pick.between(1, 7);
     let m = pick.between(0, n.saturating_sub(2).min(3));
     let traitors = pick.between(0, n);
-    let bad = pick.ids(n, traitors);
-    let adversary_config = ["honest", "retreat", "attack", "flip", "split", "random", "silent"];
-    let adv = pick.one_of(&adversary_config);
-    let order = pick.one_of(&["a", "r"]);
+    let faulty = pick.ids(n, traitors);
+    let strategies = ["honest", "retreat", "attack", "flip", "split", "equivocate", "silent"];
+    let strategy = pick.one_of(&strategies);
+    let order = pick.one_of(&["attack", "retreat"]);
     let (rule, tie) = (pick.one_of(&["flat", "recursive"]), pick.one_of(&["first", "retreat"]));
     let seed = pick.between(0, 1_000);
     format!(
-        "alg=om&n={n}&bad={bad}&m={m}&order={order}&rule={rule}&tie={tie}&adv={adv}&seed={seed}"
+        "alg=om&n={n}&faulty={faulty}&m={m}&order={order}&rule={rule}&tie={tie}&strategy={strategy}&seed={seed}"
     )
 }
 
-/// Every message of OM(m) that a traitor sends, as `path-receiver`.
-fn traitor_messages(n: u32, m: u32, bad: &[u32]) -> Vec<String> {
+/// Every message of OM(m) that a traitor sends, as a schedule names it.
+fn traitor_messages(n: u32, m: u32, faulty: &[u32]) -> Vec<String> {
     let mut messages = Vec::new();
     let mut paths = vec![vec![0]];
     for _ in 0..=m {
         for path in &paths {
             let liar = path.last().expect("a path has a sender");
             let hops: Vec<String> = path.iter().map(u32::to_string).collect();
-            let others = (0..n).filter(|to| !path.contains(to) && bad.contains(liar));
-            messages.extend(others.map(|to| format!("{}-{to}", hops.join("-"))));
+            let others = (0..n).filter(|to| !path.contains(to) && faulty.contains(liar));
+            messages.extend(others.map(|to| format!("{liar}-to-{to}-via-{}", hops.join("-"))));
         }
         let extend = |path: &Vec<u32>| -> Vec<Vec<u32>> {
             let free = (0..n).filter(|hop| !path.contains(hop));
@@ -71,34 +72,39 @@ fn traitor_messages(n: u32, m: u32, bad: &[u32]) -> Vec<String> {
     messages
 }
 
-fn scripted(n: u32, m: u32, bad: &str, order: &str, lies: &[String]) -> String {
-    let say = lies.join(".");
-    format!("alg=om&n={n}&bad={bad}&m={m}&order={order}&adv=scripted&say={say}")
+/// The entry by which a message says a value; `x` stands for silence.
+pub(crate) fn lie(message: &str, value: &str) -> String {
+    if value == "x" { format!("drop-{message}") } else { format!("alter-{message}-says-{value}") }
+}
+
+fn scripted(n: u32, m: u32, faulty: &str, order: &str, lies: &[String]) -> String {
+    let say = lies.join(",");
+    format!("alg=om&n={n}&faulty={faulty}&m={m}&order={order}&strategy=honest&schedule={say}")
 }
 
 /// Every traitor's message with a value or silence at random.
-pub(crate) fn random_script(pick: &mut Pick, n: u32, m: u32, bad: &str) -> String {
-    let ids: Vec<u32> = bad.split('.').filter_map(|id| id.parse().ok()).collect();
+pub(crate) fn random_script(pick: &mut Pick, n: u32, m: u32, faulty: &str) -> String {
+    let ids: Vec<u32> = faulty.split(',').filter_map(|id| id.parse().ok()).collect();
     let messages = traitor_messages(n, m, &ids);
     let lies: Vec<String> =
-        messages.iter().map(|key| format!("{key}-{}", pick.one_of(&["a", "r", "x"]))).collect();
-    scripted(n, m, bad, pick.one_of(&["a", "r"]), &lies)
+        messages.iter().map(|key| lie(key, pick.one_of(&["a", "r", "x"]))).collect();
+    scripted(n, m, faulty, pick.one_of(&["attack", "retreat"]), &lies)
 }
 
 /// All tables of one traitor of OM(1) over the given values, for each traitor and both orders.
 fn tables(n: u32, values: &[&str]) -> Vec<String> {
     let mut texts = Vec::new();
-    for bad in 0..n {
-        let messages = traitor_messages(n, 1, &[bad]);
+    for faulty in 0..n {
+        let messages = traitor_messages(n, 1, &[faulty]);
         for table in 0..values.len().pow(messages.len() as u32) {
             let value =
                 |index: usize| values[table / values.len().pow(index as u32) % values.len()];
-            let lies: Vec<String> = messages
-                .iter()
-                .enumerate()
-                .map(|(index, key)| format!("{key}-{}", value(index)))
-                .collect();
-            texts.extend(["a", "r"].map(|order| scripted(n, 1, &bad.to_string(), order, &lies)));
+            let lies: Vec<String> =
+                messages.iter().enumerate().map(|(index, key)| lie(key, value(index))).collect();
+            texts.extend(
+                ["attack", "retreat"]
+                    .map(|order| scripted(n, 1, &faulty.to_string(), order, &lies)),
+            );
         }
     }
     texts

@@ -41,7 +41,7 @@ export const programs = () =>
     return rowsOf(`programs/${name}`).map(([digest = '', settings = '']) => ({
       name,
       digest,
-      scenario: `v=1&alg=program&${settings}&py=${encodeURIComponent(program)}`,
+      scenario: `v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`,
     }));
   });
 

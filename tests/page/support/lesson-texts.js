@@ -1,7 +1,7 @@
 // The steps of a small lesson. By Lamport, Shostak and Pease (1982), General 1 of three follows
 // the traitor and retreats, and four generals are enough.
 
-export const THREE = 'v=1&alg=om&n=3&t=1&messengers=each';
+export const THREE = 'v=2&alg=om&n=3&t=1&messengers=each';
 
 export const question = (scenario = THREE) => `## Question
 

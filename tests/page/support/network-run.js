@@ -91,8 +91,7 @@ const ROWS = [
   row('offline', 8000, { node: 3 }),
 ].sort((one, other) => one.time - other.time);
 
-/** @param {object} [more] of the header's network */
-export function smallNetwork(more = {}) {
+export function smallNetwork() {
   const trace = decode(
     encode({
       header: {
@@ -110,23 +109,11 @@ export function smallNetwork(more = {}) {
           [2, 3],
           [0, 2],
         ],
-        bad: [],
+        faulty: [],
         rounds: 1,
-        network: {
-          places: ['Here', 'There'],
-          place: [0, 0, 1, 1, 0],
-          until: 10_000,
-          phase: null,
-          then: null,
-          shop: null,
-          ship: 0,
-          confirm: 0,
-          balance: 100,
-          part: [],
-          partFrom: 0,
-          partTo: 0,
-          ...more,
-        },
+        regions: ['Here', 'There'],
+        region_of: [0, 0, 1, 1, 0],
+        payments: { balance: 100, merchant: null, confirmations: 0 },
       },
       rows: ROWS,
       messages: MESSAGES,
@@ -155,9 +142,8 @@ export function smallNetwork(more = {}) {
   return { trace, index: indexTrace(trace) };
 }
 
-/** @param {object} [more] of the header's network */
-export function smallIndex(more) {
-  const { trace, index } = smallNetwork(more);
+export function smallIndex() {
+  const { trace, index } = smallNetwork();
   return { trace, index, net: networkOf(index) };
 }
 

@@ -63,7 +63,7 @@ export const KEPT = [
   },
   {
     name: 'stage-network',
-    scenario: 'then-majority',
+    scenario: 'crash-gossip',
     view: stage.picture,
     size: [1000, 660],
     share: 0.42,

@@ -12,23 +12,32 @@ import { REFUSED, goldens } from './gallery.js';
 import { LONG } from './long.js';
 
 const FAULTS = [
-  'v=1&alg=om&n=5&t=2&adv=silent',
-  'v=1&alg=om&n=5&t=1&loss_pm=300',
-  'v=1&alg=om&n=5&t=1&timeout=30000',
-  'v=1&alg=om&n=4&bad=0&adv=split',
-  'v=1&alg=neighbours&n=9&t=2&adv=silent&clients=2&loss_pm=200',
-  'v=1&alg=majority&n=9&t=2&stop=local&rounds=20',
-  'v=1&alg=benor&n=6&t=1&adv=silent',
-  'v=1&alg=gossip&n=9&loc=course&downtime=random&t=2&adv=tamper&gossip=push',
-  'v=1&alg=gossip&n=8&part=0.1.2&silence=400000&part_from=1200000&part_to=2500000&balance=10',
-  'v=1&alg=gossip&n=9&t=2&then=benor&produce_count=2&then_adv=silent',
-  'v=1&alg=lottery&n=9&mine_mean=60000&loc=course&produce_count=5&blocks=30&part=0.1.2' +
-    '&part_from=300000&part_to=5000000&confirm=2',
-  'v=1&alg=om&n=4&m=1&do=alter-0-1-1-r.delay-0-2-1-9.drop-0-3-1.9-turn-2.12-turn-2.14-cut-1-2' +
-    '.16-crash-3.20-partition-0-1.30-heal.90000-restart-3.duplicate-1-2-1-5.9-inject-0-2-1-r',
-  'v=1&alg=majority&n=4&do=alter-0-1-1-b.9-turn-2',
-  'v=1&alg=benor&n=4&do=alter-0-1-1-u',
-  'v=1&alg=gossip&n=5&do=9-crash-1.12-cut-2-3.20-fire-2.30-request-5.40-heal&until=1500000',
+  'v=2&alg=om&n=5&t=2&strategy=silent',
+  'v=2&alg=om&n=5&t=1&loss=0.3',
+  'v=2&alg=om&n=5&t=1&until=30ms',
+  'v=2&alg=om&n=4&faulty=0&strategy=split',
+  'v=2&alg=neighbours&n=9&graph=random&t=2&strategy=silent&loss=0.2',
+  'v=2&alg=majority&n=9&t=2&stop=decided&rounds=20',
+  'v=2&alg=ben-or&n=6&t=1&strategy=silent',
+  'v=2&alg=gossip&n=9&client=conflicting&network=p2psimpy&churn=0.2&t=2&strategy=tamper' +
+    '&gossip=push',
+  'v=2&alg=gossip&n=8&network=p2psimpy&until=6s&schedule=isolate-0-1-2-at-1.2s,heal-at-5.5s',
+  'v=2&alg=gossip&n=8&network=p2psimpy&loss=0.5&until=8s',
+  'v=2&alg=gossip&n=4&gossip=flood&client=conflicting&payments=120&until=9s',
+  'v=2&alg=lottery&n=9&block_time=60ms&network=p2psimpy&client=conflicting&payments=5&blocks=30' +
+    '&schedule=isolate-0-1-2-at-300ms,heal-at-5s&confirmations=2',
+  ...['om&n=5&m=2', 'majority&n=5', 'ben-or&n=6', 'floodset&n=4'].map(
+    (one) => `v=2&alg=${one}&churn=0.5&delay=1s&until=20s`,
+  ),
+  'v=2&alg=om&n=4&m=1&schedule=alter-0-to-1-msg-1-says-r' +
+    ',delay-0-to-2-msg-1-by-0.009ms,drop-0-to-3-msg-1,corrupt-2-at-0.009ms' +
+    ',restore-2-at-0.012ms,cut-1-from-2-at-0.014ms' +
+    ',crash-3-at-0.016ms,isolate-0-1-at-0.02ms,heal-at-0.03ms,restart-3-at-90ms' +
+    ',duplicate-1-to-2-msg-1-by-0.005ms,inject-2-to-1-round-2-says-r-at-0.009ms',
+  'v=2&alg=majority&n=4&schedule=alter-0-to-1-msg-1-says-b,corrupt-2-at-0.009ms',
+  'v=2&alg=ben-or&n=4&schedule=alter-0-to-1-msg-1-says-u',
+  'v=2&alg=gossip&n=5&schedule=crash-1-at-0.009ms,cut-2-from-3-at-0.012ms' +
+    ',timeout-2-at-0.02ms,request-5-at-0.03ms,heal-at-0.04ms&until=1.5s',
 ];
 
 /** @returns {{ kinds: Set<string>, count: number }} the kinds of events that were told */

@@ -29,7 +29,7 @@ export function load(text) {
  */
 export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
-  const { n, bad, ticks, capabilities } = known.trace.header;
+  const { n, faulty, ticks, capabilities } = known.trace.header;
   const t = Math.round(ticks * share);
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
@@ -38,7 +38,7 @@ export function storeAt(text, share = 0.5, change = {}) {
     notices: [],
     matchesLink: true,
   });
-  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, bad, ticks, at: t });
+  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, faulty, ticks, at: t });
   if (capabilities.relays && n > 1) {
     state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
   }

@@ -3,11 +3,11 @@
 
 import { html } from 'lit';
 import { readPalette } from '../../draw/palette.js';
-import { formatNumber, t } from '../../i18n/index.js';
+import { t } from '../../i18n/index.js';
 import { download, fileName, sleep } from '../../platform/browser.js';
 import { programOf } from '../../store/state.js';
 import { csvOf } from '../../trace/csv.js';
-import { titleOf } from '../../ui/names.js';
+import { timeText, titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
 import { picture } from '../../views/stage/view.js';
 
@@ -27,8 +27,8 @@ function stageOf(store, run) {
   const caption = t('export-caption', {
     title: titleOf(state),
     digest: run.report.digest,
-    tick: formatNumber(state.t),
-    ticks: formatNumber(state.ticks),
+    now: timeText(state.t),
+    end: timeText(state.ticks),
   });
   const palette = readPalette(getComputedStyle(document.documentElement));
   const stage = /** @type {Picture} */ (picture(store, PICTURE_SIZE));

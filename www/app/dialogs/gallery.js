@@ -14,9 +14,9 @@ import { peersPicture, generalsPicture } from '../../ui/participants.js';
  * */
 function participantsOf(text) {
   const n = Number(paramsOf(text).n ?? 4);
-  const faulty = Number(paramsOf(text).t ?? 0);
-  const named = paramsOf(text).bad?.split('.').map(Number);
-  return { n, bad: named ?? Array.from({ length: faulty }, (_, index) => n - 1 - index) };
+  const count = Number(paramsOf(text).t ?? 0);
+  const named = paramsOf(text).faulty?.split(',').map(Number);
+  return { n, faulty: named ?? Array.from({ length: count }, (_, index) => n - 1 - index) };
 }
 
 /** @param {GalleryEntry} galleryEntry */
@@ -26,9 +26,9 @@ function thumbnail({ file, text, group }) {
     return html`<img src=${address} width="432" height="270" alt="" loading="lazy"
       decoding="async">`;
   }
-  const { n, bad } = participantsOf(text);
+  const { n, faulty } = participantsOf(text);
   return html`<span class="gallery-ring">${
-    group === 'generals' ? generalsPicture(n, bad) : peersPicture(n, bad)
+    group === 'generals' ? generalsPicture(n, faulty) : peersPicture(n, faulty)
   }</span>`;
 }
 

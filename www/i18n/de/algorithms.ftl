@@ -58,8 +58,7 @@ about-neighbours = { core-algorithms.neighbours }
     .guarantee-2 = Wenn alle gleichzeitig abstimmen, mit zwei Werten und ohne fehlerhafte Knoten,
         dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt zwischen zwei
         Zuständen.
-    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht. Nur Knoten stimmen ab,
-        Clients nicht.
+    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht.
     .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
         abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
         abstimmen, hören sie die Werte der letzten Runde.
@@ -69,7 +68,7 @@ about-neighbours = { core-algorithms.neighbours }
         denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
-about-benor = { core-algorithms.benor }
+about-ben-or = { core-algorithms.ben-or }
     .summary = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
         immer entscheiden (der Satz [flp:FLP]). Darum werfen die Knoten [coin:Münzen], wenn die
         Stimmen nichts entscheiden.
@@ -142,6 +141,7 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
         braucht. Sonst gibt es viele [fork:Forks].
+    .step-link = { about-gossip.step-link }
     .step-pay = Zahlungen verbreiten sich durch [gossip:Gossip].
     .step-mine = Ein Knoten schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
         Block an das Ende seiner Kette.
@@ -193,7 +193,7 @@ question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die 
     .answer = Irgendeine, wenn alle dieselbe wählen. Gossip allein kann das nicht. Eine Mehrheit,
         mündliche Nachrichten, der Ben-Or-Algorithmus oder eine Blockchain können es. Sie brauchen
         verschieden viele Nachrichten.
-    .see = Eine Mehrheit entscheiden sehen
+    .see = Gossip sehen, dann eine Zahlung entscheiden
 
 question-order = Was ist, wenn die Reihenfolge der Zahlungen wichtig ist?
     .answer = Dann reicht es nicht, sich über jede Zahlung zu einigen. Alle Knoten müssen sich auf

@@ -70,7 +70,7 @@ notice-unsaved-draft =
     Du hast ein Szenario geändert, aber nicht gestartet. Die Seite hat es behalten.
 notice-restore-draft = Wieder öffnen
 notice-dismiss = Schließen
-notice-program-failed = { $node } brach bei Tick { $tick } mit einem Fehler ab.
+notice-program-failed = { $node } brach bei { $time } mit einem Fehler ab.
 notice-failure =
     .NO_CORE =
         Die Simulation konnte nicht heruntergeladen werden. Prüfe die Verbindung und lade die Seite

@@ -22,23 +22,23 @@ core-errors =
 
 # Warnings about a scenario that can run.
 core-notices =
-    .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
+    .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt.
+    .MISSPELT = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
     .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
     .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
         geändert.
-    .APART = { $key }: Knoten { $peer } hat keine Verbindung zu den meisten anderen Knoten. Der Lauf
-        endet bei dieser Höhe erst, wenn auch die Kette von Knoten { $peer } sie erreicht hat.
+    .CONVERTED = Dieses Szenario stammt aus Version 1, und sein Lauf kann jetzt anders sein.
+        Geändert
+        oder entfallen ist: { $differences }.
+    .APART = { $key }: Knoten { $node } hat keine Verbindung zu den meisten anderen Knoten. Der Lauf
+        endet bei dieser Höhe erst, wenn auch die Kette von Knoten { $node } sie erreicht hat.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
         und einigen sich deshalb vielleicht nicht. Wähle einen anderen Graphen oder einen anderen
-        topo_seed.
-    .NO_BLOCKS = { $key }: Knoten { $peer } kann keinen Block schürfen und keinen bekommen. Deshalb
+        graph_seed.
+    .NO_BLOCKS = { $key }: Knoten { $node } kann keinen Block schürfen und keinen bekommen. Deshalb
         kann der Lauf nicht bei dieser Höhe enden.
-    .MOSTLY_CHECKS = { $key }: Etwa { $percent } % der Nachrichten stellen nur Verbindungen her oder
-        prüfen sie. Hier ist kein Knoten offline. Läufe mit hello=off kommen ohne diese Nachrichten
-        aus und sind schneller.
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
-    .TOO_LATE = { $key }: Diese Einstellung ändert nichts, weil der Lauf bei Tick { $until } endet.
 
 # Why an intervention had no effect.
 core-missed =
@@ -59,66 +59,59 @@ core-missed =
 # What a value may be, and mistakes in programs.
 core-allowed =
     .int = eine ganze Zahl von { $min } bis { $max }
-    .int_or = eine ganze Zahl von { $min } bis { $max } oder { $word }
     .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
-    .time = eine ganze Zahl von { $min } bis { $max } Ticks oder eine solche Zeit mit der Einheit
-        us, ms, s oder min; ein Tick ist 1us
-    .percentage = { $min }% bis { $max }%, in Schritten von { $step }%
+    .time = eine Zeit von { $min } bis { $max }, mit der Einheit us, ms, s oder min
+    .share = ein Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
+    .count = eine ganze Zahl von 0 bis { $max }, ein Anteil wie 0.2 oder 20%, oder random
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = { $values }
     .one_of = { $values }
     .nearest = { $values }; am ähnlichsten ist { $nearest }
-    .ids = Ids mit Punkten dazwischen, jede nur einmal, zum Beispiel 5.6
+    .ids = Nummern mit Kommas dazwischen, jede nur einmal, etwa 5,6
+    .ids_or_random = Nummern mit Kommas dazwischen, jede nur einmal, etwa 5,6; oder random,
+        zusammen mit t
     .ids_up_to = Ids von 0 bis { $max }
     .two_ids = zwei verschiedene Ids von 0 bis { $max }
     .not_all_ids = Ids von 0 bis { $max }, aber nicht alle
-    .paths = Lügen mit Punkten dazwischen, zum Beispiel 0-2-a: die Ids aller, die die Nachricht
-        weitergegeben haben, der Empfänger und a, r oder x für Schweigen
-    .paths_up_to = ein Pfad, der mit 0 beginnt und höchstens { $hops } Ids bis { $max } hat, danach
-        der Empfänger; alle Ids sind verschieden
-    .steps = Lügen mit Punkten dazwischen, zum Beispiel 1-1-3-0-b: Runde, Phase, Absender, Empfänger
-        und der Wert, u für keinen Vorschlag oder x für Schweigen
-    .of_the_faulty = Lügen fehlerhafter Knoten; Knoten { $sender } ist loyal
-    .interventions = Einträge mit Punkten dazwischen, etwa 5000-crash-2.drop-0-1-3. Nach einem Tick:
-        crash, restart, turn, partition, cut, heal, inject, fire, request. Vor Absender, Empfänger
-        und Nummer einer Nachricht: drop, delay, duplicate, alter, crash
-    .form = { $form }; Nummern von Nachrichten und Verzögerungen beginnen bei 1, und in Klammern
-        stehen nur Literale von Python
+    .paths_up_to = ein Pfad aus höchstens { $hops } verschiedenen Nummern bis { $max }, der mit
+        0 beginnt, mit dem Absender endet und den Empfänger nicht enthält
+    .schedule = Einträge mit Kommas dazwischen, etwa crash-2-at-5ms,drop-0-to-1-msg-3
+    .form = Einträge wie { $form }; jede Zeit hat eine Einheit, Nachrichten und Runden zählen ab
+        1, und in Klammern stehen nur Literale von Python
     .disks = ein Dictionary von Nummern zwischen 0 und { $max } auf Literale von Python
-    .edges = Paare von Ids mit Punkten dazwischen, zum Beispiel 0-1.1-2
-    .round_trips = Umlaufzeiten mit Punkten dazwischen, zum Beispiel 0-1-n-80000000-2000000: zwei
-        Orte von 0 bis 15, dann n, Mittelwert und Standardabweichung oder g, Form, Lage und Skala,
-        in Millionsteln
-    .place_pairs = eine Umlaufzeit für je zwei der Orte 0 bis { $max } und eine innerhalb jedes
-        Ortes
-    .downtimes = Zeiten mit Punkten dazwischen, zum Beispiel 3-1000000-2000000: die Id, der erste
-        Tick und ein späterer Tick
-    .downtimes_up_to = Ids von 0 bis { $max }, jede nur einmal zur selben Zeit offline
-    .values = Werte von a bis h mit Punkten dazwischen, zum Beispiel a.b.a
-    .literals = Buchstaben wie a.b.a, ganze Zahlen wie 3.7.5, eine Liste von Python mit Zahlen,
-        Strings und Tupeln wie [(1, 'x'), (2, 'y')] oder shuffled; höchstens 250 verschiedene Werte
+    .edges = Paare verschiedener Nummern mit Kommas dazwischen, etwa 0-1,1-2
+    .times = Zeiten von 1us bis 1000s mit Kommas dazwischen, etwa 2ms,90ms,90ms,2ms
+    .square = eine Zeit von jeder Region zu jeder, Zeile für Zeile: 1, 4, 9 oder mehr Zeiten,
+        für höchstens { $max } Regionen
+    .weights = Zahlen von 0 bis 1000000 mit Kommas dazwischen, etwa 35,35,30 oder 0.7,0.3
+    .values = Werte von a bis h mit Kommas dazwischen, etwa a,b,a
+    .literals = Buchstaben wie a,b,a, ganze Zahlen wie 3,7,5, eine Liste in Python mit Zahlen,
+        Texten und Tupeln wie [(1, 'x'), (2, 'y')], oder shuffled; höchstens 250 verschiedene Werte
         mit je 200 Zeichen
+    .count_or_literals = eine Anzahl Buchstaben von 2 bis 8, oder die Werte selbst, etwa 3,7,5
+        oder eine Liste in Python
     .one_value_each = { $count } Werte, einer für jeden Knoten
     .values_up_to = Werte von a bis { $last }
-    .numbers = Zahlen von 0 bis { $max } mit Punkten dazwischen
+    .numbers = Zahlen von 0 bis { $max } mit Kommas dazwischen
     .one_each = { $count } Einträge von { $first } bis { $last }, einer für jeden Knoten
     .shares = { $count } Zahlen, nicht alle 0
     .text = höchstens { $max } Zeichen, alle sichtbar
-    .labels = Namen mit Punkten dazwischen, jeder mit höchstens { $max } Zeichen, alle sichtbar
+    .labels = Namen mit Kommas dazwischen, jeder mit höchstens { $max } Zeichen, alle sichtbar
     .checksum = 4 Zeichen von 0 bis 9 und a bis f
     .digest = 8 bis 16 Zeichen von 0 bis 9 und a bis f
-    .tokens = keine Funktionen
     .pair = ein Schlüssel aus Kleinbuchstaben, Ziffern und _, dann = und ein Wert, zum Beispiel n=4
-    .first = v=1 am Anfang
+    .first = v=2 am Anfang
     .once = jeder Eintrag nur einmal
     .either = entweder { $one } oder { $other }
     .only_with = dieser Schlüssel nur zusammen mit { $needs }
-    .after = ein Tick nach { $key }
+    .all_links = nur graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen
+        sendet
+    .renamed = der Schlüssel { $to }, der ihn in Version 2 ersetzt
     .utf8 = Text in UTF-8, mit %25 für jedes Prozentzeichen
     .entries = höchstens { $max } Einträge
     .bytes = höchstens { $max } Byte
     .whole_link = der ganze gepackte Teil eines Links
-    .unpacked_keys = v, c, e und req außerhalb von z, alle anderen Schlüssel darin
+    .unpacked_keys = v und c außerhalb von z, alle anderen Schlüssel darin
     .messages = höchstens { $max } Nachrichten
     .messages_or = höchstens { $max } Nachrichten; diese Änderungen würden helfen: { $nearest }
     .model = ein Fehlermodell mit faults, timing und problem. Es kann in der ersten Zeile des
@@ -134,8 +127,8 @@ core-allowed =
     .toml = gültiges TOML ({ $problem })
     .toml_string = ein String in Anführungszeichen, der nicht leer ist
     .cases = 1 bis { $max } Tabellen, jede unter der Überschrift [[case]]
-    .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
-        sich zusammen ändern
+    .axis = n=4..16, n=4,7,10, Listen in Klammern wie in faulty=[0,1],[5,6], oder n-t=9-3,4-2
+        für Schlüssel, die sich zusammen ändern
     .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
     .fault = Zeile { $line }, Spalte { $column }: { $problem }
     .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
@@ -255,7 +248,6 @@ core-allowed =
         NaN. Nimm statt langer Daten einen Hash
     .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte halten,
         entscheiden und signieren. Speichere andere Daten in einer anderen Variablen als me.value
-    .not_a_value = { $found } ist keiner der Werte { $values }
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
@@ -269,7 +261,7 @@ core-algorithms =
     .om = Mündliche Nachrichten (OM)
     .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
-    .benor = Ben-Or-Algorithmus
+    .ben-or = Ben-Or-Algorithmus
     .program = Dein eigener Algorithmus
     .gossip = Gossip
     .lottery = Blockchain
@@ -277,35 +269,29 @@ core-algorithms =
 # What each key means. An algorithm can have its own sentence for a key, such as om-n.
 core-help =
     .v = Die Version dieses Textformats. Sie steht am Anfang.
-    .c = Eine Prüfsumme von allem, was folgt. Sie zeigt, ob ein Link abgeschnitten wurde.
-    .req = Funktionen, die ein Programm kennen muss, um dieses Szenario zu öffnen.
+    .c = Eine Prüfsumme der anderen Einstellungen. Sie zeigt, ob ein Link abgeschnitten wurde.
     .alg = Der Algorithmus, der entscheidet.
     .om-n = Wie viele Generäle es gibt, mit dem Befehlshaber und den Verrätern.
     .n = Wie viele Knoten es gibt, mit den fehlerhaften.
-    .neighbours-clients = Wie viele Clients es gibt. Jeder hat eine Verbindung zu einem Knoten, und
-        sein Wert zählt nicht.
-    .clients = Wie viele Clients es gibt. Sie zahlen und geben nichts weiter.
-    .om-bad = Die Ids der Verräter. Der Befehlshaber hat die Id 0.
-    .bad = Die Ids der fehlerhaften Knoten.
-    .om-t = Wie viele Generäle Verräter sind. Mit random ist auch die Zahl zufällig.
-    .t = Wie viele Knoten fehlerhaft sind. Mit random ist auch die Zahl zufällig.
-    .om-t_pm = Wie viele von tausend Generälen Verräter sind. Das Ergebnis wird abgerundet.
-    .t_pm = Wie viele von tausend Knoten fehlerhaft sind. Das Ergebnis wird abgerundet.
-    .om-pick = Welche Generäle Verräter sind, wenn nur ihre Zahl gegeben ist: die letzten oder
-        zufällige.
-    .pick = Welche Knoten fehlerhaft sind, wenn nur ihre Zahl gegeben ist: die letzten oder
-        zufällige.
+    .om-faulty = Die Ids der Verräter. Der Befehlshaber hat die Id 0. Mit random sind t zufällige
+        Generäle Verräter.
+    .faulty = Die Ids der fehlerhaften Knoten. Mit random sind t zufällige Knoten fehlerhaft.
+    .om-t = Wie viele Generäle Verräter sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne
+        weitere Angabe sind es die letzten.
+    .t = Wie viele Knoten fehlerhaft sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne weitere
+        Angabe sind es die letzten.
     .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
     .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
-    .domain = Die Werte eines Programms anstelle von Buchstaben, etwa 0.1 oder ['ja', 'nein'].
-        Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
+    .program-values = Wie viele Buchstaben es als Werte gibt, oder eine Liste von Werten wie 0,1
+        oder ['ja', 'nein']. Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
     .inputs = Der Wert jedes Knotens am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
         zufällig.
-    .share_pm = Wie wahrscheinlich jeder Wert am Anfang ist, in Tausendsteln, a zuerst. Ohne Angabe
-        sind alle gleich wahrscheinlich.
-    .mode = Welche Version des Algorithmus läuft: b wird mit Lügen fertig, a mit Ausfällen, seed ist
-        wie b, übernimmt einen Wert aber bei mehr als 5 Vorschlägen und entscheidet bei mehr als 15.
+    .shares = Wie wahrscheinlich jeder Wert am Anfang ist, a zuerst, etwa 70,30. Ohne Angabe sind
+        alle gleich wahrscheinlich.
+    .variant = Welche Version des Algorithmus läuft: byzantine wird mit Lügen fertig, crash mit
+        Ausfällen. course ist wie byzantine, übernimmt einen Wert aber bei mehr als 5 Vorschlägen
+        und entscheidet bei mehr als 15.
     .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
         n - f Nachrichten.
     .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
@@ -318,39 +304,30 @@ core-help =
     .tie = Welcher Wert bei Gleichstand gewinnt: der zuerst gehörte, der eigene, ein zufälliger oder
         der niedrigste.
     .update = Ob Knoten ihre Werte nacheinander oder alle gleichzeitig ändern.
-    .stop = Wer die Abstimmung beendet: ein Beobachter, der alle Knoten sieht, oder jeder Knoten für
-        sich.
-    .stable = Wie viele Runden der Wert eines Knotens gleich bleiben muss, bevor der Knoten aufhört.
-    .after = Wie viele Runden der Lauf weitergeht, nachdem alle ehrlichen Knoten denselben Wert
-        haben.
+    .stop = Wer die Abstimmung beendet: ein Beobachter, der sieht, dass alle Knoten einig sind
+        (agreed), oder jeder Knoten für sich (decided).
+    .stable = Mit stop=decided: wie viele Runden der Wert eines Knotens gleich bleiben muss, bevor
+        er aufhört. Mit stop=agreed: wie viele Runden der Lauf weitergeht, nachdem alle korrekten
+        Knoten einig sind.
     .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
-    .om-adv = Was Verräter den anderen sagen.
-    .gossip-adv = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
-    .lottery-adv = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen.
-    .adv = Was fehlerhafte Knoten den anderen sagen.
-    .om-say = Einzelne Lügen. Mit 0-2-a hört General 2 in der Nachricht von General 0 Angriff.
-    .say = Einzelne Lügen. Mit 1-1-3-0-b sagt Knoten 3 dem Knoten 0 in Runde 1, Phase 1 den Wert b.
-    .topo = Wer eine Verbindung zu wem hat.
-    .p_pm = Wie wahrscheinlich je zwei Knoten eine Verbindung haben, in Tausendsteln.
-    .p_ppm = Dasselbe wie p_pm, aber in Millionsteln. Es ersetzt p_pm.
-    .links = Wie viele Verbindungen es zwischen Knoten gibt.
+    .om-strategy = Was Verräter den anderen sagen.
+    .gossip-strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
+    .lottery-strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen.
+    .strategy = Was fehlerhafte Knoten den anderen sagen.
+    .graph = Wer eine Verbindung zu wem hat.
+    .p = Wie wahrscheinlich je zwei Knoten eine Verbindung haben.
     .degree = Wie viele Nachbarn jeder Knoten hat.
-    .rewire_pm = Wie wahrscheinlich eine Verbindung zu einem zufälligen Knoten statt zu einem Nachbarn
-        im Kreis führt, in Tausendsteln.
-    .attach = Wie viele Verbindungen jeder neue Knoten knüpft.
-    .edges = Die Paare von Knoten, die eine Verbindung haben, zum Beispiel 0-1.1-2.
-    .topo_seed = Der Seed der zufälligen Verbindungen.
-    .order_seed = Der Seed der Reihenfolge, in der die Knoten an der Reihe sind.
+    .edges = Die Paare von Knoten, die eine Verbindung haben, etwa 0-1,1-2. Sie ersetzen graph.
+    .graph_seed = Der Seed der zufälligen Verbindungen.
     .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
         Nachricht einen neuen.
     .om-delay = Wie lange ein Bote zum General auf der anderen Seite braucht.
     .delay = Wie lange eine Nachricht braucht.
-    .jitter_pm = Wie viel schneller oder langsamer eine einzelne Nachricht sein kann, in
-        Tausendsteln.
-    .loss_pm = Wie wahrscheinlich eine Nachricht verloren geht, in Tausendsteln.
+    .jitter = Um welchen Anteil eine einzelne Nachricht schneller oder langsamer sein kann.
+    .loss = Wie wahrscheinlich eine Nachricht verloren geht, etwa 0.05 oder 5%.
     .miss = Wie viele der n Nachrichten jeder Phase einen Knoten nicht erreichen. Sie werden zufällig
         gewählt.
-    .timeout = Bei diesem Tick warten die Generäle nicht länger. Nachrichten, die noch unterwegs
+    .om-until = Zu dieser Zeit warten die Generäle nicht länger. Nachrichten, die noch unterwegs
         sind, gehen verloren.
     .gossip = Wie Knoten Neues verbreiten. Mit push geben sie jede Kopie weiter. Mit pull und ranged
         vergleichen zwei Knoten Listen und senden, was dem anderen fehlt. push_pull ist push und pull. Mit
@@ -360,88 +337,42 @@ core-help =
     .fanout = An wie viele Knoten eine Zahlung weitergegeben wird, oder wie viele Knoten auf einmal
         gefragt werden.
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
-    .pull_every = Wie oft ein Knoten nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
+    .interval = Wie oft ein Knoten nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
         wie lange eine Runde dauert.
-    .pull_after = Wie lange ein Knoten am Anfang wartet, bevor er zu fragen beginnt, im Durchschnitt.
-    .pull_after_sd = Die Standardabweichung dieser Zeit.
-    .known = Was eine Liste bekannter Zahlungen bei der Ankunft sagt: was ihr Absender beim Senden
-        wusste, oder was er inzwischen weiß.
-    .sign = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung gefälscht wurde.
-    .validate = Was Knoten mit einer ankommenden Zahlung tun: sie prüfen, nur die Zeit für eine
-        Prüfung brauchen oder keins von beiden.
-    .client = Ob Clients versuchen, dasselbe Geld zweimal auszugeben, oder ehrlich sind.
-    .ties = Wie oft ein Client einen zufälligen Knoten für eine Verbindung wählt. Er kann denselben
-        Knoten zweimal wählen.
-    .produce_from = Wann ein Client zum ersten Mal zahlt.
-    .produce_every = Wie oft ein Client zahlt.
-    .produce_count = Wie oft ein Client höchstens zahlt.
-    .produce_fanout = Wie vielen Knoten ein ehrlicher Client von einer Zahlung erzählt.
-    .balance = Wie viel Geld ein Client am Anfang hat.
-    .overdraft = Ob ein Client in Version B einer Zahlung Geld ausgeben darf, das er nicht hat.
-    .mine = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten oder
-        in festen Zeitfenstern.
-    .mine_mean = Wie lange es dauert, bis ein Knoten den nächsten Block schürft, im Durchschnitt. Mit
-        normal ist das die Zeit jedes einzelnen Knotens.
-    .mine_sd = Die Standardabweichung dieser Zeit.
-    .power = Die Rechenleistung jedes Knotens, in der Reihenfolge der Ids. Ohne Angabe haben alle
-        Knoten dieselbe.
+    .gossip-signatures = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung
+        gefälscht wurde.
+    .client = Ob ein Client zahlt, und ob er ehrlich ist oder jeder Zahlung zwei Versionen gibt
+        (conflicting). Er hat die Id n.
+    .payments = Wie oft der Client höchstens zahlt: alle 200 ms einmal.
+    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten
+        oder in festen Zeitfenstern.
+    .block_time = Wie lange es dauert, bis ein Knoten den nächsten Block schürft, im Durchschnitt.
+        Mit normal ist das die Zeit jedes einzelnen Knotens.
+    .power = Die Rechenleistung jedes Knotens, etwa 35,35,30, oder der Anteil der fehlerhaften
+        Knoten zusammen, etwa 0.3. Ohne Angabe haben alle Knoten dieselbe.
     .winners = Wie viele Knoten in jedem Zeitfenster einen Block schürfen.
     .leader = Wer Blöcke schürfen kann: alle Knoten oder nur die ehrlichen.
-    .valid = Ob eine Kette zwei Versionen derselben Zahlung enthalten darf.
-    .block_max = Wie viele Zahlungen ein Block höchstens enthält.
-    .block_fanout = An wie viele Knoten ein Block weitergegeben wird.
-    .block_ttl = Wie oft ein Block nach dem ersten Hop weitergegeben wird.
-    .confirm = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block mitgezählt.
-    .shop = Die Id des Händlers. Er ist einer der Knoten.
-    .ship = Wie viele Blöcke eine Zahlung braucht, bevor der Händler die Ware liefert, ihr eigener
-        Block mitgezählt.
-    .lead = Wie viele Blöcke die geheime Kette der fehlerhaften Knoten am Anfang hat.
-    .give_up = Die fehlerhaften Knoten geben auf, wenn ihre geheime Kette um so viele Blöcke kürzer
-        ist.
-    .follow_pm = Wie viele von 1000 ehrlichen Minern mit einem Block der fehlerhaften Knoten
+    .confirmations = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block
+        mitgezählt. Dann liefert der Händler, der erste ehrliche Knoten, die Ware.
+    .gamma = Der Anteil der ehrlichen Miner, die mit einem Block der fehlerhaften Knoten
         weitermachen, wenn zwei Ketten gleich lang sind.
     .blocks = Der Lauf endet, wenn die Kette jedes ehrlichen Knotens so viele Blöcke hat.
-    .hello = Ob Knoten einander grüßen, um Verbindungen zu knüpfen, und sie dann prüfen, oder sie von
-        Anfang an haben.
-    .ping_every = Wie oft ein Knoten seine Verbindungen prüft. Er pingt Knoten an, die so lange
-        geschwiegen haben.
-    .silence = Eine Verbindung endet, wenn so lange nichts angekommen ist.
-    .loc = Wo die Knoten sind: alle an einem Ort, in Ohio, Irland und Tokio (course) oder an den Orten von
-        lat.
-    .lat = Wie lange eine Nachricht von einem Ort zu einem anderen und zurück braucht, zum Beispiel
-        0-1-n-80000000-2000000.
-    .places = Der Ort jedes Knotens und Clients, in der Reihenfolge der Ids. Ohne Angabe sind die Orte
-        zufällig.
-    .bandwidth = Wie viele Daten ein Knoten senden und empfangen kann, im Durchschnitt. Mit free
-        spielt die Größe einer Nachricht keine Rolle.
-    .bandwidth_sd = Die Standardabweichung der Bandbreite.
-    .downtime = Wann Knoten offline sind: nie, zu zufälligen Zeiten oder zu den Zeiten in down_list.
-    .down_after = Wie viel länger als sonst ein Knoten am Anfang online bleibt, im Durchschnitt.
-    .down_after_sd = Die Standardabweichung dieser Zeit.
-    .up = Wie lange ein Knoten online bleibt, im Durchschnitt.
-    .up_sd = Die Standardabweichung dieser Zeit.
-    .down = Wie lange ein Knoten offline bleibt, im Durchschnitt.
-    .down_sd = Die Standardabweichung dieser Zeit.
-    .down_list = Welche Knoten wann offline sind. Mit 3-1000000-2000000 ist Knoten 3 zwischen diesen
-        beiden Ticks offline.
-    .part = Diese Knoten haben eine Zeit lang keine Verbindung zu den anderen: Das Netz ist geteilt.
-    .part_from = Wann das Netz geteilt wird.
-    .part_to = Wann das Netz wieder verbunden ist.
-    .gossip-until = Wann Knoten aufhören, Zahlungen zu verbreiten. Wenn danach ein Algorithmus
-        entscheidet, beginnt er jetzt.
-    .lottery-until = Bei diesem Tick endet der Lauf spätestens.
-    .then = Welcher Algorithmus danach entscheidet, welche Version jeder Zahlung gilt.
-    .then_adv = Was fehlerhafte Knoten tun, während dieser Algorithmus läuft.
-    .then_m = Wie oft eine Nachricht weitergegeben wird. Ohne Angabe so oft, wie es fehlerhafte
-        Knoten gibt.
-    .then_f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Ohne Angabe mit
-        so vielen, wie es gibt.
-    .then_rounds = Nach dieser Runde endet der Algorithmus, auch ohne Entscheidung.
+    .network = ideal hat überall dieselbe Laufzeit. p2psimpy hat gemessene Laufzeiten zwischen Ohio,
+        Irland und Tokio. Damit grüßen die Knoten von Gossip und Blockchain einander auch, pingen
+        und brauchen Zeit, um Zahlungen zu prüfen.
+    .latency = Wie lange eine Nachricht von jeder Region in jede Region braucht, Zeile für Zeile.
+        Für zwei Regionen: 5ms,80ms,80ms,5ms.
+    .regions = Die Region jedes Knotens, in der Reihenfolge der Ids, etwa 0,0,1. Ohne Angabe sind
+        die Regionen zufällig.
+    .churn = Der Anteil der Zeit, in dem ein Knoten offline ist, zu zufälligen Zeitpunkten.
+    .gossip-until = Wann der Lauf endet. Ohne Angabe endet er, wenn alle korrekten Knoten alle
+        Zahlungen haben oder nichts mehr zu tun ist.
+    .lottery-until = Zu dieser Zeit endet der Lauf spätestens.
     .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
     .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Knoten
         beginnen mit recover.
-    .do = Der Fehlerplan. 5000-crash-2 lässt Knoten 2 bei Tick 5000 ausfallen. drop-0-1-3 verliert
-        die dritte Nachricht von Knoten 0 an Knoten 1.
+    .schedule = Der Fehlerplan. crash-2-at-5ms lässt Knoten 2 nach 5 ms ausfallen. drop-0-to-1-msg-3
+        verliert die dritte Nachricht von Knoten 0 an Knoten 1.
     .at = Der Zeitpunkt, den die Seite zuerst zeigt. Links können ihn benennen: at=last-decision.
     .title = Der Titel dieses Szenarios.
     .om-names = Die Namen der Generäle, in der Reihenfolge der Ids.
@@ -467,39 +398,37 @@ core-help =
     .properties = Funktionen invariant_NAME und eventually_NAME in Python. Sie gelten anstelle derer
         des Programms, und seine erste Zeile wird ignoriert.
     .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
-    .end = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
-        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value halten.
+    .program-stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn
+        nichts mehr zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value
+        halten.
     .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
         zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
-    .program-timeout = Bei diesem Tick endet der Lauf spätestens. Eine Eigenschaft, die irgendwann
-        gelten muss und noch nicht gilt, bleibt offen.
+    .until = Zu dieser Zeit endet der Lauf spätestens. Eine Eigenschaft, die irgendwann gelten muss
+        und noch nicht gilt, bleibt offen.
     .program-f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
         als me.f.
+    .lottery-fanout = An wie viele Knoten ein Block oder eine Zahlung weitergegeben wird, oder wie
+        viele Knoten auf einmal gefragt werden.
+    .lottery-ttl = Wie oft ein Block oder eine Zahlung nach dem ersten Hop weitergegeben wird.
 
 core-units =
     .generals = Generäle
-    .peers = Knoten
-    .clients = Clients
     .faulty = fehlerhafte
     .per_mille = Promille
-    .per_million = Millionstel
     .rounds = Runden
     .values = Werte
-    .connections = Verbindungen
     .neighbours = Nachbarn
-    .ticks = Ticks
+    .milliseconds = Millisekunden
     .messages = Nachrichten
     .hops = Hops
-    .draws = Versuche
     .payments = Zahlungen
     .coins = Münzen
     .blocks = Blöcke
-    .mebibits_per_second = Mebibit pro Sekunde
     .nodes = Knoten
     .bytes = Byte
     .thousandths = Tausendstel
     .heights = Höhen
-    .interventions = Eingriffe
+    .entries = Einträge
 
 core-measures =
     .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
@@ -531,27 +460,22 @@ core-measures =
     .tampered_pm = Von den ehrlichen Knoten, die eine solche Zahlung haben: wie viele eine gefälschte
         Version haben.
     .seen_pm = Wie viele Kopien einer Zahlung ein Knoten bekommt, im Durchschnitt.
-    .delay = Wie lange eine Zahlung zu einem Knoten braucht, im Durchschnitt.
-    .delay_p95 = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Knoten.
-    .contested = Bei wie vielen Zahlungen nicht alle ehrlichen Knoten dieselbe Version hatten, als
-        die Verbreitung endete.
-    .then_messages = Wie viele Nachrichten nötig waren, um über diese Zahlungen zu entscheiden.
+    .duration_ms = Wann das letzte Ereignis des Laufs geschah, gerundet. Bei om, majority und
+        neighbours nur, wenn --measures es nennt.
+    .delay_ms = Wie lange eine Zahlung zu einem Knoten braucht, im Durchschnitt.
+    .delay_p95_ms = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Knoten.
+    .contested = Von wie vielen Zahlungen korrekte Knoten zuerst verschiedene Versionen bekamen.
     .blocks = Wie viele Blöcke geschürft wurden.
     .height = Wie viele Blöcke die längste Kette hat.
     .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
     .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
     .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Knoten enden.
     .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften.
-    .contradictions = Wie viele Zahlungen in mehr als einer Version in der längsten Kette stehen.
     .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
     .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
-    .decided_about = Über wie viele Zahlungen die Knoten entscheiden mussten.
-    .settled = Bei wie vielen dieser Zahlungen alle ehrlichen Knoten sich für dieselbe Version
-        entschieden.
-    .settled_valid = Bei wie vielen dieser Zahlungen ein ehrlicher Knoten diese Version schon vorher
-        hatte.
-    .missed_interventions = Wie viele Eingriffe nichts änderten.
-    .last_heard = Wie lange eine Zahlung bis zum letzten ehrlichen Knoten braucht. Es zählen nur
+    .settled = Bei wie vielen Zahlungen alle korrekten Knoten am Ende dieselbe Version haben.
+    .missed_entries = Wie viele Einträge des Fehlerplans nichts änderten.
+    .last_heard_ms = Wie lange eine Zahlung bis zum letzten ehrlichen Knoten braucht. Es zählen nur
         Zahlungen, die alle erreichen, und davon die langsamste.
 
 # Only the command says these.
@@ -565,7 +489,7 @@ core-sweep =
     .unknown_measure = --measures: „{ $got }“ ist unbekannt. Erlaubt sind rounds, messages, die
         Messwerte, die „bivouac describe“ nennt, und diese Urteile: { $shares }.
     .measures_of_runs = --measures wählt Spalten von Zellen. Eine Tabelle von Läufen hat alle
-        Spalten.
+        Spalten; nur duration_ms darf genannt werden.
     .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv
         und json.
     .shard_of_cells = Ein Teil (--shard) hat eine Zeile für jeden Lauf. --each cell passt nicht dazu.
@@ -705,15 +629,12 @@ core-violation =
         sein, und nicht kleiner als { $other }.
     .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
         ihnen häufiger.
-    .not_held = Knoten { $first } hat sich für die Version { $one } entschieden, die kein korrekter
-        Knoten bekommen hatte.
     .undecided = Korrekte Knoten, die sich nicht entschieden haben: { $nodes }.
     .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
     .missing = Korrekte Knoten, denen eine Zahlung fehlt: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
-    .both_versions = Die Kette von Knoten { $first } enthält beide Versionen einer Zahlung.
     .merchant = Der Händler hat die Ware geliefert, aber seine Kette enthält die andere Version der
         Zahlung.
     .unrequested = Bei { $ms } ms schreibt Knoten { $first } { $one } fest, was kein Client

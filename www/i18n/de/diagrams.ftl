@@ -19,7 +19,7 @@ spacetime-by = Zeit zeigen in
 spacetime-scale =
     .events = Ereignissen
     .rounds = Runden
-    .time = Ticks
+    .time = Millisekunden
 spacetime-zoom-in = Vergrößern
 spacetime-zoom-out = Verkleinern
 spacetime-whole = Der ganze Lauf
@@ -46,7 +46,6 @@ spacetime-failures =
     .missed = verpasst, Empfänger offline
     .rejected = nicht gültig
 spacetime-lie = müsste { $held } sagen, sagt { $value }
-spacetime-now = Tick { $tick }
 spacetime-round = Runde { $round }
 
 ## The report tree.
@@ -118,7 +117,7 @@ table-show =
     .stores = Zwei Knoten
 table-stage-legend = Vor oder nach der Entscheidung
 table-stage =
-    .before = Nach dem Gossip
+    .before = Zuerst erhalten
     .after = Nach der Entscheidung
 table-legend =
     .versions =
@@ -202,7 +201,7 @@ table-empty-stores = Beide Knoten haben noch keine Zahlungen.
 table-verdicts = Die Entscheidung über jede Zahlung
 table-verdict-columns =
     .item = Zahlung
-    .before = Nach dem Gossip
+    .before = Zuerst erhalten
     .verdict = Entscheidung
 table-verdict-sum =
     Die Knoten sind sich bei { $agreed } von { $all } { $all ->

@@ -12,11 +12,6 @@ editor-variables = Variablen: { $who }
 editor-changed = geändert
 editor-printed = Ausgabe
 editor-failing = Mit Einstellungen, bei denen es scheitert
-editor-after-gossip = Über eine doppelte Zahlung entscheiden lassen
-editor-without-gossip = Ohne Gossip ausführen
-editor-payments =
-    Nach dem Gossip führt jeder Knoten das Programm für jede Zahlung ohne Übereinstimmung einmal aus.
-    me.input ist die Version, die der Knoten hält, oder None. Jeder Knoten muss me.decide aufrufen.
 editor-help =
     .title = Was ein Programm verwenden kann
     .lesson = Eine Lektion: Schritt für Schritt ein Programm schreiben
@@ -49,7 +44,6 @@ editor-api-me = Was ein Knoten tun kann und was er weiß
     .neighbours = Die Knoten, mit denen dieser verbunden ist.
     .now = Die Millisekunden seit dem Start des Programms.
     .rounds = Die höchste Zahl von Runden, für die end_round läuft.
-    .payment = Nur nach Gossip: die Zahlung, über die das Programm entscheidet.
     .value = Der Wert, den der Knoten hält und den die Seite zeigt. Du kannst ihn ändern.
     .round = Die Runde der Nachrichten, die der Knoten sendet. Du kannst sie ändern.
     .disk = Die einzige Variable, die einen Absturz übersteht. Am Anfang ist sie None.

@@ -5,7 +5,6 @@ event-send = { CAPITALIZE($node) } sagt { $peer }: { $value }.
     .proposal = { CAPITALIZE($node) } schlägt { $peer } { $value } vor.
     .no-proposal = { CAPITALIZE($node) } schlägt { $peer } nichts vor ({ $value }).
     .network = { CAPITALIZE($node) } sendet { $message } an { $peer }.
-    .vote = { CAPITALIZE($node) } stimmt für { $value } und sagt es { $peer }.
     .pong = { CAPITALIZE($node) } antwortet auf den Ping von { $peer }.
     .bye = { CAPITALIZE($node) } verabschiedet sich von { $peer }.
     .item = { CAPITALIZE($node) } gibt { $value } an { $peer } weiter.
@@ -58,7 +57,7 @@ event-decide = { CAPITALIZE($node) } entscheidet sich für { $value }.
     .round = { CAPITALIZE($node) } entscheidet sich in Runde { $round } für { $value }.
     .generals = { CAPITALIZE($node) } entscheidet sich für { $value }.
     .commander = { CAPITALIZE($node) } wählt { $value }.
-    .no-item = { CAPITALIZE($node) } hat über alle Zahlungen entschieden.
+    .no-item = { CAPITALIZE($node) } ist fertig.
 event-hold = { CAPITALIZE($node) } wechselt zu Wert { $value }.
     .start = { CAPITALIZE($node) } beginnt mit Wert { $value }.
     .round = { CAPITALIZE($node) } wechselt in Runde { $round } zu Wert { $value }.
@@ -100,10 +99,6 @@ event-confirm =
     } endgültig.
 event-reverse = Für { $node } war { $value } endgültig, aber jetzt wird sie rückgängig gemacht.
 event-ship = Der Händler ({ $node }) liefert die Ware für { $value }.
-event-phase =
-    Gossip ist vorbei, und alle Knoten sind online. Jetzt entscheiden sie so: { event-method }.
-event-partition_start = Das Netz ist geteilt. Keine Nachricht kommt von einem Teil in den anderen.
-event-partition_end = Die zwei Teile des Netzes sind wieder verbunden.
 
 event-corrupt = { CAPITALIZE($node) } wird fehlerhaft.
     .generals = { CAPITALIZE($node) } wird zum Verräter.
@@ -141,7 +136,6 @@ event-alter =
 event-lie = Das ist eine Lüge: Er müsste { $held } sagen.
     .false-order = Das ist eine Lüge: Der Befehl ist { $held }.
     .false-relay = Das ist eine Lüge: { CAPITALIZE($sender) } hat { $held } gehört.
-    .vote = Das ist eine Lüge.
     .network = Diese Nachricht ist gefälscht.
 event-signed = Die Nachricht ist signiert von { $signers }.
     .chain = { $earlier }, dann von { $next }
@@ -151,7 +145,6 @@ event-printed = { CAPITALIZE($node) } gibt „{ $text }“ aus.
 event-itself = sich selbst
 event-message = die Nachricht { $content }
     .named = die Nachricht { $content }
-    .vote = die Stimme für { $value }
     .hello = ein Hello
     .ping = ein Ping
     .pong = ein Pong
@@ -195,16 +188,6 @@ event-payments =
     { $count ->
         [one] 1 Zahlung
        *[other] { $count } Zahlungen
-    }
-event-method =
-    { $method ->
-        [program] eigener Algorithmus
-        [majority] Mehrheit aller Knoten
-        [neighbours] Mehrheit der Nachbarn
-        [benor] Ben-Or-Algorithmus
-        [om] mündliche Nachrichten
-        [lottery] Blockchain
-       *[other] { $method }
     }
 
 events-find = Ereignis suchen

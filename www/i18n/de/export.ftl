@@ -13,4 +13,4 @@ export-failed = Die Datei konnte nicht erstellt werden.
 export-no-png =
     Dieser Browser lässt eine Seite nicht speichern, was sie gezeichnet hat. Bitte SVG wählen.
 export-no-run = Es gibt keinen Lauf, den die Seite exportieren kann.
-export-caption = Bivouac · { $title } · Tick { $tick } von { $ticks } · Digest { $digest }
+export-caption = Bivouac · { $title } · { $now } von { $end } · Digest { $digest }

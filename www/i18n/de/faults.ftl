@@ -11,7 +11,6 @@ fault-label =
     .request = Anfrage eines Clients
     .alter = Sie soll sagen
     .delay = Verzögern um
-    .ticks = Ticks
     .literal = Wert in Python
 fault-in-transit = Nachrichten unterwegs
     .more = und { $count } weitere
@@ -28,16 +27,16 @@ fault-list = Eingriffe in diesen Lauf
 fault-action = Eingriffe bei { $node }
     .crash = Ausfall
     .restart = Neustart
-    .fire = Timeout
-    .partition = Isolieren
+    .timeout = Timeout
+    .isolate = Isolieren
     .heal = Heilen
     .request = Anfrage
 fault-help =
     .crash = Jetzt ausfallen lassen
     .restart = Jetzt neu starten
-    .partition = Von allen anderen trennen
+    .isolate = Von allen anderen trennen
     .heal = Alle Verbindungen wiederherstellen
-    .fire = Nächsten Timer auslösen
+    .timeout = Nächsten Timer auslösen
     .request = Einen neuen Befehl eines Clients senden
 fault-add =
     .request = Senden
@@ -75,9 +74,9 @@ fault-edited =
         }
     .crash = { CAPITALIZE($node) } fällt aus
     .restart = { CAPITALIZE($node) } startet neu
-    .partition = { CAPITALIZE($node) } wird von allen anderen getrennt
+    .isolate = { CAPITALIZE($node) } wird von allen anderen getrennt
     .heal = Alle Verbindungen funktionieren wieder
-    .fire = Ein Timer { INFLECT($node, "von") } läuft ab
+    .timeout = Ein Timer { INFLECT($node, "von") } läuft ab
     .request = { CAPITALIZE($node) } erhält eine Anfrage
     .cut = Keine Verbindung zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
     .input = { CAPITALIZE($node) } beginnt mit { $value }
@@ -86,10 +85,7 @@ fault-edited =
     .drop = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } verloren
     .duplicate = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } dupliziert
     .delay =
-        Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $value ->
-            [one] 1 Tick
-           *[other] { $value } Ticks
-        } verzögert
+        Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $ms } ms verzögert
     .alter = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } sagt { $value }
     .say = Neue Nachrichten { INFLECT($node, "von") }
     .remove = Ein Eingriff rückgängig gemacht
@@ -109,7 +105,7 @@ fault-direction =
     .to = an { INFLECT($node, "den") }
     .from = { INFLECT($node, "von") }
 fault-at =
-    { $tick ->
+    { $ms ->
         [0] { $event }, von Anfang an
-       *[other] { $event }, Tick { $tick }
+       *[other] { $event }, bei { $ms } ms
     }

@@ -70,32 +70,16 @@ card-crash-gossip = Gossip: Ein Client gibt doppelt aus
         anderen bekommen Version B. Jeder Knoten behält die Version, die zuerst ankommt.
 card-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung bekommt, gibt er sie an drei andere weiter. Nach vier
-        Hops haben sie alle Knoten. Jeder Knoten bekommt sie etwa 20-mal.
+        Hops haben sie alle Knoten. Jeder Knoten bekommt sie etwa fünfmal.
 card-two-places = Gossip zwischen zwei Kontinenten
     .text = Die Knoten 0 bis 5 sind auf einem Kontinent, 6 bis 11 auf einem anderen. Eine
         Zahlung erreicht alle Knoten des einen, bevor sie den anderen erreicht.
 card-partition = Gossip: Das Netz ist geteilt
-    .text = Zwei Sekunden lang kann keine Nachricht von einer Hälfte des Netzes in die andere. Jede
-        Hälfte bekommt andere Versionen. Sie behält sie, wenn die Hälften wieder verbunden sind.
+    .text = Fast zwei Sekunden kann keine Nachricht von einer Hälfte des Netzes in die andere. Jede
+        Hälfte bekommt eine andere Version. Sie behält sie, wenn die Hälften wieder verbunden sind.
 card-tampering-relays = Gossip: gefälschte Zahlungen
     .text = Sieben von 25 Knoten ändern die Zahlungen, die sie weitergeben. Die Zahlungen sind nicht
         signiert, also merkt es niemand.
-card-then-majority = Gossip, dann eine Mehrheit aller Knoten
-    .text = Nach dem Gossip haben die Knoten verschiedene Versionen. Dann sagt jeder Knoten allen
-        anderen, welche Version er hat. Nach einer Runde entscheiden alle gleich.
-card-then-neighbours = Gossip, dann eine Mehrheit der Nachbarn
-    .text = Nach dem Gossip fragt jeder Knoten nur seine Nachbarn, welche Version sie haben. Das
-        dauert zwei Runden. Es gelingt nicht immer.
-card-then-benor = Gossip, dann Ben-Or
-    .text = Nach dem Gossip verwenden 13 ehrliche und 3 fehlerhafte Knoten den Ben-Or-Algorithmus.
-        Sie entscheiden sich für eine Version jeder Zahlung.
-card-then-om = Gossip, dann mündliche Nachrichten
-    .text = Nach dem Gossip senden die Knoten mündliche Nachrichten. Jeder der sieben Knoten ist
-        einmal der Befehlshaber und befiehlt die Version, die er hat. Das braucht 1.092 Nachrichten
-        für jede Zahlung.
-card-then-lottery = Gossip, dann eine Blockchain
-    .text = Nach dem Gossip entscheidet eine Blockchain. Der Knoten, der einen Block schürft, schreibt
-        seine Versionen hinein. Nach sechs Blöcken sind die Zahlungen endgültig.
 card-blockchain = Eine Blockchain ordnet Zahlungen
     .text = Der Zufall entscheidet, welcher Knoten den nächsten Block schürft. Wenn zwei Knoten
         gleichzeitig schürfen, hat die Kette einen Fork.
@@ -108,6 +92,3 @@ card-slots = Blockchain: zwei Blöcke pro Sekunde
 card-double-spend = Double Spend: Der Händler verliert
     .text = Der Händler liefert die Ware nach zwei Blöcken. Dann veröffentlicht ein Angreifer eine
         längere Kette ohne die Zahlung. Der Händler bekommt kein Geld.
-card-no-rule = Blockchain: Double Spends sind erlaubt
-    .text = Hier darf eine Kette beide Versionen einer Zahlung enthalten. Darum kann der Client
-        dasselbe Geld doppelt ausgeben.

@@ -16,8 +16,6 @@ term-traitor = Verräter
 term-node = Knoten
     .text = Ein Rechner in einem Netz, auch Peer genannt. Er stimmt ab und gibt Nachrichten weiter. Er ist ehrlich oder
         fehlerhaft. Clients machen nur Zahlungen.
-term-tick = Tick
-    .text = Die Zeiteinheit eines Laufs: eine Mikrosekunde.
 term-round = Runde
     .text = Ein Teil des Laufs, in dem jeder seine Nachrichten einmal sendet. Bei den Generälen ist
         Runde 1 der Befehl. In jeder späteren Runde werden die Nachrichten weitergegeben.

@@ -27,24 +27,21 @@ map-measure =
     .holders_true_pm = Knoten mit der wahren Version, Promille
     .tampered_pm = gefälschte Versionen, Promille
     .seen_pm = gesehen, Promille
-    .delay = Laufzeit in Ticks
-    .delay_p95 = Laufzeit von 95 %, in Ticks
-    .last_heard = Laufzeit zum letzten Knoten, in Ticks
+    .duration_ms = Dauer in ms
+    .delay_ms = Laufzeit in ms
+    .delay_p95_ms = Laufzeit von 95 %, in ms
+    .last_heard_ms = Laufzeit zum letzten Knoten, in ms
     .contested = Zahlungen ohne Übereinstimmung
-    .then_messages = Nachrichten für die Entscheidung
     .blocks = Blöcke
     .height = Länge der Kette
     .forks = Forks
     .stale = verwaiste Blöcke
     .heads = verschiedene Ketten
     .faulty_blocks = Blöcke fehlerhafter Knoten
-    .contradictions = Double Spends
     .shipped = gelieferte Ware
     .shipped_lost = ohne Zahlung gelieferte Ware
-    .decided_about = Zahlungen, über die entschieden wird
     .settled = Zahlungen mit Übereinstimmung
-    .settled_valid = Zahlungen mit Übereinstimmung und Gültigkeit
-    .missed_interventions = Eingriffe ohne Wirkung
+    .missed_entries = Eingriffe ohne Wirkung
 map-across = Spalten
 map-down = Zeilen
 map-values = Werte
@@ -135,28 +132,7 @@ map-progress =
 
 ## The sweep.
 
-sweep-methods-intro =
-    Nach dem Gossip haben die Knoten verschiedene Versionen einiger Zahlungen. Hier kannst du
-    Algorithmen vergleichen, die entscheiden, welche Version zählt. Alle beginnen mit denselben
-    Versionen.
-sweep-methods-columns =
-    .valid = Übereinstimmung und Gültigkeit
-    .agreed = Übereinstimmung
-    .violated = Läufe mit einer Verletzung
-    .rounds = Runden oder Blöcke
-    .messages = Nötige Nachrichten
-sweep-algorithm =
-    .majority = Mehrheit aller Knoten
-    .neighbours = Mehrheit der Nachbarn
-    .benor = Ben-Or-Algorithmus
-    .om = Mündliche Nachrichten (OM)
-    .lottery = Blockchain
-    .program = Dein eigener Algorithmus
-sweep-methods-open = Einen Lauf zeigen mit: { $name }
-sweep-methods-of-all = { $count } von { $all }
-sweep-methods-note = In Klammern: In diesem Bereich liegt der wahre Anteil mit 95 % Sicherheit.
-sweep-methods-sure =
-    .neighbours = Es gibt keinen Satz darüber. Das Ergebnis hängt von den Verbindungen ab.
+sweep-open-run = Einen Lauf zeigen mit: { $name }
 sweep-intro =
     Starte dieses Szenario viele Male mit anderen Zahlen. Jeder Fall hat eine Zahl von Teilnehmern
     und eine Zahl von fehlerhaften. Jeder Lauf hat einen anderen Seed.
@@ -191,10 +167,8 @@ sweep-note = In wie vielen Läufen jede Eigenschaft galt. Läufe, von denen sie 
     nicht.
 sweep-others = Wenn sie etwas anderes tun, können die Ergebnisse schlechter sein.
 sweep-interval = mit 95 % Sicherheit { $low } bis { $high }
-sweep-share-interval = { $share } ({ $low } bis { $high })
 sweep-honest =
     { $count ->
         [0] niemand ist ehrlich
        *[other] nur einer ist ehrlich
     }
-sweep-refused-because = nicht möglich: { $reason }

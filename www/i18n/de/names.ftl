@@ -43,5 +43,4 @@ name-peers =
        *[other] { $faulty } fehlerhaft
     }
 name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
-name-tick = Tick { $tick }
 name-milliseconds = { $ms } ms

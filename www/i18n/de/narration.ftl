@@ -27,6 +27,12 @@ narration-next =
     .traitor = Weiter: ein Verräter mehr
     .rule = Weiter: jeden General einmal zählen
     .relay = Weiter: einmal öfter weitergeben
+narration-decide = Entscheide diese Zahlung ({ $payment }):
+    .om = OM
+    .majority = Mehrheit
+    .neighbours = Nachbarn
+    .ben-or = Ben-Or
+    .program = Dein Programm
 narration-not-shared = Das ist nicht der Lauf, der geteilt wurde.
 narration-more-notices = { $count } weitere
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
@@ -50,11 +56,6 @@ narration-heading =
     .relay = Weitergeben
     .receipt = eine Quittung
     .offline = { $count } offline
-    .method =
-        { $method ->
-            [gossip] Gossip
-           *[other] { event-method }
-        }
 
 narration-peers =
     { $n ->
@@ -106,7 +107,6 @@ narration-turn =
        *[false] Er behält Wert { $value }.
     }
     .faulty = { CAPITALIZE($node) } ist fehlerhaft. Er kann seinen Nachbarn Beliebiges sagen.
-    .client = { CAPITALIZE($node) } ist ein Client. Sein Wert zählt nicht.
 narration-round-end =
     Runde { $round } ist vorbei. { $changed ->
         [0] Kein Wert hat sich geändert.
@@ -210,9 +210,6 @@ ending-network =
                 Die ehrlichen Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
                 { $agreed } von { event-payments } einig.
         }
-    .vote =
-        Dann haben sie abgestimmt ({ event-method }). Jetzt sind sie sich bei { $agreed } von
-        { event-payments } einig.
     .final =
         { $final } von { event-payments } { $final ->
             [one] ist

@@ -52,11 +52,7 @@ stage-may-crash = kann ausfallen
 stage-offline = offline
 stage-merchant = Händler
     .loss = verliert { $amount }
-stage-client =
-    { $votes ->
-        [true] Client, stimmt nicht ab
-       *[false] Client
-    }
+stage-client = Client
 stage-decided =
     { $chain ->
         [true] endgültig

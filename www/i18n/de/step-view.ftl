@@ -140,7 +140,7 @@ lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt:
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
 lesson-problem-rows = Nur der Posteingang eines Generals hat Zeilen. Folge einem General mit ::show.
 lesson-problem-tally = In ::remark braucht „liars“ auch „tally“, und „tally“ braucht „node“.
-lesson-problem-table = Nur Läufe mit alg=benor haben diese Tabelle.
+lesson-problem-table = Nur Läufe mit alg=ben-or haben diese Tabelle.
 lesson-problem-view = Dieser Lauf hat die Ansicht „{ $view }“ nicht.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.

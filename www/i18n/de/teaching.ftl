@@ -15,7 +15,7 @@ lesson-problem-no-steps = Die Lektion hat keinen Schritt. Ein Schritt beginnt mi
     ## Erster Schritt
 lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte haben.
 lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
-    ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
+    ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, ::show, ::world,
     :::question, :::goal, :::try und :::lies.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen

@@ -1,7 +1,6 @@
 ## The slider and its buttons
 
 timeline-slider = Zeit
-    .ticks = Tick { $now } von { $end }
     .duration = { $now } ms von { $end } ms
 timeline-start = Zum Anfang
 timeline-previous = Voriges Ereignis
@@ -15,14 +14,6 @@ timeline-speed = Tempo
 ## Labels under the slider
 
 timeline-round = Runde { $round }
-timeline-phase =
-    .gossip = Gossip
-    .lottery = Blockchain
-    .program = Eigener Algorithmus
-    .majority = Mehrheit aller Knoten
-    .neighbours = Mehrheit der Nachbarn
-    .benor = Ben-Or-Algorithmus
-    .om = Mündliche Nachrichten
 timeline-mark =
     .first-lie = erste Lüge
     .first-silence = erste fehlende Nachricht
@@ -33,8 +24,8 @@ timeline-mark =
     .first-item = erste Zahlung
     .first-tampered = erste gefälschte Zahlung
     .first-crash = erster Knoten offline
-    .partition_start = Netz geteilt
-    .partition_end = Netz verbunden
+    .partition = Netz geteilt
+    .heal = Netz verbunden
     .first-block = erster Block
     .first-reorganise = erste Reorganisation
     .first-confirm = erste endgültige Zahlung

@@ -51,11 +51,6 @@ property-requested = Knoten schreiben nur Befehle fest, die ein Client angefragt
 property-log-termination = Alle korrekten Knoten schreiben jeden Befehl des Clients fest.
 property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung.
 property-payments-convergence = Am Ende haben alle korrekten Knoten dieselbe Version jeder Zahlung.
-property-payments-agreement =
-    Keine zwei ehrlichen Knoten entscheiden sich für verschiedene Versionen einer Zahlung.
-property-payments-validity =
-    Die Knoten entscheiden sich für eine Version, die ein korrekter Knoten bekommen hatte.
-property-payments-termination = Jeder korrekte Knoten entscheidet über jede Zahlung.
 property-same-chain =
     Am Ende stimmen die Ketten der korrekten Knoten bis zu ihren bestätigten Blöcken überein.
 property-finality = Ein Block, den ein korrekter Knoten bestätigt hat, bleibt in seiner Kette.

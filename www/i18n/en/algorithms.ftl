@@ -53,7 +53,7 @@ about-neighbours = { core-algorithms.neighbours }
         the votes.
     .guarantee-2 = If all vote at the same time, with two values and no faulty node, the vote stops
         changing or alternates between two states.
-    .assumption-1 = A [round] takes longer than any message. Only nodes vote. Clients do not.
+    .assumption-1 = A [round] takes longer than any message.
     .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
         later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
         values of the last round.
@@ -63,7 +63,7 @@ about-neighbours = { core-algorithms.neighbours }
         value. No node can see this. A node can stop when nothing has changed for some time, but
         that is sometimes too early.
 
-about-benor = { core-algorithms.benor }
+about-ben-or = { core-algorithms.ben-or }
     .summary = If messages may take any time, no algorithm without chance can always decide
         (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide nothing.
     .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
@@ -130,6 +130,7 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = The honest nodes have more than half of the computing power.
     .assumption-2 = There is much more time between two blocks than a block needs to reach all
         nodes. If not, there are many [fork:forks].
+    .step-link = { about-gossip.step-link }
     .step-pay = Payments spread by [gossip].
     .step-mine = A node mines a block: it adds the payments that it has in a new block at the end of
         its chain.
@@ -178,7 +179,7 @@ question-coins = Why do the nodes toss coins?
 question-versions = A payment has two valid versions. Which one should the nodes choose?
     .answer = Any of them, if all choose the same. Gossip alone cannot do this. A majority, oral
         messages, Ben-Or’s algorithm or a blockchain can. They need different numbers of messages.
-    .see = See a majority decide
+    .see = See gossip, then decide a payment
 
 question-order = What if the order of the payments matters?
     .answer = Then it is not enough to agree on each payment. All nodes must agree on one list of

@@ -75,7 +75,7 @@ notice-keep-waiting = Keep waiting
 notice-unsaved-draft = You changed a scenario but did not run it. The page has kept it.
 notice-restore-draft = Open it again
 notice-dismiss = Close
-notice-program-failed = { $node } stopped with an error at tick { $tick }.
+notice-program-failed = { $node } stopped with an error at { $time }.
 notice-failure =
     .NO_CORE =
         The simulation could not be downloaded. Check your connection and reload the page. Your

@@ -21,23 +21,22 @@ core-errors =
 
 # Warnings about a scenario that can run.
 core-notices =
-    .UNKNOWN = { $key }: this key is unknown. The most similar key is { $nearest }.
+    .UNKNOWN = { $key }: this key is unknown.
+    .MISSPELT = { $key }: this key is unknown. The most similar key is { $nearest }.
     .E_CUT = This link was cut off or changed: its checksum is wrong.
     .REPAIRED = This link was repaired: another program had added or changed characters in it.
-    .APART = { $key }: node { $peer } has no connection to most other nodes. The run ends at this
-        height only when the chain of node { $peer } has reached it, too.
+    .CONVERTED = This scenario is from version 1, and its run may differ now. What has
+        changed or is gone: { $differences }.
+    .APART = { $key }: node { $node } has no connection to most other nodes. The run ends at this
+        height only when the chain of node { $node } has reached it, too.
     .GROUPS = { $key }: the honest nodes form { $groups } groups with no connection between them, so
-        they may not agree. Choose another graph or another topo_seed.
-    .NO_BLOCKS = { $key }: node { $peer } can neither mine nor receive a block, so the run cannot
+        they may not agree. Choose another graph or another graph_seed.
+    .NO_BLOCKS = { $key }: node { $node } can neither mine nor receive a block, so the run cannot
         end at this height.
-    .MOSTLY_CHECKS = { $key }: about { $percent } % of the messages only make connections and check
-        them. No node goes offline here. Runs with hello=off do without these messages and are
-        faster.
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
-    .TOO_LATE = { $key }: this setting changes nothing, because the run ends at tick { $until }.
 
-# Why an intervention had no effect.
+# Why an entry of the schedule had no effect.
 core-missed =
     .unreached = { $text } changed nothing, because the run ends before.
     .no_message = { $text } changed nothing, because no such message is sent.
@@ -55,64 +54,59 @@ core-missed =
 # What a value may be, and mistakes in programs.
 core-allowed =
     .int = a whole number from { $min } to { $max }
-    .int_or = a whole number from { $min } to { $max }, or { $word }
     .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
-    .time = a whole number of ticks from { $min } to { $max }, or such a time with the unit us, ms,
-        s or min; a tick is 1us
-    .percentage = { $min }% to { $max }%, in steps of { $step }%
+    .time = a time from { $min } to { $max }, with the unit us, ms, s or min
+    .share = a share from 0 to { $max } in steps of { $step }, such as 0.05 or 5%
+    .count = a whole number from 0 to { $max }, a share such as 0.2 or 20%, or random
     .even_up_to = an even number from 0 to { $max }
     .choice = { $values }
     .one_of = { $values }
     .nearest = { $values }; the most similar is { $nearest }
-    .ids = ids separated by dots, each only once, such as 5.6
+    .ids = ids separated by commas, each only once, such as 5,6
+    .ids_or_random = ids separated by commas, each only once, such as 5,6; or random, together
+        with t
     .ids_up_to = ids from 0 to { $max }
     .two_ids = two different ids from 0 to { $max }
     .not_all_ids = ids from 0 to { $max }, but not all of them
-    .paths = lies separated by dots, such as 0-2-a: the ids of those who passed the message on, the
-        receiver, and a, r, or x for silence
-    .paths_up_to = a path that begins with 0, has at most { $hops } ids up to { $max }, and then the
-        receiver; all ids are different
-    .steps = lies separated by dots, such as 1-1-3-0-b: round, phase, sender, receiver, and the
-        value, u for no proposal, or x for silence
-    .of_the_faulty = lies of faulty nodes; node { $sender } is loyal
-    .interventions = entries separated by dots, such as 5000-crash-2.drop-0-1-3. After a tick:
-        crash, restart, turn, partition, cut, heal, inject, fire, request. Before sender, receiver
-        and count of a message: drop, delay, duplicate, alter, crash
-    .form = { $form }; counts and delays begin at 1, and parentheses contain only literals of Python
+    .paths_up_to = a path of at most { $hops } different ids up to { $max } that begins with 0,
+        ends with the sender, and does not have the receiver
+    .schedule = entries separated by commas, such as crash-2-at-5ms,drop-0-to-1-msg-3
+    .form = entries such as { $form }; each time has a unit, messages and rounds count from 1,
+        and parentheses contain only literals of Python
     .disks = a dictionary from ids between 0 and { $max } to literals of Python
-    .edges = pairs of ids separated by dots, such as 0-1.1-2
-    .round_trips = round trips separated by dots, such as 0-1-n-80000000-2000000: two places from 0
-        to 15, then n, mean and standard deviation, or g, shape, location and scale, in millionths
-    .place_pairs = one round trip for each two of the places 0 to { $max }, and one within each
-        place
-    .downtimes = times separated by dots, such as 3-1000000-2000000: the id, the first tick and a
-        later tick
-    .downtimes_up_to = ids from 0 to { $max }, each offline only once at a time
-    .values = values from a to h separated by dots, such as a.b.a
-    .literals = letters such as a.b.a, integers such as 3.7.5, a list of Python with numbers,
+    .edges = pairs of different ids separated by commas, such as 0-1,1-2
+    .times = times from 1us to 1000s separated by commas, such as 2ms,90ms,90ms,2ms
+    .square = one time from each region to each, row by row: 1, 4, 9 or more times, for at most
+        { $max } regions
+    .weights = numbers from 0 to 1000000 separated by commas, such as 35,35,30 or 0.7,0.3
+    .values = values from a to h separated by commas, such as a,b,a
+    .literals = letters such as a,b,a, integers such as 3,7,5, a list of Python with numbers,
         strings and tuples such as [(1, 'x'), (2, 'y')], or shuffled; at most 250 different values
         of 200 characters each
+    .count_or_literals = a number of letters from 2 to 8, or the values themselves, such as
+        3,7,5 or a list of Python
     .one_value_each = { $count } values, one for each node
     .values_up_to = values from a to { $last }
-    .numbers = numbers from 0 to { $max } separated by dots
+    .numbers = numbers from 0 to { $max } separated by commas
     .one_each = { $count } entries from { $first } to { $last }, one for each node
     .shares = { $count } numbers, not all of them 0
     .text = at most { $max } characters, all of them visible
-    .labels = names separated by dots, each with at most { $max } characters, all of them visible
+    .labels = names separated by commas, each with at most { $max } characters, all of them
+        visible
     .checksum = 4 characters from 0 to 9 and a to f
     .digest = 8 to 16 characters from 0 to 9 and a to f
-    .tokens = no features
     .pair = a key of lower-case letters, digits and _, then = and a value, such as n=4
-    .first = v=1 at the start
+    .first = v=2 at the start
     .once = each entry only once
     .either = either { $one } or { $other }
     .only_with = this key only together with { $needs }
-    .after = a tick after { $key }
+    .all_links = only graph=complete, because in this algorithm each node sends to all others
+    .renamed = the key { $to }, which has taken its place in version 2
     .utf8 = UTF-8 text, with each percent sign written as %25
     .entries = at most { $max } entries
     .bytes = at most { $max } bytes
     .whole_link = the whole packed part of a link
-    .unpacked_keys = v, c, e and req outside z, all other keys in it
+    .unpacked_keys = v and c outside z, all other keys in it
     .messages = at most { $max } messages
     .messages_or = at most { $max } messages; these changes would help: { $nearest }
     .model = a fault model with faults, timing and problem. State it in the first line of the
@@ -126,7 +120,7 @@ core-allowed =
     .toml = valid TOML ({ $problem })
     .toml_string = a string in quotes that is not empty
     .cases = 1 to { $max } tables, each under the heading [[case]]
-    .axis = n=4..16, n=4.7.10, commas as in bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for
+    .axis = n=4..16, n=4,7,10, lists in brackets as in faulty=[0,1],[5,6], or n-t=9-3,4-2 for
         keys that change together
     .program = a program of at most { $max } characters, without control characters
     .fault = line { $line }, column { $column }: { $problem }
@@ -235,7 +229,6 @@ core-allowed =
         characters, and contains no message, signature or NaN. Use a hash in place of long data
     .too_many_values = nodes can hold, decide and sign at most { $most } different values in a run.
         Keep other data in another variable than me.value
-    .not_a_value = { $found } is not one of the values { $values }
     .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
 
@@ -248,7 +241,7 @@ core-algorithms =
     .om = Oral messages (OM)
     .majority = Majority of all nodes
     .neighbours = Majority of neighbours
-    .benor = Ben-Or’s algorithm
+    .ben-or = Ben-Or’s algorithm
     .program = Your own algorithm
     .gossip = Gossip
     .lottery = Blockchain
@@ -256,34 +249,29 @@ core-algorithms =
 # What each key means. An algorithm can have its own sentence for a key, such as om-n.
 core-help =
     .v = The version of this text format. It stands first.
-    .c = A checksum of all that follows. It shows whether a link was cut off.
-    .req = Features that a program must know to open this scenario.
+    .c = A checksum of the other settings. It shows whether a link was cut off.
     .alg = The algorithm that decides.
     .om-n = How many generals there are, the commander and the traitors included.
     .n = How many nodes there are, the faulty ones included.
-    .neighbours-clients = How many clients there are. Each one has a connection to one node, and its
-        value does not count.
-    .clients = How many clients there are. They make payments and pass nothing on.
-    .om-bad = The ids of the traitors. The commander has the id 0.
-    .bad = The ids of the faulty nodes.
-    .om-t = How many generals are traitors. With random, the number is random, too.
-    .t = How many nodes are faulty. With random, the number is random, too.
-    .om-t_pm = How many generals of a thousand are traitors. The result is rounded down.
-    .t_pm = How many nodes of a thousand are faulty. The result is rounded down.
-    .om-pick = Which generals are traitors if only their number is given: the last ones, or random
-        ones.
-    .pick = Which nodes are faulty if only their number is given: the last ones, or random ones.
+    .om-faulty = The ids of the traitors. The commander has the id 0. With random, t random generals
+        are traitors.
+    .faulty = The ids of the faulty nodes. With random, t random nodes are faulty.
+    .om-t = How many generals are traitors: a number, a share such as 0.25, or random. By default
+        they are the last ones.
+    .t = How many nodes are faulty: a number, a share such as 0.25, or random. By default they are
+        the last ones.
     .m = How many times a message is passed on. OM(m) tolerates m traitors.
     .order = What the commander orders: attack, retreat, or one of them at random.
     .values = How many values there are to choose from: a, b, c and so on.
-    .domain = The values of a program in place of letters, such as 0.1 or ['yes', 'no']. Random
-        inputs, coins and Byzantine nodes choose among them.
+    .program-values = How many letters there are as values, or a list of values such as 0,1
+        or ['yes', 'no']. Random inputs, coins and Byzantine nodes choose among them.
     .inputs = The value of each node at the start, in the order of the ids. Without them, the values
         are random.
-    .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
-        them, all are equally likely.
-    .mode = Which version of the algorithm runs: b tolerates lies, a tolerates crashes, seed is
-        like b, but adopts a value with more than 5 proposals and decides it with more than 15.
+    .shares = How likely each value is at the start, beginning with a, such as 70,30. Without them,
+        all are equally likely.
+    .variant = Which version of the algorithm runs: byzantine tolerates lies, and crash tolerates
+        crashes. course is like byzantine, but adopts a value with more than 5 proposals and decides
+        it with more than 15.
     .f = How many faulty nodes the algorithm is built to tolerate. Each node waits for n - f
         messages.
     .coin = Whether each node tosses its own coin, or all nodes see the same coin.
@@ -295,35 +283,28 @@ core-help =
     .tie = Which value wins a tie: the one that was heard first, the node's own, a random one, or
         the lowest.
     .update = Whether nodes change their values one after another, or all at the same time.
-    .stop = Who ends the vote: an observer who sees all nodes, or each node for itself.
-    .stable = How many rounds the value of a node must stay the same before the node stops.
-    .after = How many rounds the run goes on after all honest nodes have the same value.
+    .stop = Who ends the vote: an observer who sees that all nodes agree (agreed), or each node for
+        itself (decided).
+    .stable = With stop=decided: how many rounds the value of a node must stay the same before it
+        stops. With stop=agreed: how many rounds the run goes on after all correct nodes agree.
     .rounds = After this round the run ends, even without a decision.
-    .om-adv = What traitors tell the others.
-    .gossip-adv = What faulty nodes do with messages that they should pass on.
-    .lottery-adv = What faulty nodes do when they mine a block.
-    .adv = What faulty nodes tell the others.
-    .om-say = Single lies. With 0-2-a, general 2 hears attack in the message from general 0.
-    .say = Single lies. With 1-1-3-0-b, node 3 tells node 0 the value b in round 1, phase 1.
-    .topo = Who has a connection to whom.
-    .p_pm = How likely each two nodes have a connection, in thousandths.
-    .p_ppm = The same as p_pm, but in millionths. It replaces p_pm.
-    .links = How many connections there are between nodes.
+    .om-strategy = What traitors tell the others.
+    .gossip-strategy = What faulty nodes do with messages that they should pass on.
+    .lottery-strategy = What faulty nodes do when they mine a block.
+    .strategy = What faulty nodes tell the others.
+    .graph = Who has a connection to whom.
+    .p = How likely each two nodes have a connection.
     .degree = How many neighbours each node has.
-    .rewire_pm = How likely a connection leads to a random node instead of a neighbour in the
-        circle, in thousandths.
-    .attach = How many connections each new node makes.
-    .edges = The pairs of nodes that have a connection, such as 0-1.1-2.
-    .topo_seed = The seed of the random connections.
-    .order_seed = The seed of the order in which nodes take their turns.
+    .edges = The pairs of nodes that have a connection, such as 0-1,1-2. They replace graph.
+    .graph_seed = The seed of the random connections.
     .messengers = Whether each general has one messenger, who must return first, or a new messenger
         for each message.
     .om-delay = How long a messenger needs to the general on the opposite side.
     .delay = How long a message needs.
-    .jitter_pm = How much faster or slower a single message can be, in thousandths.
-    .loss_pm = How likely a message is lost, in thousandths.
+    .jitter = By which share a single message can be faster or slower.
+    .loss = How likely a message is lost, such as 0.05 or 5%.
     .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
-    .timeout = At this tick all generals stop waiting. Messages that are still on their way are
+    .om-until = At this time all generals stop waiting. Messages that are still on their way are
         lost.
     .gossip = How nodes spread news. With push they pass on every copy. With pull and ranged two nodes
         compare lists, and send what the other lacks. push_pull is push and pull. With flood they tell all
@@ -331,87 +312,41 @@ core-help =
         uniform_push_pull, in each round every node tells one random node, asks it, or does both.
     .fanout = How many nodes a payment is passed on to, or how many nodes are asked at a time.
     .ttl = How many times a payment is passed on after its first hop.
-    .pull_every = How often a node asks for what it does not have. With uniform services: how long a
+    .interval = How often a node asks for what it does not have. With uniform services: how long a
         round is.
-    .pull_after = How long a node waits at the start before it begins to ask, on average.
-    .pull_after_sd = The standard deviation of this time.
-    .known = What a list of known payments says when it arrives: what its sender knew when it sent
-        it, or what its sender knows by then.
-    .sign = Whether payments are signed. Nodes notice when a signed payment was forged.
-    .validate = What nodes do with a payment that arrives: check it, only spend the time for a
-        check, or neither.
-    .client = Whether clients try to spend the same money twice, or are honest.
-    .ties = How many times a client chooses a random node for a connection. It can choose the same
-        node twice.
-    .produce_from = When a client makes its first payment.
-    .produce_every = How often a client pays.
-    .produce_count = How many payments a client makes at most.
-    .produce_fanout = How many nodes an honest client tells about a payment.
-    .balance = How much money a client has at the start.
-    .overdraft = Whether a client may spend money that it does not have in version B of a payment.
-    .mine = When nodes mine blocks: at random moments, after normally distributed times, or in fixed
+    .gossip-signatures = Whether payments are signed. Nodes notice when a signed payment was forged.
+    .client = Whether a client makes payments, and whether it is honest or gives each payment two
+        versions (conflicting). It has the id n.
+    .payments = How many payments the client makes at most: one every 200 ms.
+    .draw = When nodes mine blocks: at random moments, after normally distributed times, or in fixed
         slots.
-    .mine_mean = How long it takes until a node mines the next block, on average. With normal, this
+    .block_time = How long it takes until a node mines the next block, on average. With normal, this
         is the time of each single node.
-    .mine_sd = The standard deviation of this time.
-    .power = The mining power of each node, in the order of the ids. Without them, all nodes have
-        the same.
+    .power = The mining power of each node, such as 35,35,30, or the share of the faulty nodes
+        together, such as 0.3. Without it, all nodes have the same.
     .winners = How many nodes mine a block in each slot.
     .leader = Who can mine blocks: all nodes, or only the honest ones.
-    .valid = Whether a chain may contain two versions of the same payment.
-    .block_max = How many payments a block contains at most.
-    .block_fanout = How many nodes a block is passed on to.
-    .block_ttl = How many times a block is passed on after its first hop.
-    .confirm = How many blocks a payment needs to be confirmed, its own block included.
-    .shop = The id of the merchant. It is one of the nodes.
-    .ship = How many blocks a payment needs before the merchant delivers the goods, its own block
-        included.
-    .lead = How many blocks the secret chain of the faulty nodes has at the start.
-    .give_up = The faulty nodes give up when their secret chain is this many blocks shorter.
-    .follow_pm = How many of 1,000 honest miners go on with a block of the faulty nodes when two
+    .confirmations = How many blocks a payment needs to be confirmed, its own block included. Then
+        the merchant, who is the first honest node, delivers the goods.
+    .gamma = The share of the honest miners that go on with a block of the faulty nodes when two
         chains are equally long.
     .blocks = The run ends when the chain of every honest node has this many blocks.
-    .hello = Whether nodes greet each other to make connections and then check them, or have them
-        from the start.
-    .ping_every = How often a node checks its connections. It pings nodes that were silent for this
-        time.
-    .silence = A connection ends when nothing has arrived for this time.
-    .loc = Where the nodes are: all in one place, in Ohio, Ireland and Tokyo (course), or in the
-        places of lat.
-    .lat = How long a message needs from one place to another and back, such as
-        0-1-n-80000000-2000000.
-    .places = The place of each node and client, in the order of the ids. Without them, the places
-        are random.
-    .bandwidth = How much data a node can send and receive, on average. With free, the size of a
-        message does not matter.
-    .bandwidth_sd = The standard deviation of the bandwidth.
-    .downtime = When nodes are offline: never, at random times, or at the times in down_list.
-    .down_after = How much longer than usual a node stays online at the start, on average.
-    .down_after_sd = The standard deviation of this time.
-    .up = How long a node stays online, on average.
-    .up_sd = The standard deviation of this time.
-    .down = How long a node stays offline, on average.
-    .down_sd = The standard deviation of this time.
-    .down_list = Which nodes are offline when. With 3-1000000-2000000, node 3 is offline between
-        these two ticks.
-    .part = These nodes have no connection to the other nodes for some time: the network is split.
-    .part_from = When the network is split.
-    .part_to = When the network is connected again.
-    .gossip-until = When nodes stop spreading payments. If an algorithm decides afterwards, it
-        begins now.
-    .lottery-until = At this tick the run ends at the latest.
-    .then = Which algorithm decides afterwards which version of each payment counts.
-    .then_adv = What faulty nodes do while this algorithm runs.
-    .then_m = How many times a message is passed on. Without it, as many times as there are faulty
-        nodes.
-    .then_f = How many faulty nodes the algorithm is built to tolerate. Without it, as many as
-        there are.
-    .then_rounds = After this round the algorithm ends, even without a decision.
+    .network = ideal has the same delay everywhere. p2psimpy has measured delays between Ohio,
+        Ireland and Tokyo. With it, the nodes of gossip and of a blockchain also greet each other,
+        ping, and need time to check payments.
+    .latency = How long a message needs from each region to each region, row by row. For two
+        regions: 5ms,80ms,80ms,5ms.
+    .regions = The region of each node, in the order of the ids, such as 0,0,1. Without them, the
+        regions are random.
+    .churn = The share of the time for which a node is offline, at random moments.
+    .gossip-until = When the run ends. Without it, the run ends when all correct nodes have all
+        payments, or when nothing is left to do.
+    .lottery-until = At this time the run ends at the latest.
     .seed = The seed of all random numbers. The same seed gives the same run.
     .disk = What me.disk is at the start: a dictionary of Python, by id. These nodes begin with
         recover.
-    .do = The fault schedule. 5000-crash-2 crashes node 2 at tick 5000. drop-0-1-3 loses the third
-        message from node 0 to node 1.
+    .schedule = The fault schedule. crash-2-at-5ms crashes node 2 after 5 ms. drop-0-to-1-msg-3
+        loses the third message from node 0 to node 1.
     .at = The moment that the page shows first. Links may name it, as in at=last-decision.
     .title = The title of this scenario.
     .om-names = The names of the generals, in the order of the ids.
@@ -437,38 +372,35 @@ core-help =
     .properties = Functions invariant_NAME and eventually_NAME in Python. They count in place of
         those of the program, and its first line is ignored.
     .assignment = The assignment that the page shows beside the program. It does not change the run.
-    .end = When the run ends: when all honest nodes have decided, when nothing is left to do, or
-        when all honest nodes hold the same me.value after a round.
+    .program-stop = When the run ends: when all honest nodes have decided, when nothing is left to
+        do, or when all honest nodes hold the same me.value after a round.
     .program-messengers = Whether messengers carry the messages. They need more time to reach
         distant nodes. A node with one messenger waits for its return before it sends again.
-    .program-timeout = At this tick the run ends at the latest. A property that must hold eventually
-        and does not hold yet stays open.
+    .until = At this time the run ends at the latest. A property that must hold eventually and does
+        not hold yet stays open.
     .program-f = How many faulty nodes the program should tolerate. The program reads it as me.f.
+    .lottery-fanout = How many nodes a block or a payment is passed on to, or how many nodes are
+        asked at a time.
+    .lottery-ttl = How many times a block or a payment is passed on after its first hop.
 
 core-units =
     .generals = generals
-    .peers = nodes
-    .clients = clients
     .faulty = faulty
     .per_mille = per mille
-    .per_million = per million
     .rounds = rounds
     .values = values
-    .connections = connections
     .neighbours = neighbours
-    .ticks = ticks
+    .milliseconds = milliseconds
     .messages = messages
     .hops = hops
-    .draws = attempts
     .payments = payments
     .coins = coins
     .blocks = blocks
-    .mebibits_per_second = mebibits per second
     .nodes = nodes
     .bytes = bytes
     .thousandths = thousandths
     .heights = heights
-    .interventions = interventions
+    .entries = entries
 
 core-measures =
     .heard_attack = How many messages with attack arrived, at all generals together.
@@ -497,26 +429,23 @@ core-measures =
         the client recorded.
     .tampered_pm = Of the honest nodes that have such a payment: how many have a forged version.
     .seen_pm = How many copies of a payment a node receives, on average.
-    .delay = How long a payment needs to reach a node, on average.
-    .delay_p95 = In 95 of 100 cases a payment needs at most this long to reach a node.
-    .contested = For how many payments not all honest nodes had the same version when spreading
-        ended.
-    .then_messages = How many messages were needed to decide about these payments.
+    .duration_ms = When the last event of the run happened, rounded. A sweep of om, majority or
+        neighbours has it only if --measures names it.
+    .delay_ms = How long a payment needs to reach a node, on average.
+    .delay_p95_ms = In 95 of 100 cases a payment needs at most this long to reach a node.
+    .contested = Of how many payments correct nodes received different versions first.
     .blocks = How many blocks were mined.
     .height = How many blocks the longest chain has.
     .forks = At how many heights there are two or more blocks, the last height excluded.
     .stale = How many blocks are not part of the longest chain, the last height excluded.
     .heads = In how many different blocks the chains of the honest nodes end.
     .faulty_blocks = How many blocks of the longest chain faulty nodes mined.
-    .contradictions = How many payments are in the longest chain in more than one version.
     .shipped = For how many payments the merchant delivered the goods.
     .shipped_lost = How many of these payments are not in the merchant's chain in the end.
-    .decided_about = How many payments the nodes had to decide about.
-    .settled = For how many of these payments all honest nodes decided the same version.
-    .settled_valid = For how many of these payments an honest node had that version before.
-    .missed_interventions = How many interventions changed nothing.
-    .last_heard = How long a payment needs to reach the last honest node. Only payments that reach
-        all of them count, and of these the slowest one.
+    .settled = For how many payments all correct nodes end with the same version.
+    .missed_entries = How many entries of the schedule changed nothing.
+    .last_heard_ms = How long a payment needs to reach the last honest node. Only payments that
+        reach all of them count, and of these the slowest one.
 
 # Only the command says these.
 core-sweep =
@@ -527,7 +456,8 @@ core-sweep =
     .judged = of { $count }
     .unknown_measure = --measures: “{ $got }” is unknown. Allowed are rounds, messages, the measures
         that “bivouac describe” lists, and these verdicts: { $shares }.
-    .measures_of_runs = --measures chooses columns of cells. A table of runs has all columns.
+    .measures_of_runs = --measures chooses columns of cells. A table of runs has all columns; only
+        duration_ms may be named.
     .table_of_runs = A table for people has a row for each cell. For runs choose csv or json.
     .shard_of_cells = A shard has a row for each run. Leave out --each cell.
 
@@ -661,13 +591,11 @@ core-violation =
         than { $other }.
     .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
         the start.
-    .not_held = Node { $first } has decided the version { $one }, which no correct node had received.
     .undecided = Correct nodes that have not decided: { $nodes }.
     .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
     .missing = Correct nodes that lack a payment: { $nodes }.
     .fork = The chains of nodes { $first } and { $last } differ in a confirmed block.
     .reversed = Node { $first } has replaced a confirmed block.
-    .both_versions = The chain of node { $first } has both versions of a payment.
     .merchant = The merchant has shipped the goods, but its chain has the other version of the
         payment.
     .unrequested = At { $ms } ms, node { $first } commits { $one }, which no client has requested.

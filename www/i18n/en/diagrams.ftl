@@ -18,7 +18,7 @@ spacetime-by = Show time in
 spacetime-scale =
     .events = events
     .rounds = rounds
-    .time = ticks
+    .time = milliseconds
 spacetime-zoom-in = Zoom in
 spacetime-zoom-out = Zoom out
 spacetime-whole = The whole run
@@ -45,7 +45,6 @@ spacetime-failures =
     .missed = missed, its receiver is offline
     .rejected = not valid
 spacetime-lie = should say { $held }, says { $value }
-spacetime-now = tick { $tick }
 spacetime-round = round { $round }
 
 ## The report tree.
@@ -114,7 +113,7 @@ table-show =
     .stores = Two nodes
 table-stage-legend = Before or after the decision
 table-stage =
-    .before = After gossip
+    .before = Received first
     .after = After the decision
 table-legend =
     .versions =
@@ -200,7 +199,7 @@ table-empty-stores = Both nodes have no payments yet.
 table-verdicts = The decision about each payment
 table-verdict-columns =
     .item = Payment
-    .before = After gossip
+    .before = Received first
     .verdict = Decision
 table-verdict-sum =
     The nodes agree on { $agreed } of { $all } { $all ->

@@ -12,11 +12,6 @@ editor-variables = Variables: { $who }
 editor-changed = changed
 editor-printed = Printed
 editor-failing = With settings that break it
-editor-after-gossip = Let it decide about a double spend
-editor-without-gossip = Run it without gossip
-editor-payments =
-    After gossip, each node runs the program once for each payment without agreement. me.input is
-    the version that the node holds, or None. Each node must call me.decide.
 editor-help =
     .title = What a program can use
     .lesson = A lesson: write a program step by step
@@ -49,7 +44,6 @@ editor-api-me = What a node can do, and what it knows
     .neighbours = The nodes that this one is connected to.
     .now = The milliseconds since the program started.
     .rounds = The most rounds for which end_round runs.
-    .payment = Only after gossip: the payment that the program decides about.
     .value = The value that the node holds, which the page shows. You can change it.
     .round = The round of the messages that the node sends. You can change it.
     .disk = The only variable that survives a crash. It is None at first.

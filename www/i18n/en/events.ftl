@@ -9,7 +9,6 @@ event-send = { CAPITALIZE($node) } tells { $peer }: { $value }.
     .proposal = { CAPITALIZE($node) } proposes { $value } to { $peer }.
     .no-proposal = { CAPITALIZE($node) } proposes nothing ({ $value }) to { $peer }.
     .network = { CAPITALIZE($node) } sends { $message } to { $peer }.
-    .vote = { CAPITALIZE($node) } votes for { $value } and tells { $peer }.
     .pong = { CAPITALIZE($node) } answers the ping of { $peer }.
     .bye = { CAPITALIZE($node) } says goodbye to { $peer }.
     .item = { CAPITALIZE($node) } passes { $value } on to { $peer }.
@@ -53,7 +52,7 @@ event-decide = { CAPITALIZE($node) } decides { $value }.
     .round = { CAPITALIZE($node) } decides { $value } in round { $round }.
     .generals = { CAPITALIZE($node) } decides to { $value }.
     .commander = { CAPITALIZE($node) } chooses { $value }.
-    .no-item = { CAPITALIZE($node) } has decided about all payments.
+    .no-item = { CAPITALIZE($node) } is done.
 event-hold = { CAPITALIZE($node) } changes to value { $value }.
     .start = { CAPITALIZE($node) } starts with value { $value }.
     .round = { CAPITALIZE($node) } changes to value { $value } in round { $round }.
@@ -96,9 +95,6 @@ event-confirm =
     }.
 event-reverse = For { $node } { $value } was final, but now it is reversed.
 event-ship = The merchant ({ $node }) delivers the goods for { $value }.
-event-phase = Gossip is over and all nodes are online. Now they decide with { event-method }.
-event-partition_start = The network is split. No message can pass from one part to the other.
-event-partition_end = The two parts of the network are connected again.
 
 ## Entries of the fault schedule.
 
@@ -132,7 +128,6 @@ event-alter = The message from { $node } to { $peer } is changed: it says { $val
 event-lie = This is a lie: it should say { $held }.
     .false-order = This is a lie: the order is { $held }.
     .false-relay = This is a lie: { $sender } heard { $held }.
-    .vote = This is a lie.
     .network = This message is forged.
 event-signed = The message is signed by { $signers }.
     .chain = { $earlier }, then by { $next }
@@ -144,7 +139,6 @@ event-printed = { CAPITALIZE($node) } prints “{ $text }”.
 event-itself = itself
 event-message = the message { $content }
     .named = the message { $content }
-    .vote = the vote for { $value }
     .hello = a hello
     .ping = a ping
     .pong = a pong
@@ -189,16 +183,6 @@ event-payments =
     { $count ->
         [one] 1 payment
        *[other] { $count } payments
-    }
-event-method =
-    { $method ->
-        [program] your own algorithm
-        [majority] a majority of all nodes
-        [neighbours] a majority of neighbours
-        [benor] Ben-Or’s algorithm
-        [om] oral messages
-        [lottery] a blockchain
-       *[other] { $method }
     }
 
 ## The view with all events.

@@ -12,4 +12,4 @@ export-done = Saved as { $file }.
 export-failed = The file could not be made.
 export-no-png = This browser does not let a page save what it has drawn. Choose SVG instead.
 export-no-run = There is no run to export.
-export-caption = Bivouac · { $title } · tick { $tick } of { $ticks } · digest { $digest }
+export-caption = Bivouac · { $title } · { $now } of { $end } · digest { $digest }

@@ -13,7 +13,6 @@ fault-label =
     .request = Request of a client
     .alter = Let it say
     .delay = Delay it by
-    .ticks = ticks
     .literal = Value in Python
 fault-in-transit = Messages on their way
     .more = and { $count } more
@@ -29,16 +28,16 @@ fault-list = Changes in this run
 fault-action = Change the run at { $node }
     .crash = Crash
     .restart = Restart
-    .fire = Time out
-    .partition = Isolate
+    .timeout = Time out
+    .isolate = Isolate
     .heal = Heal
     .request = Request
 fault-help =
     .crash = Let it crash now
     .restart = Restart it now
-    .partition = Separate it from all others
+    .isolate = Separate it from all others
     .heal = Restore all connections
-    .fire = Fire its next timer
+    .timeout = Fire its next timer
     .request = Let a client send it a new command
 fault-add =
     .request = Send
@@ -76,9 +75,9 @@ fault-edited =
         }
     .crash = { CAPITALIZE($node) } crashes
     .restart = { CAPITALIZE($node) } restarts
-    .partition = { CAPITALIZE($node) } is separated from all others
+    .isolate = { CAPITALIZE($node) } is separated from all others
     .heal = All connections work again
-    .fire = A timer of { $node } fires
+    .timeout = A timer of { $node } fires
     .request = { CAPITALIZE($node) } gets a request
     .cut = No connection between { $node } and { $peer }
     .input = { CAPITALIZE($node) } starts with { $value }
@@ -87,10 +86,7 @@ fault-edited =
     .drop = Message from { $node } to { $peer } lost
     .duplicate = Message from { $node } to { $peer } duplicated
     .delay =
-        Message from { $node } to { $peer } delayed by { $value ->
-            [one] 1 tick
-           *[other] { $value } ticks
-        }
+        Message from { $node } to { $peer } delayed by { $ms } ms
     .alter = Message from { $node } to { $peer } says { $value }
     .say = New messages of { $node }
     .remove = One change undone
@@ -110,7 +106,7 @@ fault-direction =
     .to = to { $node }
     .from = from { $node }
 fault-at =
-    { $tick ->
+    { $ms ->
         [0] { $event }, from the start
-       *[other] { $event }, tick { $tick }
+       *[other] { $event }, at { $ms } ms
     }

@@ -69,31 +69,16 @@ card-crash-gossip = Gossip: a client spends twice
         version B. Each node keeps the version that arrives first.
 card-push-waves = Gossip: one payment spreads
     .text = Each time a node receives the payment, it passes it on to three others. After four hops
-        all nodes have it. Each node receives it about 20 times.
+        all nodes have it. Each node receives it about five times.
 card-two-places = Gossip between two continents
     .text = Nodes 0 to 5 are on one continent, and nodes 6 to 11 on another. A payment reaches all
         nodes of one continent before it reaches the other.
 card-partition = Gossip: the network is split
-    .text = For two seconds no message can pass between the two halves of the network. Each half
-        gets other versions. It keeps them when the halves are connected again.
+    .text = For almost two seconds no message can pass between the two halves of the network. Each half
+        gets another version. It keeps it when the halves are connected again.
 card-tampering-relays = Gossip: forged payments
     .text = Seven of 25 nodes change the payments that they pass on. The payments are not signed, so
         nobody notices.
-card-then-majority = Gossip, then a majority of all nodes
-    .text = After gossip the nodes have different versions. Then every node tells all others which
-        version it has. After one round all decide the same.
-card-then-neighbours = Gossip, then a majority of neighbours
-    .text = After gossip each node asks only its neighbours which version they have. This takes two
-        rounds. It does not always work.
-card-then-benor = Gossip, then Ben-Or
-    .text = After gossip 13 honest and 3 faulty nodes use Ben-Or’s algorithm. They decide one
-        version of each payment.
-card-then-om = Gossip, then oral messages
-    .text = After gossip the nodes send oral messages. Each of the seven nodes is the commander once
-        and orders the version that it has. This takes 1,092 messages for each payment.
-card-then-lottery = Gossip, then a blockchain
-    .text = After gossip a blockchain decides. The node that mines a block writes its versions into
-        it. After six blocks the payments are final.
 card-blockchain = A blockchain orders payments
     .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
@@ -106,6 +91,3 @@ card-slots = Blockchain: two blocks every second
 card-double-spend = Double spend: the merchant loses
     .text = The merchant delivers the goods after two blocks. Then an attacker publishes a longer
         chain without the payment. The merchant gets no money.
-card-no-rule = Blockchain: double spends are allowed
-    .text = Here a chain may contain both versions of a payment. So the client can spend the same
-        money twice.

@@ -15,8 +15,6 @@ term-traitor = traitor
 term-node = node
     .text = A computer in a network, also called a peer. It votes and passes messages on. It is honest or faulty. Clients
         only make payments.
-term-tick = tick
-    .text = The unit of time in a run: one microsecond.
 term-round = round
     .text = A part of the run in which everyone sends its messages once. Among generals, round 1 is
         the order. In every later round the messages are passed on.

@@ -27,24 +27,21 @@ map-measure =
     .holders_true_pm = nodes with the true version, per mille
     .tampered_pm = forged versions, per mille
     .seen_pm = seen, per mille
-    .delay = delay in ticks
-    .delay_p95 = delay of 95 %, in ticks
-    .last_heard = delay of the last node, in ticks
+    .duration_ms = duration in ms
+    .delay_ms = delay in ms
+    .delay_p95_ms = delay of 95 %, in ms
+    .last_heard_ms = delay of the last node, in ms
     .contested = payments without agreement
-    .then_messages = messages for the decision
     .blocks = blocks
     .height = length of the chain
     .forks = forks
     .stale = stale blocks
     .heads = different chains
     .faulty_blocks = blocks of faulty nodes
-    .contradictions = double spends
     .shipped = goods delivered
     .shipped_lost = goods delivered without payment
-    .decided_about = payments to decide about
     .settled = payments with agreement
-    .settled_valid = payments with agreement and validity
-    .missed_interventions = changes without effect
+    .missed_entries = changes without effect
 map-across = Columns
 map-down = Rows
 map-values = Values
@@ -133,27 +130,7 @@ map-progress =
 
 ## The sweep.
 
-sweep-methods-intro =
-    After gossip the nodes have different versions of some payments. Here you can compare algorithms
-    that decide which version counts. All of them start with the same versions.
-sweep-methods-columns =
-    .valid = Agreement and validity
-    .agreed = Agreement
-    .violated = Runs with a violation
-    .rounds = Rounds or blocks
-    .messages = Messages needed
-sweep-algorithm =
-    .majority = Majority of all nodes
-    .neighbours = Majority of neighbours
-    .benor = Ben-Or’s algorithm
-    .om = Oral messages (OM)
-    .lottery = Blockchain
-    .program = Your own algorithm
-sweep-methods-open = Show a run with: { $name }
-sweep-methods-of-all = { $count } of { $all }
-sweep-methods-note = In brackets: the true share is in this range with 95 % confidence.
-sweep-methods-sure =
-    .neighbours = There is no theorem. The result depends on the connections.
+sweep-open-run = Show a run with: { $name }
 sweep-intro =
     Run this scenario many times with other numbers. Each case has a number of participants and a
     number of faulty ones. Each run has another seed.
@@ -187,10 +164,8 @@ sweep-open = { $open } open
 sweep-note = In how many runs each property held. Runs of which it demands nothing are not counted.
 sweep-others = If they do something else, the results can be worse.
 sweep-interval = with 95 % confidence { $low } to { $high }
-sweep-share-interval = { $share } ({ $low } to { $high })
 sweep-honest =
     { $count ->
         [0] nobody is honest
        *[other] only one is honest
     }
-sweep-refused-because = not possible: { $reason }

@@ -36,5 +36,4 @@ name-peers =
        *[other] { $faulty } faulty
     }
 name-message = { CAPITALIZE($from) } to { $to }
-name-tick = tick { $tick }
 name-milliseconds = { $ms } ms

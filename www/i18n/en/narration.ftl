@@ -26,6 +26,12 @@ narration-next =
     .traitor = Next: add a traitor
     .rule = Next: count each general once
     .relay = Next: pass messages on once more
+narration-decide = Decide this payment ({ $payment }):
+    .om = OM
+    .majority = Majority
+    .neighbours = Neighbours
+    .ben-or = Ben-Or
+    .program = Your program
 narration-not-shared = This is not the run that was shared.
 narration-more-notices = { $count } more
 narration-long = This may take some seconds and much memory.
@@ -51,14 +57,6 @@ narration-heading =
     .relay = passing on
     .receipt = a receipt
     .offline = { $count } offline
-    .method =
-        { $method ->
-            [gossip] Gossip
-            [lottery] Blockchain
-            [majority] Majority of all nodes
-            [neighbours] Majority of neighbours
-           *[other] { event-method }
-        }
 
 ## Before the first event. $counts is a list such as “A 3 · B 2”.
 
@@ -114,7 +112,6 @@ narration-turn =
        *[false] It keeps value { $value }.
     }
     .faulty = { CAPITALIZE($node) } is faulty. It may tell its neighbours anything.
-    .client = { CAPITALIZE($node) } is a client. Its value does not count.
 narration-round-end =
     Round { $round } is over. { $changed ->
         [0] No value changed.
@@ -223,7 +220,6 @@ ending-network =
                 The honest nodes received { $share } of the payments. They agreed on { $agreed } of
                 { event-payments }.
         }
-    .vote = Then they used { event-method }. Now they agree on { $agreed } of { event-payments }.
     .final =
         { $final } of { event-payments } { $final ->
             [one] is

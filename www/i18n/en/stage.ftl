@@ -48,11 +48,7 @@ stage-may-crash = may crash
 stage-offline = offline
 stage-merchant = merchant
     .loss = loses { $amount }
-stage-client =
-    { $votes ->
-        [true] client, does not vote
-       *[false] client
-    }
+stage-client = client
 stage-decided =
     { $chain ->
         [true] final

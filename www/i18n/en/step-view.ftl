@@ -140,7 +140,7 @@ lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
 lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
-lesson-problem-table = Only runs with alg=benor have this table.
+lesson-problem-table = Only runs with alg=ben-or have this table.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.

@@ -12,7 +12,7 @@ lesson-problem-no-title = The lesson has no title. Begin the text with a line su
 lesson-problem-no-steps = The lesson has no step. A step begins with a line such as: ## First step
 lesson-problem-many-steps = A lesson may have at most { $most } steps.
 lesson-problem-no-run = This step has no run. Write a line such as:
-    ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
+    ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
     :::question, :::goal, :::try and :::lies.
 lesson-problem-both = This step has a task already. Begin a new step for the next one.

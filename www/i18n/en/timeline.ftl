@@ -1,7 +1,6 @@
 ## The slider and its buttons
 
 timeline-slider = Time
-    .ticks = tick { $now } of { $end }
     .duration = { $now } ms of { $end } ms
 timeline-start = To the start
 timeline-previous = Previous event
@@ -15,14 +14,6 @@ timeline-speed = Speed
 ## Labels under the slider
 
 timeline-round = round { $round }
-timeline-phase =
-    .gossip = Gossip
-    .lottery = Blockchain
-    .program = Your own algorithm
-    .majority = Majority of all nodes
-    .neighbours = Majority of neighbours
-    .benor = Ben-Or’s algorithm
-    .om = Oral messages
 timeline-mark =
     .first-lie = first lie
     .first-silence = first missing message
@@ -33,8 +24,8 @@ timeline-mark =
     .first-item = first payment
     .first-tampered = first forged payment
     .first-crash = first node offline
-    .partition_start = network split
-    .partition_end = network connected
+    .partition = network split
+    .heal = network connected
     .first-block = first block
     .first-reorganise = first reorganisation
     .first-confirm = first final payment

@@ -1,4 +1,4 @@
-# bivouac: n=5 f=0 topo=ring faults=crash timing=async problem=election
+# bivouac: n=5 f=0 graph=ring faults=crash timing=async problem=election
 # Leader election in a ring: Chang, Roberts, "An Improved Algorithm for Decentralized
 # Extrema-Finding in Circular Configurations of Processes", 1979. It tolerates no faults.
 # The identifier of a node is its input. Its number breaks a tie, so identifiers are unique.

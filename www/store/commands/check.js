@@ -6,6 +6,7 @@ import { runCheck, runExhaustive } from '../../worker/checker.js';
 import { baseScenario, checkText, showsCounterexample } from '../fault-model.js';
 import { programOf } from '../state.js';
 import { createTask } from './task.js';
+import { tickOf } from '../../trace/time.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
@@ -57,7 +58,7 @@ export function createCheck(store, pool, openRun, runProgram) {
       if (!showsCounterexample(store.state())) return;
     }
     const id = story.at(step)?.node ?? violation.nodes.at(-1);
-    dispatch({ type: 'seek', t: (story.at(step) ?? violation).t });
+    dispatch({ type: 'seek', t: tickOf(story.at(step) ?? violation) });
     dispatch({ type: 'select', target: id === undefined ? null : { kind: 'node', id } });
     dispatch({ type: 'check', change: { step } });
   }

@@ -16,7 +16,7 @@ import { PROGRAM } from '../../scenarios/built-in.js';
 /** @import { OpenRun } from './open-run.js' */
 
 /** The program that a visitor begins with: the first one, among four peers. */
-const FIRST = withParams(PROGRAM, { n: 4, bad: [0] });
+const FIRST = withParams(PROGRAM, { n: 4, faulty: [0] });
 
 /** The title of a card of the library does not fit another program. A new problem in the first line
  * replaces that of the scenario, unless an assignment sets it.
@@ -102,8 +102,26 @@ export function createEditProgram(store, client, openRun, drafts) {
     showEditor();
   }
 
+  /** Opens a program as a new document, and runs it unless it has an error.
+   * @param {string} text @param {string} [scenario] @param {Opened['from']} [from] */
+  async function openProgramText(text, scenario = runs.scenario(), from = 'gallery') {
+    const withProgram = withProgramText(scenario, text);
+    const error = await errorIn(withProgram);
+    runs.show(null, text);
+    update({ error });
+    await runs.open(error ? scenario : withProgram, from);
+  }
+
   return {
     openProgramDraft,
+    openProgramText,
+    /** Opens a scenario with the reader's latest draft, if any.
+     * @param {string} scenario @param {Opened['from']} from */
+    async openWithDraft(scenario, from) {
+      const draft = drafts.find(() => true);
+      await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
+      showEditor();
+    },
     /** Shows the program of the run on the page, else the last one, or one to begin with. A program
      * that a lesson does not show does not count. */
     async openProgram() {
@@ -115,15 +133,6 @@ export function createEditProgram(store, client, openRun, drafts) {
       if (draft) return openProgramDraft(draft);
       await openRun(runs.lastShown() || FIRST);
       return showEditor();
-    },
-    /** Opens a program as a new document, and runs it unless it has an error.
-     * @param {string} text @param {string} [scenario] @param {Opened['from']} [from] */
-    async openProgramText(text, scenario = runs.scenario(), from = 'gallery') {
-      const withProgram = withProgramText(scenario, text);
-      const error = await errorIn(withProgram);
-      runs.show(null, text);
-      update({ error });
-      await runs.open(error ? scenario : withProgram, from);
     },
     showEditor,
     /** Shows the program of the run in place of the draft, which stays stored. */

@@ -54,7 +54,7 @@ export function createCommands(parts) {
     ...assignments,
     computeRuns: createComputeRuns(otherClient),
     ...createCheck(store, pool, openRun, program.runProgram),
-    sweep: createSweep(store, client, pool),
+    sweep: createSweep(store, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),
     /** @param {string} question as docs/lessons.md describes it

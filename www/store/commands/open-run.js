@@ -2,7 +2,7 @@
 // scenario stops the one before.
 
 import { EngineError } from '../../worker/supervised-worker.js';
-import { withoutMoment, withParams } from '../../trace/scenario.js';
+import { decodeValue, withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
@@ -34,6 +34,7 @@ const MARCH = 0.25;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 const HARMLESS = [
   'UNKNOWN',
+  'MISSPELT',
   'REPAIRED',
   'APART',
   'GROUPS',
@@ -41,7 +42,6 @@ const HARMLESS = [
   'MOSTLY_CHECKS',
   'UNUSED',
   'OVERRIDDEN',
-  'TOO_LATE',
 ];
 
 /** Says what the page uses instead of a wrong value. @param {string} key
@@ -49,7 +49,9 @@ const HARMLESS = [
 function fallbackText(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
   const used = key !== 'py' && Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
-  return [used === undefined ? t('notice-ignored') : t('notice-fallback', { value: used })];
+  return [
+    used === undefined ? t('notice-ignored') : t('notice-fallback', { value: decodeValue(used) }),
+  ];
 }
 
 /** @param {Preview} preview @returns {Notice[]} what the reader should know of the text */
@@ -102,7 +104,7 @@ function failureOf(cause) {
 /** Notices about a finished run: it is not the shared one, or a fault changed nothing.
  * @param {Request} request @param {Preview} preview @param {RunAnswer['report']} report
  * @returns {Action[]} */
-function noticesAfterRun(request, preview, { digest, interventions = [] }) {
+function noticesAfterRun(request, preview, { digest, schedule = [] }) {
   /** @type {Action[]} */
   const found = [];
   const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
@@ -110,9 +112,9 @@ function noticesAfterRun(request, preview, { digest, interventions = [] }) {
     const message = t('notice-other-digest', { expected, digest });
     found.push({ type: 'linkMismatch', notice: { code: 'E_DIGEST', key: null, message } });
   }
-  const noOp = interventions.find(({ missed }) => missed !== null);
+  const noOp = schedule.find(({ missed }) => missed !== null);
   if (noOp?.missed) {
-    const notice = { code: 'E_MISSED', key: 'do', message: missedText(noOp) };
+    const notice = { code: 'E_MISSED', key: 'schedule', message: missedText(noOp) };
     found.push({ type: 'notice', notice });
   }
   return found;
@@ -123,7 +125,7 @@ function noticesAfterRun(request, preview, { digest, interventions = [] }) {
 function firstTick(store, preview, { moment }) {
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? 0);
+  if (found || !moment) return found?.t ?? preview.valid?.at ?? 0;
   const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
   const message = t('notice-no-moment', { moment, allowed });
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
@@ -178,13 +180,13 @@ export function createOpenRun(store, client) {
     store.setRun(result);
     if (replaces) dispatch(parsed);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
-    const { n, bad, ticks, commander } = trace.header;
+    const { n, faulty, ticks, commander } = trace.header;
     const hasMarch = commander !== null && store.state().lesson?.show.worlds.length === 0;
     const end = hasMarch ? Math.round(ticks * (1 + MARCH)) : ticks;
     dispatch({
       type: 'ready',
       n,
-      bad,
+      faulty,
       ticks: end,
       messages: trace.messages.length,
       at: hasMarch && request.moment === 'last-decision' ? end : firstTick(store, preview, request),

@@ -3,6 +3,7 @@
 
 import { followedNode } from '../lesson-state.js';
 import { latest } from './task.js';
+import { tickOf } from '../../trace/time.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
 /** @import { Client } from '../../worker/client.js' */
@@ -23,7 +24,7 @@ const THROTTLE_MS = 120;
 export function lieutenantOf(state, run) {
   const { selection, why, reportTree } = state;
   const { header, rows, messages } = run.trace;
-  const { n, bad, commander } = header;
+  const { n, faulty, commander } = header;
   if (!header.capabilities.relays || n < 2) return null;
   const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
   const requested = [
@@ -35,7 +36,7 @@ export function lieutenantOf(state, run) {
   ];
   return (
     requested.find((node) => node !== null && all.includes(node)) ??
-    all.find((node) => !bad.includes(node)) ??
+    all.find((node) => !faulty.includes(node)) ??
     all[0]
   );
 }
@@ -86,7 +87,10 @@ export function createQueries(store, client, sleep) {
       const { run, t, node } = now();
       if (!run) return;
       // The timeline ends with the last event, and a timer may fail after that.
-      const until = Math.max(t, t < store.state().ticks ? 0 : (run.report.output?.fault?.t ?? 0));
+      const until = Math.max(
+        t,
+        t < store.state().ticks ? 0 : tickOf(run.report.output?.error ?? { ms: 0 }),
+      );
       call({ program_call: { t: until, node } }, (programCall) => ({ programCall }));
     },
   };

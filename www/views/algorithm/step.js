@@ -40,19 +40,16 @@ function belongingTo({ trace }, row) {
  */
 export function algorithmStepAt(run, t, algorithms) {
   const { header, rows } = run.trace;
-  const { phase = null, then = null } = header.network ?? {};
+  const { steps = [] } = algorithms.find(({ name }) => name === header.algorithm) ?? {};
   const end = upperBound(rows.time, t);
   const since = rows.time[end - 1] - rows.time[rows.length - 1] * LASTING;
   let found = null;
   let weight = -1;
   for (let row = end - 1; row >= Math.max(end - REACH, 0); row -= 1) {
     if (found && rows.time[row] < since) break;
-    // In the second phase another algorithm decides.
-    const name = phase !== null && rows.time[row] >= phase ? then : header.algorithm;
-    const { steps = [] } = algorithms.find((algorithm) => algorithm.name === name) ?? {};
     const step = steps.find(belongingTo(run, row));
     if (step && step.weight > weight) {
-      found = { algorithm: /** @type {string} */ (name), step: step.name };
+      found = { algorithm: header.algorithm, step: step.name };
       ({ weight } = step);
     }
   }

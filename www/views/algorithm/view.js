@@ -24,16 +24,16 @@ const QUESTIONS = [
   { id: 'three-m', on: ['om'], file: 'three-m' },
   { id: 'counting', on: ['om'], file: 'seven-two' },
   { id: 'finished', on: ['om'], file: 'notebook-4-2' },
-  { id: 'rounds', on: ['majority', 'neighbours', 'benor'], file: 'neighbours-cell' },
+  { id: 'rounds', on: ['majority', 'neighbours', 'ben-or'], file: 'neighbours-cell' },
   {
     id: 'stopping',
     on: ['majority', 'neighbours'],
     file: 'neighbours-cell',
-    change: { stop: 'local' },
+    change: { stop: 'decided' },
   },
-  { id: 'coins', on: ['benor'], file: 'benor-cell' },
-  { id: 'versions', on: ['gossip'], file: 'then-majority' },
-  { id: 'order', on: ['gossip', 'lottery'], file: 'then-lottery' },
+  { id: 'coins', on: ['ben-or'], file: 'benor-cell' },
+  { id: 'versions', on: ['gossip'], file: 'crash-gossip' },
+  { id: 'order', on: ['gossip', 'lottery'], file: 'blockchain' },
   { id: 'confirmations', on: ['lottery'], file: 'double-spend' },
 ];
 
@@ -52,7 +52,7 @@ function shownIn(state, store) {
     run && state.phase === 'ready'
       ? algorithmStepAt(run, state.t, state.description?.algorithms ?? [])
       : null;
-  const algorithm = state.explainedAlgorithm ?? at?.algorithm ?? own;
+  const algorithm = state.explainedAlgorithm ?? own;
   return { algorithm, step: at?.algorithm === algorithm ? at.step : null, own };
 }
 

@@ -32,7 +32,6 @@ export const API = {
     neighbours: '',
     now: '',
     rounds: '',
-    payment: '',
     value: '',
     round: '',
     disk: '',

@@ -21,6 +21,7 @@ import { CHECK_RUNS, clampTick, programOf } from '../../store/state.js';
 import { sameRun } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
 import { inputValue } from '../../ui/view.js';
+import { tickOf } from '../../trace/time.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -149,7 +150,7 @@ function status({ text, phase, isShrinking, tried, states, report, message }, is
 function currentStep(state) {
   const { report, step } = state.check;
   if (!report?.violation || !showsCounterexample(state)) return null;
-  const ticks = [...report.story, report.violation].map(({ t: tick }) => clampTick(state, tick));
+  const ticks = [...report.story, report.violation].map((one) => clampTick(state, tickOf(one)));
   // Several steps may have the same tick.
   if (step !== null && ticks[step] === state.t) return step;
   return Math.max(

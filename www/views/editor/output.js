@@ -7,8 +7,9 @@ import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { API } from './api.js';
+import { tickOf } from '../../trace/time.js';
 
-/** @import { InputError, RunFault } from '../../pkg/types.js' */
+/** @import { InputError, RunError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -29,15 +30,16 @@ export function refusal(error, editor) {
 }
 
 /** The error with which a run ended, and the ways to its lines, its node and its moment.
- * @param {RunFault} fault @param {Run} run @param {Store} store @param {Editor | null} editor */
-export function failure({ node, t: tick, error }, { trace: { header } }, store, editor) {
+ * @param {RunError} fault @param {Run} run @param {Store} store @param {Editor | null} editor */
+export function failure({ node, ms, error }, { trace: { header } }, store, editor) {
   const at = locationOf(error);
   if (!at) return nothing;
+  const tick = tickOf({ ms });
   const program = programOf(store.state());
   const source = program.split('\n');
   // It comes back after each corrected typing error, and must not be announced each time.
   const role = store.state().program.text === program ? 'alert' : nothing;
-  const where = { who: nodeNamesOf(header).name(node), when: timeText(header, tick) };
+  const where = { who: nodeNamesOf(header).name(node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', t: tick });
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
@@ -80,7 +82,7 @@ export function variables({ programCall }, run) {
 /** How many lines the program has printed up to the playhead.
  * @param {State} state @param {Run | null} run */
 export const printedCount = ({ t: tick, ticks }, run) =>
-  run?.report.output?.printed.filter((line) => Math.min(line.t, ticks) <= tick).length ?? 0;
+  run?.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= tick).length ?? 0;
 
 /** All printed lines. Those after the playhead are faint. @param {State} state @param {Run} run */
 export function printed(state, run) {

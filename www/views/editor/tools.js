@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
-import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
+import { PROGRAM } from '../../scenarios/built-in.js';
 import { withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { API, membersOf } from './api.js';
@@ -31,9 +31,8 @@ def end_round(me, round):
 `,
 };
 
-/** After gossip, a program of the library runs in the network on the page. Else it has settings of
- * its own. @param {Store} store @param {Commands} commands @param {boolean} afterGossip */
-function library(store, { openProgramText }, afterGossip) {
+/** @param {Commands} commands */
+function library({ openProgramText }) {
   const open = (/** @type {Event} */ { target }) => {
     const choice = /** @type {HTMLSelectElement} */ (target);
     const [name, key] = choice.value.split(' ');
@@ -41,10 +40,7 @@ function library(store, { openProgramText }, afterGossip) {
     choice.value = '';
     if (name === 'new') openProgramText(NEW_PROGRAM.text, NEW_PROGRAM.scenario);
     if (!algorithm) return;
-    openProgramText(
-      algorithm.program,
-      afterGossip ? store.state().scenario : scenarioOf(algorithm, key),
-    );
+    openProgramText(algorithm.program, scenarioOf(algorithm, key));
   };
   const options = (ending = '') =>
     LIBRARY.map(
@@ -52,43 +48,30 @@ function library(store, { openProgramText }, afterGossip) {
     );
   return html`<select class="field" data-action="program-library" aria-label=${t('editor-library')}
     @change=${open}><option value="">${t('editor-library')}</option>
-    <option value="new">${t('editor-new')}</option>${options()}${
-      afterGossip
-        ? nothing
-        : html`<optgroup label=${t('editor-failing')}>${options(' fails')}</optgroup>`
-    }</select>`;
+    <option value="new">${t('editor-new')}</option>${options()}
+    <optgroup label=${t('editor-failing')}>${options(' fails')}</optgroup></select>`;
 }
 
 /**
  * @param {Store} store @param {Commands} commands
- * @param {{ editor: Editor, run: (scenario?: string) => void, isRun: boolean }} program  `isRun`:
+ * @param {{ editor: Editor, run: () => void, isRun: boolean }} program  `isRun`:
  *   whether the text is that of the run
  */
 export function tools(store, commands, { editor, run, isRun }) {
-  const { n, bad = [], capabilities } = store.state().preview?.valid ?? {};
-  const afterGossip = capabilities?.payments ?? false;
-  const other = afterGossip ? withParams(PROGRAM, { n, t: bad.length }) : PROGRAM_AFTER_GOSSIP;
   const { isRestored, error } = store.state().program;
   const draft = html`<p>${t('drafts-restored')}
     <button class="plain link" data-action="close-draft"
       @click=${commands.closeProgramDraft}>${t('drafts-restored.original')}</button></p>`;
-  const checks = () =>
-    afterGossip
-      ? html`<p class="small">${t('editor-payments')}</p>`
-      : checkSection(store, commands, editor);
-  const switchGossip = html`<p><button data-action="program-gossip" @click=${() => run(other)}>${
-    afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
-  }</button></p>`;
   return {
     above: html`${assignmentTask(store, commands)}<p class="program-tools"><button class="primary" data-action="run-program"
-      @click=${() => run()}>${t('editor-run')}</button>${library(store, commands, afterGossip)}
+      @click=${() => run()}>${t('editor-run')}</button>${library(commands)}
       ${draftsButton(store)}
       <button class="ghost" data-action="search-program"
         @click=${editor.search}>${t('editor-search')}</button>
       <span class="quiet">${t('editor-keys')}</span></p>${isRestored && !isRun ? draft : nothing}`,
     // Nothing appears above the editor while the reader types, because that would move the text.
     below: html`<div class="program-more">${error && !isRestored && !isRun ? draft : nothing}
-      ${assignmentCases(store, commands) ?? [checks(), switchGossip]}${help()}</div>`,
+      ${assignmentCases(store, commands) ?? checkSection(store, commands, editor)}${help()}</div>`,
   };
 }
 

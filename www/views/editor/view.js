@@ -56,7 +56,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   function markLines(state) {
     if (!editor || state.program.text !== programOf(state)) return;
     const report = store.run()?.report;
-    const error = (report?.output?.fault ?? report?.property_error)?.error;
+    const error = (report?.output?.error ?? report?.property_error)?.error;
     // The properties of an assignment are another text.
     const fault = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
     const now = { ran: state.programCall?.lines ?? [], fault };
@@ -102,7 +102,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
         editor.replace(text);
       }
       const [program, result] = [programOf(state), store.run()];
-      const fault = result?.report.output?.fault;
+      const fault = result?.report.output?.error;
       const around = editor && tools(store, commands, { editor, run, isRun: text === program });
       return html`<div class="program ${fault ? 'program-failed' : ''}">${around?.above}${container}
         ${error ? refusal(error, editor) : fault ? failure(fault, result, store, editor) : nothing}

@@ -40,21 +40,23 @@ const partOf = (count, all) => t('inspector-part-of', { count, all });
  * @param {Context} context @param {number} node */
 function outageFacts(context, node) {
   const now = context.state.t;
-  const time = (/** @type {number} */ ticks) => timeText(context.run.trace.header, ticks);
   const outages = networkOf(context)
     .offlinePeriods(node)
     .filter(({ from }) => from <= now);
   const total = outages.reduce((sum, { from, to }) => sum + Math.min(now, to) - from, 0);
   const outage = outages.find(({ to }) => now < to);
   const period = outage && {
-    from: time(outage.from),
-    to: time(outage.to),
+    from: timeText(outage.from),
+    to: timeText(outage.to),
     ends: outage.to < Infinity,
   };
   const status = period
     ? html`<span class="lie" data-online="no">${t('inspector-network.outage', period)}</span>`
     : html`<span data-online="yes">${t('inspector-network.online')}</span>`;
-  const downtime = t('inspector-network.downtime', { count: outages.length, time: time(total) });
+  const downtime = t('inspector-network.downtime', {
+    count: outages.length,
+    time: timeText(total),
+  });
   return [
     fact(t('inspector-network.status'), status),
     fact(t('inspector-network.outages'), downtime),
@@ -77,7 +79,7 @@ function followedFacts(context, node) {
       ? t('inspector-network.own')
       : t('inspector-network.source', {
           node: nodeNamesOf(header).name(stored.from),
-          time: timeText(header, stored.t),
+          time: timeText(stored.t),
           hop: stored.hop,
         });
   return [
@@ -155,14 +157,12 @@ export const network = {
 
   node(context, node) {
     const { state, run } = context;
-    const { info, peers, holds, inboxes } = networkOf(context);
-    const region = info.places[info.place[node]];
+    const { peers, holds, inboxes } = networkOf(context);
+    const { regions, region_of: regionOf, payments } = run.trace.header;
+    const region = regions[regionOf[node]];
     const stored = partOf(holds(state.t, node).count, madeBy(run, state.t).length);
-    const [from, to] = [info.partFrom ?? 0, info.partTo ?? state.ticks].map((tick) =>
-      timeText(run.trace.header, tick),
-    );
     return {
-      subtitle: info.shop === node ? t('inspector-network.merchant') : '',
+      subtitle: payments?.merchant === node ? t('inspector-network.merchant') : '',
       facts: [
         region && fact(t('inspector-network.region'), region),
         ...outageFacts(context, node),
@@ -171,10 +171,7 @@ export const network = {
         node < peers && chainFact(context, node),
         fact(t('inspector-network.inbox'), inboxes(state.t).get(node)?.length ?? 0),
       ],
-      sections: [
-        note(roleOf(state, run, node).isFaulty && t('inspector-network.faulty')),
-        note(info.part.includes(node) && t('inspector-network.partition', { from, to })),
-      ],
+      sections: [note(roleOf(state, run, node).isFaulty && t('inspector-network.faulty'))],
     };
   },
 
@@ -205,7 +202,7 @@ export function itemCard(context, id) {
   const { name } = nodeNamesOf(run.trace.header);
   const received = wave.order.filter((arrival) => arrival.t <= state.t);
   const arrivals = received.slice(0, RECEIVERS_MAX).map(({ node, value, t: tick, hop }) => {
-    const time = timeText(run.trace.header, tick - wave.tick);
+    const time = timeText(tick - wave.tick);
     const text = t('inspector-item.arrival', { node: name(node), time, hop });
     return html`<li><button class="event" @click=${seek(store, tick)}
       @pointerenter=${hover(store, { kind: 'node', id: node })} @pointerleave=${hover(store, null)}>

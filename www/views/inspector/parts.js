@@ -54,8 +54,8 @@ export const link = (text, onClick) =>
   html`<button class="plain link" @click=${onClick}>${text}</button>`;
 
 /** @param {Context} context @param {number | null} tick */
-export const timeLink = ({ store, run }, tick) =>
-  tick === null ? t('inspector-never') : link(timeText(run.trace.header, tick), seek(store, tick));
+export const timeLink = ({ store }, tick) =>
+  tick === null ? t('inspector-never') : link(timeText(tick), seek(store, tick));
 
 /** The way back, the title and the subtitles of a selection.
  * @param {Context} context @param {string} title @param {...(string | undefined)} subtitles */
@@ -67,11 +67,11 @@ export const cardHeader = ({ store }, title, ...subtitles) =>
 /** @param {State} state @param {Run | null} run null if it is only predicted
  * @param {number} node */
 export function roleOf({ t: tick, preview }, run, node) {
-  const { capabilities, n = 0, bad } = preview?.valid ?? {};
+  const { capabilities, n = 0, faulty } = preview?.valid ?? {};
   const rank = node === COMMANDER ? 'commander' : 'general';
   const role = capabilities?.commander ? rank : node < n ? 'peer' : 'client';
   const faults = run?.index.faults;
-  const isFaulty = Boolean(faults?.traitor(tick, node) ?? bad?.includes(node));
+  const isFaulty = Boolean(faults?.traitor(tick, node) ?? faulty?.includes(node));
   const health =
     role === 'peer' && faults?.crashed(tick, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
   const text = t(`inspector-role.${role}`, { status: health });

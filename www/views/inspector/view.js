@@ -15,9 +15,9 @@ import {
   valueFieldOf,
 } from '../../trace/fields.js';
 import { messageTypeOf } from '../../trace/message-types.js';
-import { hasLogs, hasStates, logOf, statesAt } from '../../trace/node-state.js';
+import { hasLogs, hasStates, logOf, stateAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
-import { fullName, itemName, messageName, nodeName, nodeNamesOf, titleOf } from '../../ui/names.js';
+import { fullName, messageName, nodeName, nodeNamesOf, titleOf } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { eventButton, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
@@ -70,7 +70,7 @@ function runCard(context, own) {
 /** The logs of the nodes side by side, if they keep any.
  * @param {Context} context @param {number[]} nodes */
 function replicatedLogs({ state, run: { trace, index } }, nodes) {
-  if (trace.header.network || !hasLogs(trace)) return null;
+  if (trace.header.payments || !hasLogs(trace)) return null;
   const logs = nodes.map((node) => logOf(trace, state.t, node));
   const length = Math.max(...logs.map(({ entries }) => entries.length));
   if (length === 0) {
@@ -105,7 +105,7 @@ function logColumns({ state, run: { trace } }) {
   return [...(hasRole ? ['role'] : []), ...(epochName ? [epochName] : [])].map((head) => ({
     head,
     cell: (/** @type {number} */ id) =>
-      clipped(shortText(statesAt(trace, state.t, id)[0]?.fields.get(head) ?? null), NAME_MAX),
+      clipped(shortText(stateAt(trace, state.t, id)?.fields.get(head) ?? null), NAME_MAX),
   }));
 }
 
@@ -147,25 +147,21 @@ function fieldFact([name, data]) {
   return fact(clipped(name, NAME_MAX), value);
 }
 
-/** After gossip, a program has one state for each payment.
- * @param {Context} context @param {number} node */
-function nodeState({ state, run: { trace, index } }, node) {
+/** @param {Context} context @param {number} node */
+function nodeState({ state, run: { trace } }, node) {
   if (!hasStates(trace, state.t)) return note(t('inspector-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
       t('inspector-timer', { name: clipped(name, NAME_MAX) }),
       t('inspector-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
     );
-  return statesAt(trace, state.t, node)
-    .filter(({ about }) => about === null || trace.header.capabilities.editable)
-    .map(({ about, fields, timers }) => {
-      const item = index.items?.item(about ?? -1);
-      return html`<section class="part" data-part="state">
-        <h3>${t('inspector-state')}${item ? ` · ${itemName(state.names, item)}` : ''}</h3>
-        ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
-        ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
-      </section>`;
-    });
+  const own = stateAt(trace, state.t, node);
+  if (!own) return null;
+  const { fields, timers } = own;
+  return html`<section class="part" data-part="state"><h3>${t('inspector-state')}</h3>
+    ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
+    ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
+  </section>`;
 }
 
 /** @param {Context} context @param {number} node */
@@ -229,7 +225,7 @@ function messageTimes(context, id) {
   const { header, messages } = run.trace;
   const steps = /** @type {const} */ (['queued', 'departed', 'arrived', 'handled']);
   const times = steps
-    .filter((step) => step !== (header.network ? 'queued' : 'handled'))
+    .filter((step) => step !== (header.payments ? 'queued' : 'handled'))
     .map((step) =>
       fact(t(`inspector-times.${step}`), timeLink(context, present(messages[step], id))),
     );
@@ -237,7 +233,7 @@ function messageTimes(context, id) {
   let outcome = header.outcomes[messages.outcome[id]];
   if (
     outcome === 'delivered' &&
-    header.network &&
+    header.payments &&
     arrived <= state.t &&
     state.t < messages.handled[id]
   )

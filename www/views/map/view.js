@@ -146,7 +146,7 @@ function aboutRuns(state, plan) {
   if (!preview?.valid) return nothing;
   const at = cells.findIndex(({ fault }) => fault);
   const fault = cells[at]?.fault;
-  const varies = [plan.across.key, plan.down.key].includes('adv');
+  const varies = [plan.across.key, plan.down.key].includes('strategy');
   return html`${
     varies ? nothing : behaviourLine(preview.valid, behaviourOf(state, plan.base).now)
   }${fault ? programFault(cellsOf(plan)[at], fault) : nothing}`;

@@ -1,8 +1,8 @@
 // How a run ended and why, in a few sentences. Verdicts and their reasons are those of the core.
 
-import { libraryTitle, titleOfProperty, violationText } from '../../i18n/core.js';
+import { titleOfProperty, violationText } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
-import { countItems, headsAt, heldAt, settledBy, settling } from '../../trace/network-counts.js';
+import { countItems, headsAt, heldAt } from '../../trace/network-counts.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
@@ -47,7 +47,7 @@ function violationsText({ trace: { header }, report: { violations } }) {
 function agreementText({ trace: { header }, index: { votes }, report }) {
   const { termination, convergence = termination, agreement = convergence } = report.verdict;
   const decision = report.decisions.find(
-    (one, node) => one !== null && !header.bad.includes(node) && node !== header.commander,
+    (one, node) => one !== null && !header.faulty.includes(node) && node !== header.commander,
   );
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
   const value = markedValue(header, valueName(header, header.values.indexOf(decision)));
@@ -65,7 +65,7 @@ function agreementText({ trace: { header }, index: { votes }, report }) {
 function generalsText(run, compareRules) {
   const { header } = run.trace;
   const loyal = [...run.report.decisions.keys()].filter(
-    (node) => !header.bad.includes(node) && node !== header.commander,
+    (node) => !header.faulty.includes(node) && node !== header.commander,
   );
   if (loyal.length === 0) return t('ending-generals.nobody');
   if (run.report.verdict.termination !== 'held') return '';
@@ -114,21 +114,20 @@ export function chainsText(run, tick) {
 }
 
 /** @param {Run} run @param {Network} network */
-function networkText(run, { info, list: { length: count }, blocksOnly }) {
+function networkText(run, { list: { length: count } }) {
   const { ticks } = run.trace.header;
-  const gossipEnd = Math.min(ticks, info.phase ?? ticks);
-  const { cells, all } = heldAt(run, gossipEnd);
+  if (run.index.chain) {
+    const final = countItems(run, ticks, 'confirmation');
+    return sentences(
+      chainsText(run, ticks),
+      count > 0 && t('ending-network.final', { final, count }),
+    );
+  }
+  const { cells, all } = heldAt(run, ticks);
   const share = formatPercent(cells / Math.max(all, 1));
-  const agreed = countItems(run, gossipEnd, 'convergence');
-  const settled = countItems(run, ticks, ...settledBy(run));
-  const method = libraryTitle(info.then) ?? info.then;
-  return sentences(
-    !blocksOnly && t('ending-network.gossip', { count, share, agreed }),
-    run.index.chain
-      ? sentences(
-          chainsText(run, ticks),
-          count > 0 && t('ending-network.final', { final: settled, count }),
-        )
-      : settling(run, ticks) && t('ending-network.vote', { method, agreed: settled, count }),
-  );
+  return t('ending-network.gossip', {
+    count,
+    share,
+    agreed: countItems(run, ticks, 'convergence'),
+  });
 }

@@ -2,15 +2,14 @@
 // reader, the end, the introduction, the followed payment, a change in a program's state, the most
 // important recent event, or a summary of what the nodes hold.
 
-import { libraryTitle } from '../../i18n/core.js';
-import { capitalize, t } from '../../i18n/index.js';
+import { algorithmTitle } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { madeBy, offlineAt, settling } from '../../trace/network-counts.js';
+import { madeBy, offlineAt, settlementOf } from '../../trace/network-counts.js';
 import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.js';
-import { settlementOf } from '../../trace/settlement.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
 import { isCustom } from '../../trace/run.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
@@ -32,11 +31,8 @@ import { logText, stateChangeText } from './states.js';
 
 /** The importance of the events that every run narrates. @type {Record<string, number>} */
 const EVENT_WEIGHTS = {
-  phase: 19,
   reverse: 18,
   ship: 17,
-  partition_start: 17,
-  partition_end: 17,
   reorganise: 16,
   mine: 15,
   decide: 14,
@@ -110,13 +106,13 @@ function narratedTick({ t: tick, playing, speed }, { trace }) {
 
 /** The newest edit, as long as the playhead is near it. @param {State} state @param {Run} run */
 function recentChange({ history, t: tick, playing, speed }, run) {
-  const { interventions = [] } = run.report;
+  const { schedule = [] } = run.report;
   const made = current(history)?.edit;
-  if (made?.t === tick && !playing && interventions.every(({ missed }) => missed === null)) {
+  if (made?.t === tick && !playing && schedule.every(({ missed }) => missed === null)) {
     return `${editText(made, run)}.`;
   }
   const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
-  const rows = new Set(interventions.map(({ row }) => row));
+  const rows = new Set(schedule.map(({ row }) => row));
   const last = run.index.faults.all.findLast(
     (one) => since < one.t && one.t <= tick && rows.has(one.row),
   );
@@ -129,7 +125,7 @@ function introduction(state, { trace, index: { votes, network } }) {
   const nodes = { n: header.n - header.clients, faulty: faultyCount(state) };
   if (isCustom(trace) || isReplicatedLog(trace)) return t('narration-participants', nodes);
   if (network) {
-    return t(network.blocksOnly ? 'narration-intro.lottery' : 'narration-intro.gossip', {
+    return t(header.capabilities.blocks ? 'narration-intro.lottery' : 'narration-intro.gossip', {
       ...nodes,
       clients: header.clients,
       conflict: network.list.some(({ versions }) => versions.length > 1),
@@ -161,7 +157,7 @@ export function rowToNarrate({ trace, index }, tick) {
   const span = byMessage ? Infinity : votes ? Math.max(1, votes.endOf(1)) / 4 : RECENT_TICKS;
   const weightOf = (/** @type {number} */ row) => {
     const kind = header.kinds[rows.kind[row]];
-    if (votes && kind === 'decide' && header.bad.includes(rows.node[row])) return 0;
+    if (votes && kind === 'decide' && header.faulty.includes(rows.node[row])) return 0;
     if (!byMessage || kind in EVENT_WEIGHTS) return EVENT_WEIGHTS[kind] ?? 0;
     const isLie = kind in LIE_WEIGHTS && index.isLie(rows.message[row]);
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;
@@ -208,12 +204,10 @@ function headingParts(run, tick, row) {
   const { header, messages, rows } = run.trace;
   const { votes, network } = run.index;
   if (network) {
-    const first = network.blocksOnly ? 'lottery' : 'gossip';
-    const method = settling(run, tick) ? network.info.then : first;
     const count = offlineAt(run, tick);
     return [
-      capitalize(t('narration-heading.method', { method: libraryTitle(method) ?? method })),
-      timeText(header, tick),
+      algorithmTitle(header.algorithm),
+      timeText(tick),
       count > 0 && t('narration-heading.offline', { count }),
     ];
   }
@@ -317,7 +311,6 @@ function turnText(run, votes, tick) {
   const [sender, sent] = [rows.node[row], rows.time[row]];
   if (run.index.inFlight(sent).some((id) => messages.from[id] !== sender)) return null;
   const node = nodeNamesOf(header).name(sender);
-  if (sender >= votes.peers) return t('narration-turn.client', { node });
   if (run.index.faults.traitor(sent, sender)) return t('narration-turn.faulty', { node });
   const [before, value] = [sent - 1, sent].map((at) =>
     markedValue(header, valueName(header, votes.held(at, sender))),

@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fieldHistory, itemsOf, statesAt } from '../../trace/node-state.js';
+import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { sentences } from '../../ui/events.js';
 import { cardOf, formatOf, isLeader } from '../stage/cards/content.js';
@@ -58,7 +58,7 @@ export function logText(run, tick) {
   const { epochName } = formatOf(trace);
   const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
   const leaders = up
-    .filter((id) => isLeader(statesAt(trace, tick, id)[0]?.fields.get('role') ?? null))
+    .filter((id) => isLeader(stateAt(trace, tick, id)?.fields.get('role') ?? null))
     .slice(0, LEADERS_MAX)
     .map((id) => {
       const { epoch } = cardOf({ trace, index, t: tick }, id);
@@ -77,7 +77,7 @@ export function logText(run, tick) {
 /** @param {Trace} trace @param {number} since @param {number} tick
  * @returns {string | null} about the last change after `since` */
 export function stateChangeText(trace, since, tick) {
-  if (!trace.header.capabilities.editable || trace.header.network) return null;
+  if (!trace.header.capabilities.editable || trace.header.payments) return null;
   const { events, ticks } = eventsOf(trace);
   const event = events[upperBound(ticks, tick) - 1];
   if (!event || event.t <= since) return null;

@@ -23,12 +23,11 @@ export function stepFrom(store, by) {
     return sentence;
   };
   // Beside the editor every event of the program is a step, because it runs other lines.
-  const programFrom =
-    activeView(state).name === 'editor' ? (run.trace.header.network?.phase ?? 0) : Infinity;
+  const isEditing = activeView(state).name === 'editor';
   // The sentence above worlds tells no events.
   const isNews = (/** @type {number} */ t) =>
     Boolean(state.lesson?.runs.length) ||
-    t >= programFrom ||
+    isEditing ||
     t === 0 ||
     t === state.ticks ||
     sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);

@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { algorithmTitle } from '../../i18n/core.js';
 import { remarksOn } from '../../store/lesson-state.js';
 import { withParams } from '../../trace/scenario.js';
 import { coloredText, plainText, withKeyAsCode } from '../../ui/values.js';
@@ -65,25 +66,48 @@ function ownNarration(state, run, hint) {
  * @param {Valid} valid @param {Report['verdict']} verdict
  * @returns {{ step: string, changes: Record<string, string | null> } | null}
  */
-export function nextStepOf({ n, m, bad, values }, { agreement, validity }) {
-  if (values.adv === 'scripted' || m === null) return null;
-  const traitors = bad.length;
+export function nextStepOf({ n, m, faulty, values }, { agreement, validity }) {
+  if (values.strategy === 'honest' || m === null) return null;
+  const traitors = faulty.length;
   if (agreement !== 'violated' && validity !== 'violated') {
-    const changes = { t: String(traitors + 1), bad: null, t_pm: null };
-    return bad.includes(0) || traitors + 3 > n ? null : { step: 'traitor', changes };
+    const changes = { t: String(traitors + 1), faulty: null };
+    return faulty.includes(0) || traitors + 3 > n ? null : { step: 'traitor', changes };
   }
   if (n < 3 * traitors + 1) return { step: 'general', changes: { n: String(n + 1) } };
   if (values.rule === 'flat') return { step: 'rule', changes: { rule: 'recursive' } };
   return m < traitors ? { step: 'relay', changes: { m: String(m + 1) } } : null;
 }
 
+/** Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
+ * @param {State} state @param {Report} report @param {Commands} commands */
+function decideButtons({ followedItem, description }, { payments = [] }, commands) {
+  const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
+  const payment = contested.find(({ subject }) => subject === followedItem) ?? contested[0];
+  if (!payment) return null;
+  const buttons = description?.algorithms.map(({ name, capabilities }) => {
+    const text = payment.decide[name];
+    const open = () =>
+      capabilities.editable
+        ? commands.openWithDraft(text, 'payment')
+        : commands.openRun(text, { from: 'payment', play: true });
+    return (
+      text &&
+      html`<button class="next-step" data-decide=${name}
+        title=${algorithmTitle(name)} @click=${open}>${t(`narration-decide.${name}`)}</button>`
+    );
+  });
+  return html`<div class="decide" role="group" aria-labelledby="decide">
+    <b id="decide">${t('narration-decide', { payment: payment.id })}</b>${buttons}</div>`;
+}
+
 /** A lesson has next steps of its own.
  * @param {State} state @param {Store} store @param {Commands} commands */
 function nextStepButton(state, store, commands) {
   if (state.t < state.ticks || state.lesson) return null;
-  const [valid, verdict] = [state.preview?.valid, store.run()?.report.verdict];
-  const next = valid && verdict && nextStepOf(valid, verdict);
-  if (!next) return null;
+  const [valid, report] = [state.preview?.valid, store.run()?.report];
+  if (!valid || !report) return null;
+  const next = nextStepOf(valid, report.verdict);
+  if (!next) return decideButtons(state, report, commands);
   const text = withParams(state.scenario, { ...next.changes, d: null, title: null });
   const open = () => commands.openRun(text, { play: true });
   return html`<button class="next-step" data-action="next-step"
@@ -193,6 +217,7 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ services
       'scenario',
       'history',
       'followedItem',
+      'description',
       'unsavedDraft',
       'stalled',
       'theme',

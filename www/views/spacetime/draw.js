@@ -8,6 +8,7 @@ import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
 import { has, t } from '../../i18n/index.js';
 import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
+import { timeText } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { NumberedStep } from '../../store/fault-model.js' */
@@ -202,12 +203,7 @@ function drawPlayhead(pen, { t: tick }, { size, head, foot, y }) {
   const at = y(tick);
   if (at < head - 1 || at > size.height - foot + 1) return;
   pen.move(0, at).line(size.width, at).paint('playhead', { width: 1.6 });
-  pen.text(
-    t('spacetime-now', { tick }),
-    size.width - 6,
-    at > head + 24 ? at - 5 : at + 14,
-    'now-text',
-  );
+  pen.text(timeText(tick), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
 }
 
 /** Draws the names of the nodes above their lifelines. @param {Pen} pen @param {SpacetimeScene}
@@ -230,7 +226,7 @@ function drawHead(pen, scene, layout) {
     const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
     if (r < 7 && node % every !== 0 && !isFocused) continue;
     const held = index.valueHeld(tick, node);
-    const bad = scene.index.faults.byzantine(tick, node);
+    const faulty = scene.index.faults.byzantine(tick, node);
     const at = {
       x: layout.x(node),
       y,
@@ -242,7 +238,7 @@ function drawHead(pen, scene, layout) {
         name: String(node),
         r,
         looked: isFocused,
-        bad,
+        faulty,
         commands: node === header.commander,
         value: held === null ? null : valueName(header, held),
       }),
@@ -252,16 +248,16 @@ function drawHead(pen, scene, layout) {
 
 /**
  * @param {Pen} pen
- * @param {{name: string, r: number, looked: boolean, bad: boolean, commands: boolean,
+ * @param {{name: string, r: number, looked: boolean, faulty: boolean, commands: boolean,
  *   value: string | null}} node
  */
-function drawNode(pen, { name, r, looked: isFocused, bad, commands, value }) {
+function drawNode(pen, { name, r, looked: isFocused, faulty, commands, value }) {
   if (r < 7) {
     pen.text(name, 0, 6, isFocused ? 'count-strong' : 'count');
     return;
   }
   if (isFocused) pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
-  if (bad) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
+  if (faulty) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
   pen.text(name, 0, size * 0.36, 'node-text', { size });

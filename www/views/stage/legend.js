@@ -149,7 +149,6 @@ function faultEntries({ run, index, generals, skin, t: now }) {
     crashes &&
       !skin.showsFaults &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
-    Boolean(index.network?.parted(now)) && fault('stage-partition', cut),
     index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
     lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
     withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),

@@ -62,8 +62,6 @@ function linkStyle(scene, [a, b]) {
   const { network, faults } = scene.index;
   if (faults.isCut(t, a, b)) return 'link-cut';
   if (network) {
-    const { part } = network.info;
-    if (network.parted(t) && part.includes(a) !== part.includes(b)) return 'link-cut';
     const directions = network.links.recorded ? network.links.ways(t, a, b) : 2;
     if (directions === 0 || network.offline(t, a) || network.offline(t, b)) return 'link-closed';
     if (directions === 1) return 'link-one-way';

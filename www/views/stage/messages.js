@@ -117,7 +117,7 @@ function locate(scene, layout, id, share) {
  * @param {Scene} scene @param {number} id @returns {Message['content']}
  */
 function contentOf({ trace, followed }, id) {
-  if (!trace.header.network) return 'value';
+  if (!trace.header.payments) return 'value';
   const type = messageTypeOf(trace, id);
   if (isControlMessage(trace, id)) return 'other';
   if (followed) return itemsIn(trace, id).includes(followed.id) ? 'value' : 'other';
@@ -127,7 +127,7 @@ function contentOf({ trace, followed }, id) {
 
 /** Of several items, the followed one gives the value. @param {Scene} scene @param {number} id */
 function valueOf({ trace, followed }, id) {
-  const carried = trace.header.network && carriedBy(trace, id);
+  const carried = trace.header.payments && carriedBy(trace, id);
   const version = carried?.find(({ item }) => item === followed?.id) ?? carried?.[0];
   return valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
 }

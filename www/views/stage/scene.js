@@ -65,10 +65,9 @@ const COLUMNS_MAX = 60;
 export const hasRoundTable = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' && header.n <= COLUMNS_MAX;
 
-/** The block tree is shown once the peers mine, unless the reader has chosen the network.
- * @param {Run} run @param {Pick<State, 'layout' | 't'>} state */
-export const showsBlockTree = ({ trace, index }, { layout, t }) =>
-  layout === 'blocks' && index.chain !== null && t >= (trace.header.network?.phase ?? 0);
+/** @param {Run} run @param {Pick<State, 'layout'>} state */
+export const showsBlockTree = ({ index }, { layout }) =>
+  layout === 'blocks' && index.chain !== null;
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {

@@ -41,16 +41,11 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
  * @param {Store} store @param {Run} run @param {boolean} isTree */
 function layoutButtons(store, run, isTree) {
   if (!run.index.chain) return nothing;
-  /** After gossip, the tree begins later. @param {State['layout']} layout */
-  const choose = (layout) => {
-    store.dispatch({ type: 'layout', layout });
-    const start = run.trace.header.network?.phase ?? 0;
-    if (layout === 'blocks' && store.state().t < start) store.dispatch({ type: 'seek', t: start });
-  };
   const buttons = /** @type {const} */ (['blocks', 'network']).map(
     (layout) => html`<button class="layout-choice" data-layout=${layout}
       aria-pressed=${isTree === (layout === 'blocks')}
-      title=${t(`stage-layout-${layout}.title`)} @click=${() => choose(layout)}
+      title=${t(`stage-layout-${layout}.title`)}
+      @click=${() => store.dispatch({ type: 'layout', layout })}
       >${t(`stage-layout-${layout}`)}</button>`,
   );
   return html`<div class="layouts ${isTree ? 'layouts-over' : ''}" role="group"

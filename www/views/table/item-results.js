@@ -1,9 +1,8 @@
-// The result for each item when peers decide between versions: who held which version before and
+// The result for each item of a lottery: who held which version before and
 // after, and whether they agree. The counts are from the rows, the verdict is that of the core.
 
 import { VERSION } from '../../trace/items.js';
-import { settledBy } from '../../trace/network-counts.js';
-import { settlementOf } from '../../trace/settlement.js';
+import { madeBy, settlementOf } from '../../trace/network-counts.js';
 
 /** @import { Item } from '../../trace/items.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -13,7 +12,7 @@ import { settlementOf } from '../../trace/settlement.js';
 /**
  * @typedef {object} ItemResult
  * @property {Item} item
- * @property {Counts} before  what they held when the settlement began
+ * @property {Counts} before  what they received first
  * @property {Counts} after   what they have decided at t; `none` counts those without a result
  * @property {'agreed' | 'split' | 'undecided' | 'open'} state  undecided: some never get a result
  * @property {number | null} value  the version that they agree on
@@ -26,12 +25,6 @@ const NAMES = new Map([
   [VERSION.b, 'b'],
   [VERSION.tampered, 'tampered'],
 ]);
-
-/**
- * @param {Run} run
- * @returns {number} the tick at which the settlement begins, or the end of the run
- */
-const settlingFrom = ({ trace: { header } }) => header.network?.phase ?? header.ticks;
 
 /** @param {(number | null)[]} values @returns {Counts} */
 function count(values) {
@@ -48,35 +41,22 @@ function shareOf(before, value) {
   return others.length === 0 ? 'most' : 'few';
 }
 
-/** @param {Judged[]} judged the verdicts on an item @returns {ItemResult['state']} */
-function stateOf(judged) {
-  const reason = judged.find(({ violation }) => violation)?.violation?.reason;
-  if (reason) return reason === 'undecided' ? 'undecided' : 'split';
-  return judged.every(({ verdict }) => verdict === 'held') ? 'agreed' : 'open';
+/** @param {Judged} judged the verdict on an item @returns {ItemResult['state']} */
+function stateOf({ verdict, violation }) {
+  if (violation) return violation.reason === 'undecided' ? 'undecided' : 'split';
+  return verdict === 'held' ? 'agreed' : 'open';
 }
 
 /** @param {Run} run @param {number} t @param {Item} item @returns {ItemResult} */
 function resultOf(run, t, item) {
   const { items, network, verdict } = run.index;
   const loyal = network?.loyal ?? [];
-  const settlement = settlementOf(run);
-  const judged = settledBy(run).map((name) => verdict(t, name, item.id));
-  // During a vote, the version that a peer holds is no decision yet.
-  const isFinal =
-    judged.at(-1)?.verdict === 'held' ||
-    run.trace.header.network?.decisionsInReport ||
-    !settlement?.contested(item.position);
-  const values = loyal.map(
-    (node) =>
-      (isFinal
-        ? settlement?.settled(t, node, item.position)?.value
-        : network?.decided(t, node, item.id)) ?? null,
-  );
+  const values = loyal.map((node) => network?.decided(t, node, item.id) ?? null);
   const before = count(
-    loyal.map((node) => items?.held(settlingFrom(run), node, item.position)?.value ?? null),
+    loyal.map((node) => items?.held(Infinity, node, item.position)?.value ?? null),
   );
   const after = count(values);
-  const state = stateOf(judged);
+  const state = stateOf(verdict(t, 'confirmation', item.id));
   const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
   return { item, before, after, state, value, held };
@@ -84,15 +64,7 @@ function resultOf(run, t, item) {
 
 /**
  * @param {Run} run @param {number} t
- * @returns {ItemResult[]}  for every item made before the settlement began; if that has no fixed
- *   moment, up to t. None if the program fails
+ * @returns {ItemResult[]}  for every item made up to t
  */
-export function itemResults(run, t) {
-  const { items } = run.index;
-  if (!items || !settlementOf(run) || run.report.output?.fault) return [];
-  const begin = settlingFrom(run);
-  if (t < (run.trace.header.network?.phase ?? 0)) return [];
-  return items.list
-    .slice(0, items.madeBy(Math.min(t, begin)))
-    .map((item) => resultOf(run, t, item));
-}
+export const itemResults = (run, t) =>
+  settlementOf(run) ? madeBy(run, t).map((item) => resultOf(run, t, item)) : [];

@@ -2,7 +2,7 @@
 // between the stores of two peers.
 
 import { VERSION } from '../../trace/items.js';
-import { settlementOf } from '../../trace/settlement.js';
+import { settlementOf } from '../../trace/network-counts.js';
 import { versionLetter } from '../../ui/values.js';
 
 /** @import { State, TableSettings } from '../../store/state.js' */
@@ -38,14 +38,6 @@ export const ROWS_MAX = 120;
  * @property {{from: number, to: number, all: number}} peers
  */
 
-/** @param {Run} run @param {number} t @param {TableSettings} settings
- * @returns {'before' | 'after'} */
-export function stageAt(run, t, { stage }) {
-  if (!settlementOf(run)) return 'before';
-  const { phase } = run.trace.header.network ?? {};
-  return stage ?? (phase != null && t >= phase ? 'after' : 'before');
-}
-
 /** @param {number} from @param {number} all @param {number} most */
 function windowOf(from, all, most) {
   const start = Math.max(0, Math.min(from, all - 1));
@@ -58,13 +50,13 @@ function windowOf(from, all, most) {
  */
 export function tableModel(run, t, settings) {
   const items = /** @type {Items} */ (run.index.items);
-  const stage = stageAt(run, t, settings);
+  const stage = (settlementOf(run) && settings.stage) ?? 'before';
   const made = items.madeBy(t);
   const columns = windowOf(settings.column, items.list.length, COLUMNS_MAX);
   const peers = windowOf(settings.row, items.peers, ROWS_MAX);
   const shown = items.list.slice(columns.from, columns.to);
   const byzantine = new Set(
-    run.trace.header.bad.filter((node) => run.index.faults.byzantine(t, node)),
+    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(t, node)),
   );
   const settled = stage === 'after' ? settlementOf(run)?.settled : undefined;
   const held = settled ?? items.held;
@@ -76,7 +68,7 @@ export function tableModel(run, t, settings) {
     made,
     show: settings.show,
     held,
-    balance: run.trace.header.network?.balance ?? 0,
+    balance: run.trace.header.payments?.balance ?? 0,
   };
   const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
   return {

@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { valueStyle } from '../../draw/values.js';
 import { formatShortPercent, t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
-import { settlementOf } from '../../trace/settlement.js';
+import { settlementOf } from '../../trace/network-counts.js';
 import { itemName, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, shape, versionLabel, versionLetter } from '../../ui/values.js';
 import * as icons from '../../ui/icons.js';
@@ -223,8 +223,7 @@ function contentKey({ t: tick, phase, ticks }, store) {
   const run = store.run();
   const { items } = run?.index ?? {};
   if (!run || !items || phase !== 'ready') return phase;
-  const begin = run.trace.header.network?.phase ?? 0;
-  const settling = settlementOf(run) !== null && tick >= begin;
+  const settling = settlementOf(run) !== null;
   const rows = settling ? upperBound(run.trace.rows.time, tick) : 0;
   return [items.stored(tick), items.madeBy(tick), settling, rows, tick >= ticks].join();
 }
@@ -422,7 +421,7 @@ function twoStores(state, store, run) {
   const { lines, both, versions, places, missing } = compareStores(left, right);
   const [one, other] = pair.map((node) => nodeName(names, node));
   const [mine, yours] = pair.map((node) =>
-    balanceAt(items, tick, node, header.network?.balance ?? 0),
+    balanceAt(items, tick, node, header.payments?.balance ?? 0),
   );
   return {
     controls: html`<p class="pair-choice">${chooser(state, store, items, 0, pair)}

@@ -41,7 +41,7 @@ function inboxOf({ trace: { header, rows, messages }, index }, node) {
 /** Whether a node is honest in two runs, and has by now received all that it will: the same in both.
  * @param {Run} here @param {Run} there @param {number} node @param {number} tick */
 export function hasSameInbox(here, there, node, tick) {
-  if ([here, there].some(({ trace }) => trace.header.bad.includes(node))) return false;
+  if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;
   const [one, other] = [inboxOf(here, node), inboxOf(there, node)];
   return (
     one.size > 0 &&

@@ -46,7 +46,7 @@ const haveInboxes = (worlds) => worlds.every((one) => one.triangle);
  * @param {ShownWorld} world */
 function mainVerdict({ run, tick, triangle }) {
   const { header } = run.trace;
-  const isOrdered = (triangle || header.capabilities.relays) && !header.bad.includes(0);
+  const isOrdered = (triangle || header.capabilities.relays) && !header.faulty.includes(0);
   const name = violationIn(run, tick) ?? (isOrdered ? 'validity' : header.properties[0]?.name);
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
@@ -116,7 +116,7 @@ function card(state, world, i, hasInboxes) {
 /** A loyal commander in one of two worlds must be obeyed, and so in both.
  * @param {ShownWorld[]} worlds @param {number} i the first of the two */
 function dutyText(worlds, i) {
-  const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.bad.includes(0));
+  const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
   if (loyal.length !== 1) return nothing;
   const [one] = loyal;
   const { run, tick, groupSize: count } = worlds[one];

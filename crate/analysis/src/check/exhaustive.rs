@@ -2,8 +2,8 @@
 //! `docs/check.md` says what its results mean.
 //!
 //! It has three layers, each with its own tables: the [`transitions`] of single nodes, the [`sets`]
-//! of states that a node may be in, and the states of the [`system`]. It allows at least the runs of
-//! the engine. So a violation counts only if a [`replay`] in the engine confirms it.
+//! of states that a node may be in, and the states of the [`system`]. It allows at least the runs
+//! of the engine. So a violation counts only if a [`replay`] in the engine confirms it.
 
 mod alphabet;
 mod replay;
@@ -44,8 +44,8 @@ const CACHE_BYTES: u64 = 64 << 20;
 pub struct Options {
     /// How many timers may fire in a run, at all nodes together.
     pub timers: u16,
-    /// How many messages a Byzantine node may send to a node in a round, and how often a message may
-    /// arrive on a lossy channel. `None` for any number.
+    /// How many messages a Byzantine node may send to a node in a round, and how often a message
+    /// may arrive on a lossy channel. `None` for any number.
     pub repeats: Option<u8>,
     /// The most memory.
     pub megabytes: u32,
@@ -142,7 +142,8 @@ pub struct Progress {
     pub node_states: u32,
 }
 
-/// What an exhaustive search has covered. All after `variable` is empty unless the result is `holds`.
+/// What an exhaustive search has covered. All after `variable` is empty unless the result is
+/// `holds`.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ExhaustiveReport {
@@ -169,7 +170,8 @@ pub struct ExhaustiveReport {
     pub repeats: Option<u8>,
     /// All that Byzantine nodes could send.
     pub lies: Vec<String>,
-    /// The rounds that these messages could claim beside the current one, if the program reads them.
+    /// The rounds that these messages could claim beside the current one, if the program reads
+    /// them.
     pub lie_rounds: Vec<Round>,
     /// The same for phases.
     pub lie_phases: Vec<u8>,
@@ -182,7 +184,8 @@ pub struct ExhaustiveReport {
 pub struct Exhaustive {
     checker: Checker,
     options: Options,
-    /// Whether the search had to limit `options.repeats` by itself. Then the result cannot be `holds`.
+    /// Whether the search had to limit `options.repeats` by itself. Then the result cannot be
+    /// `holds`.
     has_grown: bool,
     transitions: Option<Transitions>,
     /// Each set of faults, and the lies with which it has been searched.
@@ -233,6 +236,7 @@ impl Exhaustive {
             (model.faults == FaultKind::Restart, "faults=restart"),
             (base.settings.word("signatures") == Some("on"), "signatures=on"),
             (self.checker.problem() == Some(ProblemKind::Log), "problem=log"),
+            (base.network.regions.is_some(), "regions"),
             (base.network.messengers == Some(Messengers::Own), "messengers=own"),
         ];
         if !self.checker.is_program() {
@@ -268,7 +272,8 @@ impl Exhaustive {
         (model.lossy && !model.asynchronous).then_some(reliable).into_iter().chain(lossy).collect()
     }
 
-    /// All inputs that the random search could choose, but only one for a node whose input is unused.
+    /// All inputs that the random search could choose, but only one for a node whose input is
+    /// unused.
     fn all_inputs(&self, byzantine: &[NodeId]) -> Result<Vec<Vec<Value>>, Reason> {
         let base = &self.checker.base;
         let given = &base.inputs[..base.n as usize];

@@ -9,7 +9,8 @@ use super::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::{Content, write_fields};
 use bivouac_scenario::ValueTable;
-use bivouac_scenario::schedule::{PAYLOAD_MAX, TICKS_MAX};
+use bivouac_scenario::params::TICKS_MAX;
+use bivouac_scenario::schedule::PAYLOAD_MAX;
 use bivouac_sim::engine::{Outgoing, Twin};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -132,7 +133,7 @@ impl Liars {
             return Vec::new();
         }
         self.remember(message);
-        let on = |fault| ScheduleEntry::On(message.id, fault);
+        let on = |fault| ScheduleEntry::On(message.id.into(), fault);
         if !self.nodes.contains(&message.id.from) {
             return Vec::new();
         } else if self.is_withheld(message, false) {

@@ -6,9 +6,10 @@ use super::{Case, Checker, swarm};
 use bivouac_interpreter::Problem;
 use bivouac_protocols::program::grace;
 use bivouac_protocols::protocol::monitor::Name;
+use bivouac_protocols::protocol::report::as_optional_milliseconds;
 use bivouac_protocols::protocol::run::Run;
 use bivouac_protocols::protocol::violation::{Reason, Violation};
-use bivouac_scenario::{Allowed, InputError, ParamValue};
+use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -49,10 +50,14 @@ pub struct ModelReport {
     /// The names of the properties of its runs.
     #[cfg_attr(feature = "types", ts(type = "Array<string>"))]
     pub properties: Vec<Name>,
+    #[serde(rename = "deadline_ms", serialize_with = "as_optional_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub deadline: Option<Tick>,
     /// The most rounds, if the algorithm has them.
     pub rounds: Option<u64>,
-    /// For how many ticks a run of a program goes on after termination.
+    /// For how long a run of a program goes on after termination.
+    #[serde(rename = "grace_ms", serialize_with = "as_optional_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub grace: Option<Tick>,
     /// Whether the algorithm was seen to use chance, so that it might terminate after any deadline.
     pub uses_chance: bool,
@@ -71,7 +76,7 @@ pub struct CheckReport {
     /// The fault model.
     pub model: ModelReport,
     /// The entries of the counterexample's schedule.
-    pub faults: Vec<String>,
+    pub schedule: Vec<String>,
     /// The text of the counterexample.
     pub scenario: Option<String>,
     /// The violation, as a run of that text reports it.
@@ -96,7 +101,7 @@ impl Checker {
             property: None,
             runs,
             model: self.model_report(self.uses_chance(runs, found)),
-            faults: Vec::new(),
+            schedule: Vec::new(),
             scenario: None,
             violation: None,
             story: Vec::new(),
@@ -118,7 +123,7 @@ impl Checker {
                 _ => CheckResult::Violated,
             },
             property: Some(violation.property.to_string()),
-            faults: self.entries(case),
+            schedule: self.entries(case),
             scenario: Some(run.scenario().text()),
             story: story(&run, case, &violation),
             violation: Some(violation),
@@ -139,10 +144,7 @@ impl Checker {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
         let deadline = self.program().and_then(|program| program.deadline);
         let inputs = base.settings.get("inputs").filter(|_| base.settings.has("inputs"));
-        let inputs = inputs.map(|value| match value {
-            ParamValue::Text(literals) => literals,
-            letters => letters.text(),
-        });
+        let inputs = inputs.map(|value| value.plain());
         ModelReport {
             n: base.n,
             t: model.t,

@@ -1,12 +1,12 @@
 //! Reads what is to be checked, and measures how long the algorithm takes.
 
 use super::{Case, Checker, swarm};
-use bivouac_protocols::program::{End, ProgramConfig, USUAL_DELAYS};
+use bivouac_protocols::program::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::scenario::scenario;
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, with_first_line};
-use bivouac_scenario::schedule::TICKS_MAX;
+use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
@@ -14,14 +14,12 @@ use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use std::sync::Arc;
 
-/// The keys that set faults.
-const FAULT_KEYS: [&str; 10] =
-    ["do", "say", "bad", "t_pm", "pick", "loss_pm", "miss", "timeout", "part", "downtime"];
 /// How many runs without faults are measured.
 const SAMPLES: u32 = 9;
 /// So many of the first nodes, and the last one, are each crashed in a further run.
 const CRASHED_MAX: NodeId = 4;
-/// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits them.
+/// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits
+/// them.
 const DEADLINE_MAX: Tick = TICKS_MAX / 2;
 
 type Errors = Vec<InputError>;
@@ -42,12 +40,11 @@ pub fn complete(text: &str) -> String {
     let Some(scenario) = Scenario::read(text, Source::File).scenario else { return text.into() };
     let algorithm = scenario.protocol.algorithm();
     if algorithm.capabilities.editable {
-        let is_packed = text.split('&').any(|pair| pair.starts_with("z="));
-        let unpacked = Scenario::parse(text).ok().filter(|_| is_packed).map(|it| it.text());
+        let text = crate::plain_text(text);
         // In the scenario, another program has taken the place of a wrong one.
         let given = text.split('&').find_map(|pair| unescape(pair.strip_prefix("py=")?));
         let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
-        return with_first_line(unpacked.as_deref().unwrap_or(text), program);
+        return with_first_line(&text, program);
     }
     let key = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));
     let renamed = |pair: &str| match pair.strip_prefix("f=") {
@@ -64,7 +61,7 @@ fn valid(settings: Settings) -> Result<Scenario, Errors> {
 }
 
 fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
-    let got = settings.get(key).map(|value| value.text()).unwrap_or_default();
+    let got = settings.get(key).map(|value| value.plain()).unwrap_or_default();
     Err(vec![InputError::value(key, &got, allowed)])
 }
 
@@ -72,10 +69,10 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
 /// those lie for ever, and can make blocks.
 fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let settings = &given.settings;
-    let kind = settings.params().find(|param| param.key == "adv").map(|param| param.kind);
-    match (given.capabilities().editable, settings.has("adv"), kind) {
-        (true, true, _) => refuse(settings, "adv", Allowed::Unchosen),
-        (false, true, _) => Ok(settings.word("adv").into_iter().collect()),
+    let kind = settings.params().find(|param| param.key == "strategy").map(|param| param.kind);
+    match (given.capabilities().editable, settings.has("strategy"), kind) {
+        (true, true, _) => refuse(settings, "strategy", Allowed::Unchosen),
+        (false, true, _) => Ok(settings.word("strategy").into_iter().collect()),
         (false, false, Some(ParamType::Choice { values })) => {
             Ok(values.iter().flat_map(|&it| [it, "honest"]).collect())
         }
@@ -86,15 +83,15 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
 /// Sets what the runs of a program need beside faults: a deadline, and the client of a log.
 fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Errors> {
     let program: &ProgramConfig = given.config();
-    if program.end == End::Agreed {
-        return refuse(settings, "end", Allowed::Nothing);
+    if program.stop == Stop::Agreed {
+        return refuse(settings, "stop", Allowed::Nothing);
     }
     if settings.word("timing") == Some("async")
         && (program.has_rounds() || program.detects_silence())
     {
         return refuse(settings, "timing", Allowed::Synchronous);
     }
-    settings.forget("timeout");
+    settings.forget("until");
     settings.forget("requests");
     if settings.word("problem") == Some("log") {
         settings.put("requests", ParamValue::Word("on"));
@@ -103,8 +100,15 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
         settings.put("signatures", ParamValue::Word("off"));
     }
     let deadline = program.deadline.unwrap_or(USUAL_DELAYS * given.network.delay);
-    settings.put("deadline", ParamValue::Int(deadline));
+    settings.put("deadline", ParamValue::Time(deadline));
     Ok(())
+}
+
+/// The keys that set faults, of those that are given.
+fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
+    let faults =
+        settings.params().filter(|param| param.role == Role::Fault || param.key == "faulty");
+    faults.map(|param| param.key).filter(|key| settings.has(key))
 }
 
 /// The scenario without faults, in which all is fixed that must not differ between runs.
@@ -113,12 +117,9 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     if given.capabilities().editable {
         prepare_program(&mut settings, given)?;
     }
-    let random_count = settings.word("t").map(|_| "t");
-    if let Some(key) = FAULT_KEYS.into_iter().find(|key| settings.has(key)).or(random_count) {
+    let is_count = !settings.has("t") || settings.int("t").is_some();
+    if let Some(key) = given_faults(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
-    }
-    if settings.has("then") {
-        return refuse(&settings, "then", Allowed::Nothing);
     }
     let is_election = settings.word("problem") == Some("election") && given.domain.is_none();
     let usual = ["faults", "timing"].into_iter().filter_map(|key| {
@@ -127,8 +128,9 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     });
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
     let inputs = is_election.then(|| ("inputs", ParamValue::Text("shuffled".into())));
-    let graph = (given.graph != Graph::Complete).then_some(ParamValue::Int(given.topo_seed));
-    for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("topo_seed", seed))) {
+    let is_random = matches!(given.graph, Graph::Random { .. } | Graph::Regular { .. });
+    let graph = is_random.then_some(ParamValue::Int(given.graph_seed));
+    for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("graph_seed", seed))) {
         if settings.knows(key) && !settings.has(key) {
             settings.put(key, value);
         }
@@ -150,7 +152,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     for key in ["t", "c", "d", "at"] {
         settings.forget(key);
     }
-    settings.put("adv", ParamValue::Word("honest"));
+    settings.put("strategy", ParamValue::Word("honest"));
     valid(settings)
 }
 
@@ -191,7 +193,7 @@ impl Checker {
     fn set_deadline(&mut self, ticks: Tick) -> Result<(), Errors> {
         let mut settings = self.base.settings.clone();
         settings
-            .put("deadline", ParamValue::Int(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
+            .put("deadline", ParamValue::Time(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
         self.base = valid(settings)?;
         Ok(())
     }
@@ -237,12 +239,12 @@ impl Checker {
 /// names them, all others are trusted.
 pub(crate) fn of_run(run: &Scenario) -> String {
     let mut settings = run.settings.clone();
-    if settings.has("bad") {
+    if settings.ids("faulty").is_some() {
         let honest = (0..run.n).filter(|&node| run.is_honest(node));
         settings.put("trusted", ParamValue::Ids(honest.collect()));
     }
     settings.put("t_max", ParamValue::Int(run.faulty.len() as u64));
-    for key in FAULT_KEYS.into_iter().chain(["t", "adv", "title"]) {
+    for key in given_faults(&run.settings).chain(["t", "strategy", "title"]) {
         settings.forget(key);
     }
     settings.canonical()

@@ -2,7 +2,7 @@
 
 use super::{Case, Checker};
 use bivouac_protocols::protocol::violation::Violation;
-use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
+use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
 use std::ops::Range;
 
 /// A way to make a case simpler.
@@ -87,10 +87,12 @@ impl Shrinker {
                 let gone = schedule.get(index)?.order().0?;
                 schedule.remove(index);
                 for entry in schedule {
-                    if let ScheduleEntry::On(id, _) = entry
-                        && (id.from, id.to) == (gone.from, gone.to)
+                    if let ScheduleEntry::On(Selector { from, to, which }, _) = entry
+                        && (*from, *to) == (gone.from, gone.to)
+                        && *which > gone.which
+                        && let Which::Number(number) = which
                     {
-                        id.count -= u32::from(id.count > gone.count);
+                        *number -= 1;
                     }
                 }
             }

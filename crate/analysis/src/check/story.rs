@@ -3,6 +3,7 @@
 
 use super::Case;
 use bivouac_protocols::om;
+use bivouac_protocols::protocol::report::as_milliseconds;
 use bivouac_protocols::protocol::run::Run;
 use bivouac_protocols::protocol::violation::{Reason, Violation};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -25,7 +26,9 @@ pub struct StoryStep {
     pub code: &'static str,
     /// Its row in the trace; `None` before the start.
     pub row: Option<u32>,
-    /// Its tick.
+    /// Its time.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
     pub t: Tick,
     /// The node that acts or sends.
     pub node: NodeId,
@@ -35,7 +38,9 @@ pub struct StoryStep {
     pub message: String,
     /// The decision, the command, the inputs, the strategy or the last receivers.
     pub value: String,
-    /// By how many ticks the message is late.
+    /// By how much the message is late.
+    #[serde(rename = "late_ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
     pub ticks: Tick,
 }
 
@@ -63,8 +68,8 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> Vec<StoryS
     steps
 }
 
-/// The decisions that show a violation, or else the handler in which it happens. Before each of them
-/// comes the chain of messages that caused it.
+/// The decisions that show a violation, or else the handler in which it happens. Before each of
+/// them comes the chain of messages that caused it.
 fn evidence(run: &Run, violation: &Violation) -> Vec<StoryStep> {
     let (trace, rows) = (run.trace(), run.trace().rows());
     let decisions = trace.rows_of(&[EventKind::DECIDE]).map(|(_, row)| row);
@@ -137,7 +142,7 @@ fn of_fault(run: &Run, entry: &ScheduleEntry, row: u32) -> Option<StoryStep> {
         ScheduleEntry::At(_, Action::Crash(_)) => Some(step("crash")),
         ScheduleEntry::At(_, Action::Restart(_)) => Some(step("restart")),
         ScheduleEntry::At(_, Action::Inject(..)) => on_message("inject", 0),
-        ScheduleEntry::At(_, Action::Fire(_, name)) => {
+        ScheduleEntry::At(_, Action::Timeout(_, name)) => {
             Some(StoryStep { value: name.clone(), ..step("fire") })
         }
         ScheduleEntry::At(..) => None,

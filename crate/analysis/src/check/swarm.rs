@@ -8,7 +8,7 @@ use bivouac_protocols::program::Content;
 use bivouac_protocols::protocol::Speed;
 use bivouac_protocols::protocol::scenario::SourceFactory;
 use bivouac_scenario::model::{FaultKind, Model, ProblemKind};
-use bivouac_scenario::schedule::TICKS_MAX;
+use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::rng::{DrawState, Draws, Purpose, below};
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
@@ -309,7 +309,7 @@ impl Swarm {
 
     fn message_faults(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let Outgoing { now, id, .. } = *message;
-        let on = |fault| ScheduleEntry::On(id, fault);
+        let on = |fault| ScheduleEntry::On(id.into(), fault);
         let link =
             self.chain.windows(2).nth(usize::from(message.view.key.round().saturating_sub(1)));
         if let Some(&[node, next]) = link

@@ -1,8 +1,8 @@
 //! The table of a sweep as CSV. The values come from `table`.
 
 use super::grid::Grid;
+use super::measures;
 use super::table::{Row, Share, Summary};
-use bivouac_protocols::MEASURES;
 use bivouac_protocols::protocol::rounding;
 use std::collections::BTreeSet;
 
@@ -30,7 +30,7 @@ impl<'a> Columns<'a> {
     /// of one of its properties, `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
         LENGTHS.contains(&name)
-            || MEASURES.iter().any(|measure| measure.name == name)
+            || measures().any(|measure| measure.name == name)
             || grid.properties().flat_map(Share::names).any(|share| share == name)
     }
 
@@ -54,7 +54,7 @@ impl<'a> Columns<'a> {
             keys: self.keys,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: LENGTHS.into_iter().filter(chosen).collect(),
-            measures: MEASURES.iter().map(|measure| measure.name).filter(chosen).collect(),
+            measures: measures().map(|measure| measure.name).filter(chosen).collect(),
         }
     }
 

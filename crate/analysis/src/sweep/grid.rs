@@ -1,7 +1,8 @@
 //! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
 
-use bivouac_protocols::protocol::Scenario;
+use crate::plain_text;
 use bivouac_protocols::protocol::monitor::Name;
+use bivouac_protocols::protocol::{Algorithm, Scenario, Speed};
 use bivouac_scenario::{Allowed, InputError, ParamType, Source};
 use bivouac_sim::rng::{Purpose, draw};
 use std::collections::BTreeSet;
@@ -17,6 +18,8 @@ pub struct Grid {
     axes: Vec<Axis>,
     /// How many seeds each cell runs.
     seeds: u64,
+    /// Whether all runs must have their duration, so that none may be evaluated without the engine.
+    pub needs_duration: bool,
     cells: Vec<Cell>,
 }
 
@@ -63,15 +66,15 @@ const SEEDS_MAX: u64 = 1_000_000_000;
 const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {
-    /// The grid of a scenario, the axes such as `n=4..16`, `adv=flip.split` or, for keys that vary
-    /// together, `n-t=9-3.4-2`, and a number of seeds.
+    /// The grid of a scenario, the axes such as `n=4..16`, `strategy=flip,split` or, for keys that
+    /// vary together, `n-t=9-3,4-2`, and a number of seeds.
     ///
     /// # Errors
     /// An axis that is malformed, or too many cells or seeds.
     pub fn new(scenario: &str, axes: &[String], seeds: u64) -> Result<Self, InputError> {
         let axes = axes.iter().map(|axis| read_axis(axis)).collect::<Result<Vec<_>, _>>()?;
-        let grid = Self { scenario: unpacked_text(scenario), axes, seeds, cells: Vec::new() };
-        grid.with_cells()
+        let scenario = plain_text(scenario);
+        Self { scenario, axes, seeds, needs_duration: false, cells: Vec::new() }.with_cells()
     }
 
     fn with_cells(mut self) -> Result<Self, InputError> {
@@ -129,6 +132,12 @@ impl Grid {
     pub fn algorithms(&self) -> BTreeSet<&str> {
         let pairs = self.cells.iter().flat_map(|cell| cell.text.split('&'));
         pairs.filter_map(|pair| pair.strip_prefix("alg=")).collect()
+    }
+
+    /// Whether the runs of an algorithm have their duration. The fast algorithms have evaluators,
+    /// which do not know it.
+    pub fn has_duration(&self, algorithm: &Algorithm) -> bool {
+        self.needs_duration || algorithm.speed != Speed::Fast
     }
 
     /// The names of the properties of its cells, each once, in the order of their lists.
@@ -229,54 +238,52 @@ fn pairs(scenario: &str, values: &[(String, String)]) -> Vec<String> {
     stored.map(ToString::to_string).chain(set).collect()
 }
 
-/// The scenario's text, neither packed nor with a checksum, because each cell replaces some keys.
-fn unpacked_text(scenario: &str) -> String {
-    let packed = scenario.split('&').any(|pair| pair.starts_with("c=") || pair.starts_with("z="));
-    let read = packed.then(|| Scenario::parse(scenario).ok()).flatten();
-    read.map_or_else(|| scenario.into(), |scenario| scenario.text())
-}
-
-/// Reads `n=4..16`, `n=4.7.10`, `adv=flip.split` or `n-t=9-3.4-2`. If there is a comma, only commas
-/// separate the values, and one may follow the last: `bad=0.1,5.6` has two, `bad=0.1,` has one.
+/// Reads `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
 fn read_axis(text: &str) -> Result<Axis, InputError> {
     let wrong = || InputError::value("vary", text, Allowed::Axis);
     let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
     let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
     // Checked first, so that no long range is written out for an impossible key.
     let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
-    if !keys.iter().all(|key| !key.is_empty() && letters(key)) {
+    if !keys.iter().all(|key| !key.is_empty() && letters(key)) || values.contains('&') {
         return Err(wrong());
     }
-    let has_commas = values.contains(',');
-    let values = match values.split_once("..") {
-        _ if has_commas => values.split_terminator(',').map(ToString::to_string).collect(),
+    let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
         Some((low, high)) => {
             range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
         }
-        // `1.5ms` is one value. Whoever means it must add a comma.
-        None if has_fraction(values) => return Err(wrong()),
-        None => values.split('.').map(ToString::to_string).collect(),
+        None => split_outside_brackets(values, ',').ok_or_else(wrong)?,
     };
-    let split = |value: String| -> Vec<String> {
-        if keys.len() == 1 { vec![value] } else { value.split('-').map(String::from).collect() }
+    let value = |text: &String| {
+        let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+        (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
     };
-    let values: Vec<Vec<String>> = values.into_iter().map(split).collect();
-    let is_value = |value: &String| (has_commas || !value.is_empty()) && !value.contains('&');
-    let fits = values.iter().all(|value| value.len() == keys.len() && value.iter().all(is_value));
-    if !fits {
-        return Err(wrong());
-    }
+    let values_of = |cell: String| {
+        let texts = if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
+        (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
+    };
+    let values = cells.into_iter().map(values_of).collect::<Option<_>>().ok_or_else(wrong)?;
     Ok(Axis { keys, values })
 }
 
-/// Whether a number without a unit, a dot and a number with a unit follow each other.
-fn has_fraction(values: &str) -> bool {
-    let is_number = |piece: &str| piece.parse::<u64>().is_ok();
-    let has_unit = |piece: &str| {
-        ["us", "ms", "s", "min", "%"].iter().any(|it| piece.strip_suffix(it).is_some_and(is_number))
-    };
-    let pieces = values.split('.');
-    pieces.clone().zip(pieces.skip(1)).any(|(one, two)| is_number(one) && has_unit(two))
+/// Splits a text where no bracket or parenthesis is open; `None` if one is never closed or opened.
+/// Those in a quoted text within them do not count.
+fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
+    let (mut pieces, mut depth, mut is_quoted) = (vec![String::new()], 0_usize, false);
+    for character in text.chars() {
+        match character {
+            '\'' if depth > 0 => is_quoted = !is_quoted,
+            '[' | '(' if !is_quoted => depth += 1,
+            ']' | ')' if !is_quoted => depth = depth.checked_sub(1)?,
+            _ if character == separator && depth == 0 => {
+                pieces.push(String::new());
+                continue;
+            }
+            _ => {}
+        }
+        pieces.last_mut()?.push(character);
+    }
+    (depth == 0).then_some(pieces)
 }
 
 fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
@@ -295,7 +302,7 @@ mod tests {
 
     fn grid(axes: &[&str], seeds: u64) -> Result<Grid, InputError> {
         let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
-        Grid::new("v=1&alg=om&n=4&t=1&seed=9", &axes, seeds)
+        Grid::new("v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
     }
 
     #[test]
@@ -304,9 +311,23 @@ mod tests {
             let grid = grid(axes, 1).expect("a valid grid");
             grid.cells().iter().map(|cell| cell.text().to_owned()).collect()
         };
-        assert_eq!(cells(&["n=4..5", "t=0.1"]).len(), 4);
-        assert_eq!(cells(&["n=4..5", "t=0.1"])[1], "v=1&alg=om&n=4&t=1");
-        assert_eq!(cells(&["n-t=9-3.4-2"]), ["v=1&alg=om&n=9&t=3", "v=1&alg=om&n=4&t=2"]);
+        assert_eq!(cells(&["n=4..5", "t=0,1"]).len(), 4);
+        assert_eq!(cells(&["n=4..5", "t=0,1"])[1], "v=2&alg=om&n=4&t=1");
+        assert_eq!(cells(&["n-t=9-3,4-2"]), ["v=2&alg=om&n=9&t=3", "v=2&alg=om&n=4&t=2"]);
+    }
+
+    #[test]
+    fn commas_separate_values_and_a_list_has_brackets() {
+        for (axis, values) in [
+            ("loss=0.1", &["0.1"][..]),
+            ("delay=1.5ms, 2ms", &["1.5ms", "2ms"]),
+            ("faulty=[0,1],[],3", &["0,1", "", "3"]),
+            ("inputs=[[1,2]]", &["[1,2]"]),
+            ("schedule=x('a,]'),[y(a=1,b='..'),z]", &["x('a,]')", "y(a=1,b='..'),z"]),
+            ("edges-n=[0-1,1-2]-3,[0-1]-2", &["0-1,1-2", "0-1"]),
+        ] {
+            assert_eq!(grid(&[axis], 1).expect(axis).keys()[0].1, values);
+        }
     }
 
     #[test]
@@ -323,15 +344,15 @@ mod tests {
     #[test]
     fn the_scenarios_of_a_cell_are_those_of_its_texts() {
         for text in [
-            "v=1&alg=om&n=7&t=2&adv=random&pick=random&order=random",
-            "v=1&alg=om&n=9&t=random&m=2",
-            "v=1&alg=om&n=7&bad=1.3&seed=5&title=two",
-            "v=1&alg=om&n=5&t=2&pick=random&say=0-3-1-r",
-            "v=1&alg=om&n=6&t_pm=400&pick=random&rule=flat&do=drop-0-1-1",
-            "v=1&alg=neighbours&n=9&clients=2&t=2&pick=random&values=3&share_pm=1.2.3",
-            "v=1&alg=benor&n=8&t=random",
-            "v=1&alg=lottery&n=8&t=1&pick=random",
-            "v=1&alg=om&n=3&t=4",
+            "v=2&alg=om&n=7&t=2&strategy=equivocate&faulty=random&order=random",
+            "v=2&alg=om&n=9&t=random&m=2",
+            "v=2&alg=om&n=7&faulty=1,3&seed=5&title=two",
+            "v=2&alg=om&n=5&t=2&faulty=random&schedule=alter-3-to-1-round-2-says-r",
+            "v=2&alg=om&n=6&t=0.4&faulty=random&rule=flat&schedule=drop-0-to-1-msg-1",
+            "v=2&alg=neighbours&n=9&graph=random&t=2&faulty=random&values=3&shares=1,2,3",
+            "v=2&alg=ben-or&n=8&t=random",
+            "v=2&alg=lottery&n=8&t=1&faulty=random",
+            "v=2&alg=om&n=3&t=4",
         ] {
             let grid = Grid::new(text, &[], 40).expect("a grid");
             let read = |index| Scenario::parse(&grid.text(&grid.cells()[0], index)).ok();
@@ -346,23 +367,23 @@ mod tests {
     fn the_runs_of_a_cell_do_not_depend_on_the_form_of_its_text() {
         let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
         let checked = "alg=om&n=4&t=1&seed=8";
-        let checked = format!("v=1&c={}&{checked}", bivouac_scenario::checksum(checked));
+        let checked = format!("v=2&c={}&{checked}", bivouac_scenario::checksum(checked));
         let (mut cells, mut invalid) = (0, 0);
         for (text, axes) in [
-            ("v=1&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
-            ("v=1&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1.02.7.x", "adv=flip.nothing"]),
-            ("seed=5&v=1&alg=om&n=4", vec!["t=0..2"]),
-            ("v=1&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
+            ("v=2&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
+            ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,02,7,x", "strategy=flip,nothing"]),
+            ("seed=5&v=2&alg=om&n=4", vec!["t=0..2"]),
+            ("v=2&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
             (checked.as_str(), vec!["n=4..6"]),
             (packed, vec!["n=4..6"]),
-            ("v=1&alg=gossip&n=9&e=1", vec!["alg=gossip.lottery.om.none", "until=1000.x"]),
+            ("v=1&alg=gossip&n=9&e=1", vec!["alg=gossip,lottery,om,none", "until=1ms,x"]),
             ("nonsense", vec!["n=4..5"]),
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
             let grid = Grid::new(text, &axes, 3).expect("a grid");
             assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
             for (index, cell) in grid.cells().iter().enumerate() {
-                let (whole, plain) = pair_by_pair(&unpacked_text(text), &cell.values);
+                let (whole, plain) = pair_by_pair(&plain_text(text), &cell.values);
                 let seed = Scenario::parse(&whole).map_or(1, |scenario| scenario.seed);
                 let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));
                 let texts: Vec<String> = (0..3).map(run).collect();
@@ -394,12 +415,12 @@ mod tests {
 
     #[test]
     fn an_invalid_axis_is_refused_with_its_text() {
-        for axis in ["n", "n=5..4", "n=", "n-t=9-3.4", "n=1..99999999999"] {
+        for axis in ["n", "n=5..4", "n=", "n-t=9-3,4", "n=1..99999999999", "n=4,", "t=[1", "t=1]"] {
             let error = grid(&[axis], 1).expect_err("no axis");
             assert_eq!((error.key.as_str(), error.got.as_str()), ("vary", axis));
         }
         assert!(grid(&["n=4..5"], 0).is_err());
-        let twice = grid(&["n-t=9-3.4-2", "t=0..2"], 1).expect_err("two axes of t");
+        let twice = grid(&["n-t=9-3,4-2", "t=0..2"], 1).expect_err("two axes of t");
         assert_eq!((twice.got.as_str(), twice.allowed), ("t", Allowed::Once));
     }
 }

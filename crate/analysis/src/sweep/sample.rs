@@ -222,7 +222,7 @@ impl Distribution {
 mod tests {
     use super::*;
 
-    const VOTE: &str = "v=1&alg=benor&n=6&t=1&adv=random&seed=7";
+    const VOTE: &str = "v=2&alg=ben-or&n=6&t=1&strategy=random&seed=7";
 
     #[test]
     fn the_result_does_not_depend_on_the_size_and_order_of_the_parts() {
@@ -258,10 +258,10 @@ mod tests {
 
     #[test]
     fn an_invalid_scenario_is_refused_and_the_bound_is_given_if_there_is_one() {
-        let none = outcome("v=1&alg=om&n=3&t=4", &[sample("v=1&alg=om&n=3&t=4", 0..5)]);
+        let none = outcome("v=2&alg=om&n=3&t=4", &[sample("v=2&alg=om&n=3&t=4", 0..5)]);
         assert_eq!((none.runs, none.refused, none.bound), (0, 5, None));
-        assert_eq!(outcome("v=1&alg=om&n=4&t=1", &[]).bound, Some(true));
-        assert_eq!(outcome("v=1&alg=om&n=3&t=1", &[]).bound, Some(false));
-        assert_eq!(outcome("v=1&alg=majority&n=5", &[]).bound, None);
+        assert_eq!(outcome("v=2&alg=om&n=4&t=1", &[]).bound, Some(true));
+        assert_eq!(outcome("v=2&alg=om&n=3&t=1", &[]).bound, Some(false));
+        assert_eq!(outcome("v=2&alg=majority&n=5", &[]).bound, None);
     }
 }

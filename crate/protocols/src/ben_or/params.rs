@@ -1,10 +1,10 @@
 //! The parameters of random agreement.
 
 use crate::neighbours::ROUNDS_OF_VOTES;
-use crate::protocol::{Config, Participants};
+use crate::protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS};
+use bivouac_scenario::params::Role::{Algorithm, Fault};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, strategy};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
 use bivouac_scenario::{ParamReader, choice};
 use bivouac_sim::Round;
@@ -13,8 +13,8 @@ use bivouac_sim::Round;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOrConfig {
     /// Which version of the protocol.
-    pub mode: Mode,
-    /// How many faulty peers it is set up for.
+    pub variant: Variant,
+    /// How many faulty nodes it is set up for.
     pub f: u32,
     /// Who tosses a coin.
     pub coin: Coin,
@@ -24,13 +24,13 @@ pub struct BenOrConfig {
 
 choice! {
     /// Which version of the protocol.
-    Mode {
-        /// The course notebook's version, with fixed thresholds.
-        Seed = "seed",
-        /// Ben-Or's protocol B, against traitors: n > 5f.
-        B = "b",
+    Variant {
+        /// The course's version, with fixed thresholds.
+        Course = "course",
+        /// Ben-Or's protocol B, against Byzantine nodes: n > 5f.
+        Byzantine = "byzantine",
         /// Ben-Or's protocol A, against crashes: n > 2f.
-        A = "a",
+        Crash = "crash",
     }
 }
 
@@ -44,20 +44,19 @@ choice! {
     }
 }
 
-/// What faulty peers may do.
+/// What faulty nodes may do.
 #[rustfmt::skip]
 const STRATEGIES: &[&str] = &[
-    "honest", "same", "random", "equivocate", "flip", "split", "cell", "crash", "silent",
-    "scripted",
+    "honest", "same", "random", "equivocate", "flip", "split", "course", "crash", "silent",
 ];
 
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
-    param("mode", Algorithm, choice(Mode::NAMES), Value("b")),
-    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty"),
-    param("coin", Algorithm, choice(Coin::NAMES), Value("local")),
-    param("adv", Generals, choice(STRATEGIES), Value("random")),
-    param("miss", Network, NODES_OR_NONE, Value("0")).unit("messages"),
+    param("variant", Algorithm, choice(Variant::NAMES), Value("byzantine")).prominent(),
+    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
+    param("coin", Algorithm, choice(Coin::NAMES), Value("local")).prominent(),
+    strategy(STRATEGIES, "random"),
+    param("miss", Fault, NODES_OR_NONE, Value("0")).unit("messages"),
 ];
 
 /// All parameters.
@@ -66,12 +65,12 @@ pub(super) fn params() -> Vec<Param> {
 }
 
 /// Reads the parameters.
-pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -> Config {
-    let Participants { n, faulty, .. } = *participants;
+pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
+    let Members { n, faulty, .. } = *members;
     reader.at_most("f", (0, n - 1), "n - 1");
     let f = reader.optional_int("f").map(|f| f as u32);
     Config::new(BenOrConfig {
-        mode: Mode::named(reader.word("mode")),
+        variant: Variant::named(reader.word("variant")),
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
         coin: Coin::named(reader.word("coin")),
         rounds: reader.int("rounds") as Round,

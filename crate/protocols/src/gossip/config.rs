@@ -1,81 +1,90 @@
 //! The parameters of gossip as types, and how they are read.
 
-use bivouac_scenario::params::Fallback::{Required, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::{NODES, Param, SOME, SOME_TICKS, SWITCH, TICKS, choice, param};
-use bivouac_scenario::{ParamReader, ParamType, choice};
+use bivouac_scenario::params::Fallback::{Derived, Value};
+use bivouac_scenario::params::Role::{Algorithm, Model, Size};
+use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
+use bivouac_scenario::params::{DURATION, Param, SOME, SWITCH, choice, param};
+use bivouac_scenario::{P2PSIMPY, ParamReader, ParamType, choice};
 use bivouac_sim::Tick;
-use bivouac_sim::network::Normal;
+use bivouac_sim::network::{Normal, Validation};
+
+/// How long a node waits before it first asks, beyond one interval.
+pub(crate) const PULL_AFTER: Normal = Normal { mean: 200_000, sd: 100_000 };
+/// How often a node of the course's network checks its links, and after how long without a message
+/// it gives one up.
+pub(crate) const PING_EVERY: Tick = 500_000;
+pub(crate) const SILENCE: Tick = 3_000_000;
+/// How often the client pays, and what it has at first.
+pub(crate) const PAY_EVERY: Tick = 200_000;
+pub(crate) const BALANCE: u32 = 100;
+/// To how many of its neighbours an honest client sends a payment.
+pub(crate) const CLIENT_FANOUT: u32 = 5;
 
 /// The parameters of gossip.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct GossipConfig {
-    /// How peers pass on payments.
+    /// How nodes pass on payments.
     pub service: Service,
-    /// To how many peers a payment is sent on, or how many are asked.
+    /// To how many nodes a payment or block is sent on, or how many are asked.
     pub fanout: u32,
-    /// How many times a payment is sent on after its first hop.
+    /// How many times it is sent on after its first hop.
     pub ttl: u32,
-    /// How long a peer waits before it first asks, beyond one interval.
-    pub pull_after: Normal,
-    /// How often a peer asks.
-    pub pull_every: Tick,
-    /// What the list of a peer's payments contains when it arrives.
-    pub known: KnownMode,
-    /// Whether peers make links by a hello and check them by pings. Else the links are given.
-    pub hello: bool,
-    /// How often a peer checks its links.
-    pub ping_every: Tick,
-    /// After how long without a message a link is given up.
-    pub silence: Tick,
-    /// What clients do.
+    /// How often a node asks, or how long a round takes.
+    pub interval: Tick,
+    /// Whether nodes behave as in the course's network. They make links by a hello and check them
+    /// by pings. A list of payments in a message still grows on its way, because it is no copy.
+    pub is_course: bool,
+    /// What receivers check.
+    pub validation: Validation,
+    /// What the client does.
     pub client: ClientConfig,
-    /// When gossip ends.
-    pub until: Tick,
 }
 
-/// What clients do.
+/// What the client does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClientConfig {
-    /// Whether they make two versions of each payment.
+    /// Whether it makes two versions of each payment.
     pub kind: Client,
-    /// When they first pay.
+    /// To how many nodes it is linked at most; 0 if there is no client.
+    pub links: u32,
+    /// When it first pays.
     pub from: Tick,
-    /// How often.
-    pub every: Tick,
     /// How many times at most.
     pub count: u32,
-    /// To how many neighbours a plain client sends a payment.
-    pub fanout: u32,
-    /// What they have at first.
-    pub balance: u32,
-    /// Whether they may overdraw their account.
-    pub overdraft: Overdraft,
+    /// Whether a payment that its account does not cover counts, too. Else it tries until the end.
+    pub counts_skips: bool,
+    /// Whether its account must cover only the first version of a payment, as in the course.
+    pub may_overdraw: bool,
 }
 
 impl Service {
-    /// Whether peers gossip in rounds, each with one random peer. A payment is not sent on
+    /// Whether nodes gossip in rounds, each with one random node. A payment is not sent on
     /// otherwise.
     pub(crate) fn has_rounds(self) -> bool {
         matches!(self, Self::UniformPush | Self::UniformPull | Self::UniformPushPull)
+    }
+
+    /// Whether nodes act again and again, so that a run never comes to rest.
+    pub(crate) fn is_periodic(self) -> bool {
+        !matches!(self, Self::Push | Self::Flood | Self::Direct)
     }
 }
 
 impl GossipConfig {
     /// The round at a tick: 0 before the first.
     pub(crate) fn round_at(&self, tick: Tick) -> u64 {
-        tick / self.pull_every
+        tick / self.interval
     }
 }
 
 choice! {
-    /// How peers pass on payments.
+    /// How nodes pass on payments.
     Service {
-        /// Push: each copy is sent on to a few peers.
+        /// Push: each copy is sent on to a few nodes.
         Push = "push",
-        /// Pull: each peer regularly asks a few others for payments that it does not have.
+        /// Pull: each node regularly asks a few others for payments that it does not have.
         Pull = "pull",
-        /// Pull with ranges: a peer sends only the highest number of each client.
+        /// Pull with ranges: a node sends only the highest number of each client.
         Ranged = "ranged",
         /// Push and pull.
         PushPull = "push_pull",
@@ -83,115 +92,83 @@ choice! {
         Flood = "flood",
         /// Nothing is sent on. Whoever makes something sends it to all neighbours.
         Direct = "direct",
-        /// The textbook's push: in each round every peer sends what it has to a random peer.
+        /// The textbook's push: in each round every node sends what it has to a random node.
         UniformPush = "uniform_push",
-        /// The textbook's pull: in each round every peer asks a random peer for what it lacks.
+        /// The textbook's pull: in each round every node asks a random node for what it lacks.
         UniformPull = "uniform_pull",
-        /// The textbook's push-pull: in each round every peer does both with a random peer.
+        /// The textbook's push-pull: in each round every node does both with a random node.
         UniformPushPull = "uniform_push_pull",
     }
 }
 
 choice! {
-    /// What clients do.
+    /// What the client does.
     Client {
-        /// They cheat: half of the neighbours get another version of each payment.
+        /// There is none.
+        None = "none",
+        /// It makes one version of each payment.
+        Honest = "honest",
+        /// It cheats: half of its neighbours get another version of each payment.
         Conflicting = "conflicting",
-        /// They send one version to a few neighbours.
-        Plain = "plain",
     }
 }
 
-choice! {
-    /// Whether a client may overdraw its account.
-    Overdraft {
-        /// A payment is made only if the account covers each of its versions.
-        Refused = "refused",
-        /// Only the first version is checked, as the course's client does.
-        Original = "original",
-    }
-}
-
-choice! {
-    /// What the list of a peer's payments contains when it arrives.
-    KnownMode {
-        /// The payments that the peer had when it sent the list.
-        Sent = "sent",
-        /// Those that it has by then. In the course's network the list itself is passed, not a
-        /// copy.
-        Live = "live",
-    }
-}
-
-/// Reads the parameters.
+/// Reads the parameters. In an ideal network the client pays at once, and each version of a payment
+/// begins at one node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
+    let is_course = reader.word("network") == P2PSIMPY;
+    let kind = Client::named(reader.word("client"));
+    let rejects = reader.optional_word("signatures") != Some("off");
     GossipConfig {
         service: Service::named(reader.word("gossip")),
         fanout: reader.int("fanout") as u32,
         ttl: reader.int("ttl") as u32,
-        pull_after: reader.normal("pull_after", "pull_after_sd"),
-        pull_every: reader.int("pull_every"),
-        known: KnownMode::named(reader.word("known")),
-        hello: reader.word("hello") == "on",
-        ping_every: reader.int("ping_every"),
-        silence: reader.int("silence"),
+        interval: reader.settings.time("interval").expect("the table has a default"),
+        is_course,
+        validation: Validation { rejects, takes_time: is_course },
         client: ClientConfig {
-            kind: Client::named(reader.word("client")),
-            from: reader.int("produce_from"),
-            every: reader.int("produce_every"),
-            count: reader.int("produce_count") as u32,
-            fanout: reader.int("produce_fanout") as u32,
-            balance: reader.int("balance") as u32,
-            overdraft: Overdraft::named(reader.word("overdraft")),
+            kind,
+            links: match kind {
+                Client::None => 0,
+                _ if is_course => 6,
+                Client::Honest => 1,
+                Client::Conflicting => 2,
+            },
+            from: if is_course { 1_000_000 } else { 0 },
+            count: if kind == Client::None { 0 } else { reader.int("payments") as u32 },
+            counts_skips: reader.settings.time("until").is_none(),
+            may_overdraw: is_course,
         },
-        until: reader.int("until"),
     }
 }
 
-/// The parameters of all protocols whose peers pass on payments.
+/// The parameters of all protocols whose nodes pass on payments.
 #[rustfmt::skip]
 pub(crate) const PAYMENTS: &[Param] = &[
-    param("n", Generals, NODES, Required).unit("peers"),
-    param("clients", Generals, ParamType::Int { min: 0, max: 100 }, Value("1")).unit("clients"),
-    param("fanout", Algorithm, SOME, Value("3")).unit("peers")
-        .needs(&[("gossip", &["push", "pull", "ranged", "push_pull"])]),
-    param("ttl", Algorithm, ParamType::Int { min: 0, max: 100 }, Value("4")).unit("hops")
-        .needs(&[("gossip", &["push", "push_pull"])]),
-    param("pull_every", Algorithm, SOME_TICKS, Value("500000")).unit("ticks")
+    N,
+    param("payments", Size, ParamType::Int { min: 0, max: 65_535 }, Value("1")).unit("payments")
+        .defaults_with(&[("network", P2PSIMPY, "21")])
+        .needs(&[("client", &["honest", "conflicting"])]),
+    param("interval", Algorithm, DURATION, Value("100ms"))
+        .defaults_with(&[("network", P2PSIMPY, "500ms")])
         .needs(&[("gossip", &["pull", "ranged", "push_pull", "uniform_push", "uniform_pull",
             "uniform_push_pull"])]),
-    param("pull_after", Algorithm, TICKS, Value("200000")).unit("ticks")
-        .needs(&[("gossip", &["pull", "ranged", "push_pull"])]),
-    param("pull_after_sd", Algorithm, TICKS, Value("100000")).unit("ticks")
-        .needs(&[("gossip", &["pull", "ranged", "push_pull"])]),
-    param("known", Algorithm, choice(KnownMode::NAMES), Value("sent"))
-        .needs(&[("gossip", &["pull", "push_pull"])]),
-    param("client", Generals, choice(Client::NAMES), Value("conflicting")),
-    param("ties", Generals, ParamType::Int { min: 1, max: 100 }, Value("6")).unit("draws"),
-    param("produce_from", Generals, TICKS, Value("1000000")).unit("ticks"),
-    param("produce_every", Generals, SOME_TICKS, Value("200000")).unit("ticks"),
-    param("produce_count", Generals, ParamType::Int { min: 0, max: 65_535 }, Value("65535"))
-        .unit("payments"),
-    param("produce_fanout", Generals, SOME, Value("5")).unit("peers")
-        .needs(&[("client", &["plain"])]),
-    param("balance", Generals, ParamType::Int { min: 0, max: 1_000_000 }, Value("100"))
-        .unit("coins").needs(&[("client", &["conflicting"])]),
-    param("overdraft", Generals, choice(Overdraft::NAMES), Value("refused"))
-        .needs(&[("client", &["conflicting"])]),
-    param("ping_every", Network, SOME_TICKS, Value("500000")).unit("ticks")
-        .needs(&[("hello", &["on"])]),
-    param("silence", Network, SOME_TICKS, Value("3000000")).unit("ticks")
-        .needs(&[("hello", &["on"])]),
+    graph("complete").defaults_with(&[("network", P2PSIMPY, "random")]),
 ];
 
-/// What faulty peers may do.
-const STRATEGIES: &[&str] = &["tamper", "silent", "honest"];
-
-/// The parameters of gossip without a lottery from the start.
+/// The parameters of gossip without a lottery.
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
-    param("adv", Generals, choice(STRATEGIES), Value("tamper")),
-    param("gossip", Algorithm, choice(Service::NAMES), Value("pull")),
-    param("hello", Network, choice(SWITCH), Value("on")),
-    param("until", Network, SOME_TICKS, Value("5200000")).unit("ticks"),
+    strategy(&["tamper", "silent", "honest"], "tamper"),
+    param("gossip", Algorithm, choice(Service::NAMES), Value("uniform_push"))
+        .defaults_with(&[("network", P2PSIMPY, "pull")]).prominent(),
+    param("fanout", Size, SOME, Value("3")).unit("nodes")
+        .needs(&[("gossip", &["push", "pull", "ranged", "push_pull"])]),
+    param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("4")).unit("hops")
+        .needs(&[("gossip", &["push", "push_pull"])]),
+    param("client", Algorithm, choice(Client::NAMES), Value("honest")).prominent(),
+    param("signatures", Model, choice(SWITCH), Value("on"))
+        .defaults_with(&[("network", P2PSIMPY, "off")]),
+    Param { default: Derived("the last payment + 200 * interval"), ..UNTIL }
+        .defaults_with(&[("network", P2PSIMPY, "5.2s")]),
 ];

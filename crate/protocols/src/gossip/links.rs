@@ -1,4 +1,4 @@
-//! The links of a node: the peers that sent a hello, in that order, and when each sent its last
+//! The links of a node: the nodes that sent a hello, in that order, and when each sent its last
 //! message.
 
 use bivouac_sim::{NodeId, Tick};
@@ -7,24 +7,24 @@ use bivouac_sim::{NodeId, Tick};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Links {
     order: Vec<NodeId>,
-    /// By peer. A node has few links, so a sorted list is faster than a map.
+    /// By node. A node has few links, so a sorted list is faster than a map.
     last_message: Vec<(NodeId, Tick)>,
     /// Whether links are given from the start and never checked.
     given: bool,
 }
 
 impl Links {
-    /// Links to all these peers for the whole run, without a hello.
+    /// Links to all these nodes for the whole run, without a hello.
     pub(crate) fn given(peers: &[NodeId]) -> Self {
         Self { order: peers.to_vec(), last_message: Vec::new(), given: true }
     }
 
-    /// The linked peers, in the order in which the links were made.
+    /// The linked nodes, in the order in which the links were made.
     pub(crate) fn peers(&self) -> &[NodeId] {
         &self.order
     }
 
-    /// Whether there is a link to a peer that can be reached.
+    /// Whether there is a link to a node that can be reached.
     pub(crate) fn has(&self, peer: NodeId) -> bool {
         self.given || self.index(peer).is_ok()
     }
@@ -52,14 +52,14 @@ impl Links {
         true
     }
 
-    /// Notes a message from a peer.
+    /// Notes a message from a node.
     pub(crate) fn note_message(&mut self, peer: NodeId, now: Tick) {
         if let Ok(index) = self.index(peer) {
             self.last_message[index].1 = now;
         }
     }
 
-    /// The peers that have sent nothing for more than this many ticks, in the order of the links.
+    /// The nodes that have sent nothing for more than this many ticks, in the order of the links.
     pub(crate) fn silent_for(&self, ticks: Tick, now: Tick) -> Vec<NodeId> {
         let silent = |peer: &NodeId| {
             self.index(*peer).is_ok_and(|index| now - self.last_message[index].1 > ticks)
@@ -67,7 +67,7 @@ impl Links {
         self.order.iter().copied().filter(silent).collect()
     }
 
-    /// Where the last message of a peer is, or would be.
+    /// Where the last message of a node is, or would be.
     fn index(&self, peer: NodeId) -> Result<usize, usize> {
         self.last_message.binary_search_by_key(&peer, |&(other, _)| other)
     }

@@ -1,7 +1,7 @@
 //! The messages of gossip and lotteries, and their sizes.
 
 use super::store::SharedIds;
-use crate::ledger::{Block, BlockId, GENESIS, ItemId, Payment, creator, name_of, sequence_of};
+use crate::ledger::{Block, BlockId, GENESIS, Payment, PaymentId, creator, name_of, sequence_of};
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, SequenceKey};
 use bivouac_sim::node::{Message, MessageMeta, Validated};
@@ -33,9 +33,9 @@ pub(crate) enum Content {
     /// The payments that the sender has; with ranges, the last one of each client.
     KnownIds(KnownIds),
     /// Payments that the sender has and the receiver does not.
-    News(Rc<[ItemId]>),
+    News(Rc<[PaymentId]>),
     /// "Send me these payments."
-    Request(Rc<[ItemId]>),
+    Request(Rc<[PaymentId]>),
     /// The payments that were asked for.
     Response(Rc<[Payment]>),
     /// A block, and how many more times it is sent on.
@@ -48,14 +48,14 @@ pub(crate) enum Content {
 #[derive(Clone, Debug)]
 pub(crate) enum KnownIds {
     /// As it was when the message was sent.
-    AsSent(Rc<[ItemId]>),
+    AsSent(Rc<[PaymentId]>),
     /// As it is when the message is read: the course's network passes the list itself, not a copy.
     Live(SharedIds),
 }
 
 impl KnownIds {
     /// The payments.
-    pub(crate) fn ids(&self) -> Rc<[ItemId]> {
+    pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
         match self {
             Self::AsSent(ids) => Rc::clone(ids),
             Self::Live(ids) => ids.ids(),
@@ -155,7 +155,7 @@ impl Message for GossipMessage {
 
     fn fields(&self) -> Fields {
         let names = |all: &[Payment]| all.iter().map(|one| name_of(one.id)).collect::<Vec<_>>();
-        let ids = |all: &[ItemId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
+        let ids = |all: &[PaymentId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
         match &self.content {
             Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
             Content::Item(payment, ttl) => Fields::of("payment", name_of(payment.id))
@@ -191,7 +191,7 @@ impl Message for GossipMessage {
 impl Content {
     /// Its size in bytes, with the data as text.
     pub(crate) fn bytes(&self) -> u32 {
-        let ids = |ids: &[ItemId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
+        let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
         match self {
             Self::Hello | Self::Ping | Self::Pong | Self::Bye => BASE + 4,
             Self::Item(payment, _) => item_bytes(payment),
@@ -214,7 +214,7 @@ fn digits(number: u32) -> u32 {
 }
 
 /// The size of a payment's id as text: client and number, joined and quoted.
-fn id_bytes(id: ItemId) -> u32 {
+fn id_bytes(id: PaymentId) -> u32 {
     digits(creator(id)) + digits(sequence_of(id)) + 3
 }
 

@@ -1,18 +1,20 @@
-//! A peer or a client of gossip. Peers may take part in a lottery as well.
+//! A node or a client of gossip. Nodes may take part in a lottery as well.
 
-use super::config::{Client, GossipConfig, KnownMode, Service};
+use super::config::{
+    CLIENT_FANOUT, Client, GossipConfig, PAY_EVERY, PING_EVERY, PULL_AFTER, SILENCE, Service,
+};
 use super::links::Links;
 use super::message::{Content, GossipMessage, KnownIds};
 use super::store::Store;
 use super::wallet::Wallet;
-use crate::ledger::{self, Block, BlockId, ItemId, Payment, creator};
+use crate::ledger::{self, Block, BlockId, Payment, PaymentId, creator};
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::SequenceKey;
 use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
 use bivouac_sim::rng::{Purpose, below};
-use bivouac_sim::{NodeId, Round};
+use bivouac_sim::{NOTHING, NodeId, Round};
 use std::rc::Rc;
 
 const PING: Timer = 1;
@@ -21,13 +23,13 @@ const PAY: Timer = 3;
 pub(crate) const WIN: Timer = 4;
 const ROUND: Timer = 5;
 
-/// The part of a peer that makes and keeps blocks. Gossip only carries them.
+/// The part of a node that makes and keeps blocks. Gossip only carries them.
 pub(crate) trait BlockProducer: Sized {
     /// The run begins.
     fn start(&mut self, cx: &mut Context<GossipMessage>);
-    /// Its peer becomes Byzantine, or honest.
+    /// Its node becomes Byzantine, or honest.
     fn set_byzantine(&mut self, byzantine: bool);
-    /// A block that another peer asks for.
+    /// A block that another node asks for.
     fn block(&self, id: BlockId) -> Option<Rc<Block>>;
     /// The height of its chain.
     fn height(&self) -> u32;
@@ -43,7 +45,7 @@ pub(crate) trait BlockProducer: Sized {
     );
 }
 
-/// A peer or a client.
+/// A node or a client.
 #[derive(Clone, Debug)]
 pub(crate) struct Peer<M> {
     me: NodeId,
@@ -58,20 +60,21 @@ pub(crate) struct Peer<M> {
     pub(crate) miner: Option<Box<M>>,
     /// How many messages it has sent.
     sent: u32,
-    /// Whether gossip goes on.
-    gossips: bool,
+    /// With so many payments it is done, if the run ends when all are.
+    expected: Option<usize>,
 }
 
-/// The peers and clients of a scenario, by id.
+/// The nodes and the client of a scenario, by id. A node decides when it has `expected` payments.
 pub(crate) fn peers<M>(
     scenario: &Scenario,
     gossip: &GossipConfig,
+    expected: Option<usize>,
     miner: impl Fn(NodeId) -> Option<M>,
 ) -> Vec<Peer<M>> {
     let gossip = Rc::new(gossip.clone());
     let peer = |(me, neighbours): (usize, Vec<NodeId>)| {
         let me = me as NodeId;
-        let links = if gossip.hello { Links::default() } else { Links::given(&neighbours) };
+        let links = if gossip.is_course { Links::default() } else { Links::given(&neighbours) };
         let pays = me >= scenario.n;
         let miner = if pays { None } else { miner(me) };
         Peer {
@@ -84,7 +87,7 @@ pub(crate) fn peers<M>(
             wallet: pays.then(|| Wallet::new(me, &gossip.client)),
             miner: miner.map(Box::new),
             sent: 0,
-            gossips: true,
+            expected,
         }
     };
     scenario.neighbours().into_iter().enumerate().map(peer).collect()
@@ -118,9 +121,7 @@ impl<M: BlockProducer> Node for Peer<M> {
     }
 
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
-        if self.gossips {
-            self.greet(cx);
-        }
+        self.greet(cx);
         if let Some(miner) = &mut self.miner {
             miner.start(cx);
         }
@@ -181,7 +182,7 @@ impl<M: BlockProducer> Node for Peer<M> {
     }
 
     fn takes_requests(&self) -> bool {
-        self.gossips && self.wallet.as_ref().is_some_and(Wallet::has_ids_left)
+        self.wallet.as_ref().is_some_and(Wallet::has_ids_left)
     }
 
     fn request(&mut self, _command: &str, cx: &mut Context<GossipMessage>) {
@@ -192,6 +193,12 @@ impl<M: BlockProducer> Node for Peer<M> {
         let peers = self.links.peers().to_vec();
         self.send(&peers, 1, &Content::Hello, cx);
     }
+
+    fn reconnect(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.links.are_kept() {
+            self.recover(cx);
+        }
+    }
 }
 
 impl<M> Peer<M> {
@@ -200,17 +207,18 @@ impl<M> Peer<M> {
         if self.links.are_kept() {
             let neighbours = self.neighbours.clone();
             self.send(&neighbours, 1, &Content::Hello, cx);
-            cx.wake_in(self.gossip.ping_every, PING);
+            cx.wake_in(PING_EVERY, PING);
         }
         if let Some(wallet) = &self.wallet {
-            cx.wake_in(wallet.config().from, PAY);
+            if wallet.goes_on() {
+                cx.wake_in(wallet.config().from, PAY);
+            }
         } else if self.gossip.service.has_rounds() {
-            cx.wake_in(self.gossip.pull_every, ROUND);
+            cx.wake_in(self.gossip.interval, ROUND);
         } else if self.pulls() {
-            let normal = self.gossip.pull_after;
             let mut draws = cx.draws(Purpose::TIMER, &[u64::from(self.me)]);
-            let first = normal_ticks(normal, &mut draws);
-            cx.wake_in(first + self.gossip.pull_every, PULL);
+            let first = normal_ticks(PULL_AFTER, &mut draws);
+            cx.wake_in(first + self.gossip.interval, PULL);
         }
     }
 
@@ -218,18 +226,16 @@ impl<M> Peer<M> {
         matches!(self.gossip.service, Service::Pull | Service::Ranged | Service::PushPull)
     }
 
-    /// Pings the peers that were silent, and gives up links to those that were silent for too long.
+    /// Pings the nodes that were silent, and gives up links to those that were silent for too long.
     fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
-        let given_up = self.links.silent_for(self.gossip.silence, cx.now);
+        let given_up = self.links.silent_for(SILENCE, cx.now);
         self.send(&given_up, 1, &Content::Bye, cx);
         for peer in given_up {
             self.unlink(peer, cx);
         }
-        let silent = self.links.silent_for(self.gossip.ping_every, cx.now);
+        let silent = self.links.silent_for(PING_EVERY, cx.now);
         self.send(&silent, 1, &Content::Ping, cx);
-        if self.gossips {
-            cx.wake_in(self.gossip.ping_every, PING);
-        }
+        cx.wake_in(PING_EVERY, PING);
     }
 
     fn unlink(&mut self, peer: NodeId, cx: &mut Context<GossipMessage>) {
@@ -241,10 +247,10 @@ impl<M> Peer<M> {
     /// A client makes its next payment and sends it to its neighbours, in the order of its links.
     fn pay(&mut self, periodic: bool, cx: &mut Context<GossipMessage>) {
         let Some(wallet) = &mut self.wallet else { return };
-        let (kind, fanout) = (wallet.config().kind, wallet.config().fanout);
+        let kind = wallet.config().kind;
         let item = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
         if periodic && wallet.goes_on() {
-            cx.wake_in(wallet.config().every, PAY);
+            cx.wake_in(PAY_EVERY, PAY);
         }
         let Some(item) = item else { return cx.report(NodeEvent::new(ledger::SKIP)) };
         cx.attach(Rc::new(item));
@@ -259,7 +265,7 @@ impl<M> Peer<M> {
                 self.send(rest, 1, &Content::Item(b, ttl), cx);
             }
             _ => {
-                let receivers = self.some_links(fanout, None, cx);
+                let receivers = self.some_links(CLIENT_FANOUT, None, cx);
                 self.send(&receivers, 1, &Content::Item(item.a, ttl), cx);
             }
         }
@@ -272,6 +278,9 @@ impl<M> Peer<M> {
         if new {
             let report = NodeEvent::new(ledger::STORE).about(payment.id).value(payment.version);
             cx.report(report.peer(from));
+            if self.expected == Some(self.store.ids().len()) {
+                cx.decide(NOTHING, 0);
+            }
         }
         new
     }
@@ -299,40 +308,37 @@ impl<M> Peer<M> {
         }
     }
 
-    /// Sends a few peers the list of its payments, so that they answer with what it does not have.
+    /// Sends a few nodes the list of its payments, so that they answer with what it does not have.
     fn pull(&mut self, cx: &mut Context<GossipMessage>) {
-        let known = match self.gossip.known {
-            KnownMode::Live if self.gossip.service != Service::Ranged => {
-                KnownIds::Live(self.store.shared_ids())
-            }
-            _ => KnownIds::AsSent(self.known()),
+        let known = if self.gossip.is_course && self.gossip.service != Service::Ranged {
+            KnownIds::Live(self.store.shared_ids())
+        } else {
+            KnownIds::AsSent(self.known())
         };
         let asked = self.some_links(self.gossip.fanout, None, cx);
         self.send(&asked, 1, &Content::KnownIds(known), cx);
-        if self.gossips {
-            cx.wake_in(self.gossip.pull_every, PULL);
-        }
+        cx.wake_in(self.gossip.interval, PULL);
     }
 
-    fn known(&self) -> Rc<[ItemId]> {
+    fn known(&self) -> Rc<[PaymentId]> {
         match self.gossip.service {
             Service::Ranged => self.store.last_of_each().into(),
             _ => self.store.ids().into(),
         }
     }
 
-    /// Compares two lists of payments: sends the ids that the other peer does not have, and asks
+    /// Compares two lists of payments: sends the ids that the other node does not have, and asks
     /// for those that this one does not have.
-    fn compare(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
+    fn compare(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let ranged = self.gossip.service == Service::Ranged;
-        let lacks = |id: &ItemId| {
+        let lacks = |id: &PaymentId| {
             if ranged {
                 !theirs.iter().any(|other| creator(*other) == creator(*id) && other >= id)
             } else {
                 !theirs.contains(id)
             }
         };
-        let news: Vec<ItemId> = self.known().iter().copied().filter(lacks).collect();
+        let news: Vec<PaymentId> = self.known().iter().copied().filter(lacks).collect();
         if !news.is_empty() {
             self.send(&[from], 1, &Content::News(news.into()), cx);
         }
@@ -340,8 +346,8 @@ impl<M> Peer<M> {
     }
 
     /// Asks for the payments that it does not have.
-    fn request(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
-        let lacking: Vec<ItemId> = if self.gossip.service == Service::Ranged {
+    fn request(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+        let lacking: Vec<PaymentId> = if self.gossip.service == Service::Ranged {
             for &id in theirs {
                 self.store.note_id(id);
             }
@@ -354,13 +360,13 @@ impl<M> Peer<M> {
         }
     }
 
-    fn respond(&mut self, from: NodeId, ids: &[ItemId], cx: &mut Context<GossipMessage>) {
+    fn respond(&mut self, from: NodeId, ids: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let stored = ids.iter().filter_map(|&id| self.store.get(id));
         let payments: Rc<[Payment]> = stored.map(|stored| stored.payment).collect();
         self.send(&[from], 1, &Content::Response(payments), cx);
     }
 
-    /// All linked peers except `from`.
+    /// All linked nodes except `from`.
     pub(crate) fn all_links(&self, from: Option<NodeId>) -> Vec<NodeId> {
         let fits = |peer: &NodeId| *peer < self.clients_from && Some(*peer) != from;
         let mut links = Vec::with_capacity(self.links.peers().len());
@@ -403,20 +409,14 @@ impl<M> Peer<M> {
         }
     }
 
-    /// The same peer after gossip, with its part in a lottery.
-    #[must_use]
-    pub(crate) fn with_miner(self, miner: Option<Box<M>>) -> Self {
-        Self { gossips: false, miner, ..self }
-    }
-
     /// Its part in a lottery.
     pub(crate) fn miner(&self) -> Option<&M> {
         self.miner.as_deref()
     }
 
     /// How it passes on payments and blocks.
-    pub(crate) fn service(&self) -> Service {
-        self.gossip.service
+    pub(crate) fn gossip(&self) -> &GossipConfig {
+        &self.gossip
     }
 
     /// The payments that it keeps.
@@ -425,10 +425,10 @@ impl<M> Peer<M> {
     }
 }
 
-/// Uniform gossip: in each round every peer turns to one random peer (Karp and others, "Randomized
+/// Uniform gossip: in each round every node turns to one random node (Karp and others, "Randomized
 /// rumor spreading", FOCS 2000).
 impl<M> Peer<M> {
-    /// Sends its payments to a random peer, asks that peer for others, or both.
+    /// Sends its payments to a random node, asks that node for others, or both.
     fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
         let one = self.some_links(1, None, cx);
         if self.gossip.service != Service::UniformPull {
@@ -441,19 +441,17 @@ impl<M> Peer<M> {
         if self.gossip.service != Service::UniformPush {
             self.send(&one, 1, &Content::KnownIds(KnownIds::AsSent(self.known())), cx);
         }
-        if self.gossips {
-            cx.wake_in(self.gossip.pull_every, ROUND);
-        }
+        cx.wake_in(self.gossip.interval, ROUND);
     }
 
-    /// Sends the payments that the other peer lacks, of those that it had when the round began.
-    fn answer(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
+    /// Sends the payments that the other node lacks, of those that it had when the round began.
+    fn answer(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let round = self.gossip.round_at(cx.now);
-        let early = |id: &ItemId| {
+        let early = |id: &PaymentId| {
             self.store.get(*id).is_some_and(|stored| self.gossip.round_at(stored.tick) < round)
         };
         let lacking = self.store.ids().iter().copied().filter(|id| !theirs.contains(id));
-        let lacking: Vec<ItemId> = lacking.filter(early).collect();
+        let lacking: Vec<PaymentId> = lacking.filter(early).collect();
         if !lacking.is_empty() {
             self.respond(from, &lacking, cx);
         }

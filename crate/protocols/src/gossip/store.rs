@@ -1,6 +1,6 @@
 //! The payments that a node keeps: the first version of each, in the order of arrival.
 
-use crate::ledger::{ItemId, Payment, creator, number, sequence_of};
+use crate::ledger::{Payment, PaymentId, creator, number, sequence_of};
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -19,11 +19,11 @@ pub(crate) struct StoredPayment {
 
 /// A list of payments that grows while others have it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct SharedIds(Rc<RefCell<Vec<ItemId>>>);
+pub(crate) struct SharedIds(Rc<RefCell<Vec<PaymentId>>>);
 
 impl SharedIds {
     /// Its ids now.
-    pub(crate) fn ids(&self) -> Rc<[ItemId]> {
+    pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
         self.0.borrow().as_slice().into()
     }
 }
@@ -31,8 +31,8 @@ impl SharedIds {
 /// The payments that a node keeps.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Store {
-    payments: BTreeMap<ItemId, StoredPayment>,
-    order: Vec<ItemId>,
+    payments: BTreeMap<PaymentId, StoredPayment>,
+    order: Vec<PaymentId>,
     /// The same list for messages.
     shared_ids: SharedIds,
     /// The highest known number of each client.
@@ -54,12 +54,12 @@ impl Store {
     }
 
     /// A payment, if it is kept.
-    pub(crate) fn get(&self, id: ItemId) -> Option<&StoredPayment> {
+    pub(crate) fn get(&self, id: PaymentId) -> Option<&StoredPayment> {
         self.payments.get(&id)
     }
 
     /// The ids of all payments, in the order of arrival.
-    pub(crate) fn ids(&self) -> &[ItemId] {
+    pub(crate) fn ids(&self) -> &[PaymentId] {
         &self.order
     }
 
@@ -69,21 +69,21 @@ impl Store {
     }
 
     /// The last payment of each client that is kept.
-    pub(crate) fn last_of_each(&self) -> Vec<ItemId> {
-        let mut last: Vec<ItemId> = self.payments.keys().rev().copied().collect();
+    pub(crate) fn last_of_each(&self) -> Vec<PaymentId> {
+        let mut last: Vec<PaymentId> = self.payments.keys().rev().copied().collect();
         last.dedup_by_key(|id| creator(*id));
         last.reverse();
         last
     }
 
     /// Notes that a payment exists.
-    pub(crate) fn note_id(&mut self, id: ItemId) {
+    pub(crate) fn note_id(&mut self, id: PaymentId) {
         let highest = self.highest.entry(creator(id)).or_insert(0);
         *highest = (*highest).max(sequence_of(id));
     }
 
     /// The payments that must exist but are not kept, by client and number.
-    pub(crate) fn missing(&self) -> Vec<ItemId> {
+    pub(crate) fn missing(&self) -> Vec<PaymentId> {
         let all = self.highest.iter().flat_map(|(&client, &highest)| {
             (1..=highest).map(move |sequence| number(client, sequence))
         });

@@ -1,7 +1,7 @@
 //! The account of a client and the payments that it makes. A cheating client makes two versions of
 //! each payment (the exercise of the course notebook, 2020).
 
-use super::config::{Client, ClientConfig, Overdraft};
+use super::config::{BALANCE, Client, ClientConfig};
 use crate::ledger::{Item, NTH_MAX, Payment, number};
 use crate::protocol::purposes;
 use bivouac_sim::rng::{Purpose, below};
@@ -28,13 +28,7 @@ pub(crate) struct Wallet {
 impl Wallet {
     /// The account at the start.
     pub(crate) fn new(me: NodeId, config: &ClientConfig) -> Self {
-        Self {
-            me,
-            config: config.clone(),
-            tries: 0,
-            paid: 0,
-            balance: config.balance.cast_signed(),
-        }
+        Self { me, config: config.clone(), tries: 0, paid: 0, balance: BALANCE.cast_signed() }
     }
 
     /// What the client does.
@@ -44,7 +38,8 @@ impl Wallet {
 
     /// Whether it will pay again.
     pub(crate) fn goes_on(&self) -> bool {
-        self.paid < self.config.count.min(NTH_MAX)
+        let done = if self.config.counts_skips { self.tries } else { self.paid };
+        done < self.config.count.min(NTH_MAX)
     }
 
     /// Whether there are ids for an extra payment and for the next periodic one.
@@ -52,13 +47,13 @@ impl Wallet {
         self.paid + 1 < NTH_MAX
     }
 
-    /// Makes the next payment, unless the account does not cover it. The payments of a plain client
-    /// cost nothing. The two versions of a cheating client start from the same balance; the second
-    /// one is recorded and paid.
+    /// Makes the next payment, unless the account does not cover it. The payments of an honest
+    /// client cost nothing. The two versions of a cheating client start from the same balance; the
+    /// second one is recorded and paid.
     pub(crate) fn pay(&mut self, now: Tick, draw: impl Fn(Purpose, &[u64]) -> u64) -> Option<Item> {
         self.tries += 1;
         let id = number(self.me, self.paid + 1);
-        if self.config.kind == Client::Plain {
+        if self.config.kind == Client::Honest {
             self.paid += 1;
             let a = Payment { id, version: A, diff: 0, balance: self.balance };
             return Some(Item { tick: now, a, b: None });
@@ -71,8 +66,7 @@ impl Wallet {
         let a = version(A);
         let b = version(B);
         let overdrawn = |payment: &Payment| payment.balance < 0;
-        let refused = self.config.overdraft == Overdraft::Refused;
-        if overdrawn(&a) || (refused && overdrawn(&b)) {
+        if overdrawn(&a) || (!self.config.may_overdraw && overdrawn(&b)) {
             return None;
         }
         self.paid += 1;
@@ -106,7 +100,9 @@ mod tests {
     fn both_versions_start_from_the_balance_after_the_last_recorded_payment() {
         let mut balance = 100;
         let mut number = 0;
-        for item in payments(wallet("&overdraft=original"), 40).into_iter().flatten() {
+        for item in
+            payments(wallet("&client=conflicting&network=p2psimpy"), 40).into_iter().flatten()
+        {
             let b = item.b.expect("a second version");
             number += 1;
             assert_eq!((item.a.id, b.id), (9 << 16 | number, 9 << 16 | number));
@@ -124,7 +120,7 @@ mod tests {
     /// Seed row 35.
     #[test]
     fn a_payment_that_the_balance_does_not_cover_is_skipped_and_its_number_is_used_later() {
-        let all = payments(wallet(""), 60);
+        let all = payments(wallet("&client=conflicting"), 60);
         let skipped = all.iter().position(Option::is_none).expect("no money is left");
         assert!((11..60).contains(&skipped));
         let covered = |item: &Item| item.recorded().balance >= 0;
@@ -135,8 +131,8 @@ mod tests {
     }
 
     #[test]
-    fn a_plain_client_makes_one_version_and_can_always_pay() {
-        let all = payments(wallet("&client=plain"), 200);
+    fn an_honest_client_makes_one_version_and_can_always_pay() {
+        let all = payments(wallet(""), 200);
         assert!(all.iter().all(|item| item.is_some_and(|item| item.b.is_none())));
     }
 }

@@ -1,8 +1,8 @@
 //! The blocks that a node has, and its chain: the longest valid one. Of equally long chains, the
-//! first one that it saw counts.
+//! first one that it saw counts. A chain is valid if no payment is in it twice, in whichever
+//! version.
 
-use super::params::ChainRule;
-use crate::ledger::{Block, BlockId, GENESIS, ItemId, Payment};
+use crate::ledger::{Block, BlockId, GENESIS, Payment, PaymentId};
 use bivouac_sim::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -10,24 +10,23 @@ use std::rc::Rc;
 /// A tree of blocks, and the chain that counts.
 #[derive(Clone, Debug)]
 pub(crate) struct Chain {
-    rule: ChainRule,
     /// The blocks and their ids, by id.
     ids: Vec<BlockId>,
     blocks: Vec<Rc<Block>>,
     /// Blocks whose parent is missing, by that parent.
     waiting: BTreeMap<BlockId, Vec<Rc<Block>>>,
-    /// The ids of all blocks that arrived, also of those that wait or break the rule.
+    /// The ids of all blocks that arrived, also of those that wait or are invalid.
     heard: BTreeSet<BlockId>,
     head: BlockId,
     height: u32,
     /// The payments in the chain that counts: their versions, and the heights of their blocks.
-    decided: BTreeMap<ItemId, Vec<(Value, u32)>>,
+    decided: BTreeMap<PaymentId, (Value, u32)>,
 }
 
 /// The effect of a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Added {
-    /// None: it was there already, or breaks the rule.
+    /// None: it was there already, or is invalid.
     Nothing,
     /// It waits for the block before it, which is missing.
     Waits,
@@ -38,9 +37,8 @@ pub(crate) enum Added {
 
 impl Chain {
     /// A chain with the first block only.
-    pub(crate) fn new(rule: ChainRule) -> Self {
+    pub(crate) fn new() -> Self {
         Self {
-            rule,
             ids: Vec::new(),
             blocks: Vec::new(),
             waiting: BTreeMap::new(),
@@ -85,30 +83,19 @@ impl Chain {
         self.block(id).map_or(0, |block| block.height)
     }
 
-    /// Whether a payment is in the chain, or by the rule that lets both in, this version of it.
+    /// Whether a version of a payment is in the chain that counts.
     pub(crate) fn has(&self, payment: &Payment) -> bool {
-        self.decided.get(&payment.id).is_some_and(|versions| {
-            self.rule == ChainRule::OneVersion
-                || versions.iter().any(|&(version, _)| version == payment.version)
-        })
+        self.decided.contains_key(&payment.id)
     }
 
-    /// The payments of the chain that counts: the version that came first, and its block's height.
-    pub(crate) fn decided(&self) -> impl Iterator<Item = (ItemId, Value, u32)> + '_ {
-        self.decided.iter().filter_map(|(&id, versions)| {
-            let &(version, height) = versions.first()?;
-            Some((id, version, height))
-        })
-    }
-
-    /// How many payments stand in the chain in more than one version.
-    pub(crate) fn contradictions(&self) -> usize {
-        self.decided.values().filter(|versions| versions.len() > 1).count()
+    /// The payments of the chain that counts, each with its version and its block's height.
+    pub(crate) fn decided(&self) -> impl Iterator<Item = (PaymentId, Value, u32)> + '_ {
+        self.decided.iter().map(|(&id, &(version, height))| (id, version, height))
     }
 
     /// The version of a payment in the chain that counts, if it is this many blocks deep.
-    pub(crate) fn version(&self, id: ItemId, deep: u32) -> Option<Value> {
-        let &(version, height) = self.decided.get(&id)?.first()?;
+    pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
+        let &(version, height) = self.decided.get(&id)?;
         (self.height + 1 >= height + deep).then_some(version)
     }
 
@@ -151,7 +138,7 @@ impl Chain {
         Added::Grown(Some(self.left(old)))
     }
 
-    /// Adds a block to its parent, unless it breaks the rule, and says whether it did.
+    /// Adds a block to its parent, unless it is invalid, and says whether it did.
     fn attach(&mut self, block: &Rc<Block>) -> bool {
         if !self.fits(block) {
             return false;
@@ -177,11 +164,9 @@ impl Chain {
         }
     }
 
-    /// Whether no payment of the block is in its chain already, by the rule.
+    /// Whether no payment of the block is in its chain already.
     fn fits(&self, block: &Block) -> bool {
-        let same = |one: &Payment, two: &Payment| {
-            one.id == two.id && (self.rule == ChainRule::OneVersion || one.version == two.version)
-        };
+        let same = |one: &Payment, two: &Payment| one.id == two.id;
         let payments = &block.payments;
         let twice = (1..payments.len())
             .any(|index| payments[..index].iter().any(|other| same(other, &payments[index])));
@@ -197,7 +182,7 @@ impl Chain {
 
     fn enter(&mut self, block: &Block) {
         for payment in &block.payments {
-            self.decided.entry(payment.id).or_default().push((payment.version, block.height));
+            self.decided.insert(payment.id, (payment.version, block.height));
         }
     }
 
@@ -239,7 +224,7 @@ mod tests {
 
     #[test]
     fn of_equally_long_chains_the_first_seen_counts_and_a_longer_one_takes_over() {
-        let mut chain = Chain::new(ChainRule::OneVersion);
+        let mut chain = Chain::new();
         assert_eq!(chain.add(&block(1, GENESIS, 1, &[0])), Added::Grown(Some(0)));
         assert_eq!(chain.add(&block(2, GENESIS, 1, &[1])), Added::Grown(None));
         assert_eq!((chain.head(), chain.version(7, 1)), (1, Some(Value(0))));
@@ -250,22 +235,20 @@ mod tests {
 
     #[test]
     fn a_block_waits_for_its_parent() {
-        let mut chain = Chain::new(ChainRule::OneVersion);
+        let mut chain = Chain::new();
         assert_eq!(chain.add(&block(2, 1, 2, &[])), Added::Waits);
         assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), Added::Grown(Some(0)));
         assert_eq!(chain.height(), 2);
     }
 
+    /// Seed row 51.
     #[test]
-    fn both_versions_of_a_payment_fit_in_a_chain_only_without_the_rule() {
-        for (rule, fits) in [(ChainRule::OneVersion, 0), (ChainRule::Any, 1)] {
-            let mut chain = Chain::new(rule);
-            chain.add(&block(1, GENESIS, 1, &[0]));
-            chain.add(&block(2, 1, 2, &[1]));
-            assert_eq!(chain.height(), 1 + fits);
-            assert_eq!(chain.contradictions(), fits as usize);
-            chain.add(&block(3, chain.head(), chain.height() + 1, &[0]));
-            assert_eq!(chain.height(), 1 + fits, "the same version twice never fits");
-        }
+    fn a_payment_fits_in_a_chain_only_once_in_whichever_version() {
+        let mut chain = Chain::new();
+        chain.add(&block(1, GENESIS, 1, &[0]));
+        assert_eq!(chain.add(&block(2, 1, 2, &[1])), Added::Nothing);
+        assert_eq!(chain.add(&block(3, 1, 2, &[0])), Added::Nothing);
+        assert_eq!(chain.add(&block(4, GENESIS, 1, &[0, 1])), Added::Nothing);
+        assert_eq!(chain.height(), 1);
     }
 }

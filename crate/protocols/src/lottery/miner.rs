@@ -1,17 +1,17 @@
-//! The part of a peer in a lottery: it waits until it wins, makes blocks, and keeps a chain.
+//! The part of a node in a lottery: it waits until it wins, makes blocks, and keeps a chain.
 //!
-//! A peer puts its block on top of the longest valid chain that it knows, with payments that are
+//! A node puts its block on top of the longest valid chain that it knows, with payments that are
 //! not in that chain yet. With normal times it chooses the place of the block before it waits, as
-//! the course's peers do, else when it wins.
+//! the course's nodes do, else when it wins.
 
 mod selfish;
 
 use super::chain::{Added, Chain};
 use super::merchant::Merchant;
-use super::params::Mining;
+use super::params::{BLOCK_MAX, GIVE_UP, Mining};
 use super::{Peer, time};
 use crate::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
-use crate::ledger::{self, Block, BlockId, GENESIS, ItemId, NTH_MAX, Payment, number};
+use crate::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
 use crate::lottery::params::{Leader, LotteryConfig};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{Scenario, purposes};
@@ -19,7 +19,7 @@ use bivouac_sim::node::{Context, NodeEvent};
 use bivouac_sim::{NOTHING, NodeId, Round, Value};
 use std::rc::Rc;
 
-/// How many times all peers together may draw. Every run that ends by itself draws far less often.
+/// How many times all nodes together may draw. Every run that ends by itself draws far less often.
 const DRAWS_MAX: u64 = 4_000_000;
 
 /// What a winner does.
@@ -29,10 +29,6 @@ enum Policy {
     Publish,
     /// It makes a block and sends it to nobody.
     Withhold,
-    /// It makes two blocks and sends each to half of its peers.
-    TwoBlocks,
-    /// It makes a block without payments.
-    Censor,
     /// It makes a private chain with the other version of each payment. When the merchant has
     /// shipped and the private chain is longer than the public one, it publishes the chain.
     Private,
@@ -40,13 +36,13 @@ enum Policy {
     Selfish,
 }
 
-/// The part of a peer in a lottery.
+/// The part of a node in a lottery.
 #[derive(Clone, Debug)]
 pub(crate) struct Miner {
     me: NodeId,
     lottery: Rc<SharedLottery>,
     policy: Policy,
-    /// What it does as a traitor.
+    /// What it does if it is Byzantine.
     byzantine_policy: Policy,
     chain: Chain,
     merchant: Merchant,
@@ -68,10 +64,8 @@ pub(crate) struct Miner {
 impl Miner {
     /// The part of `me` at the start.
     pub(crate) fn new(scenario: &Scenario, lottery: &Rc<SharedLottery>, me: NodeId) -> Self {
-        let byzantine_policy = match scenario.adversary_config.strategy {
+        let byzantine_policy = match scenario.strategy {
             Strategy::Withhold => Policy::Withhold,
-            Strategy::TwoBlocks => Policy::TwoBlocks,
-            Strategy::Censor => Policy::Censor,
             Strategy::Private => Policy::Private,
             Strategy::Selfish => Policy::Selfish,
             _ => Policy::Publish,
@@ -81,7 +75,7 @@ impl Miner {
             me,
             policy,
             byzantine_policy,
-            chain: Chain::new(lottery.config.rule),
+            chain: Chain::new(),
             merchant: Merchant::new(&lottery.config, me),
             lottery: Rc::clone(lottery),
             picked: GENESIS,
@@ -93,13 +87,6 @@ impl Miner {
             drawn: 0,
             done: false,
         }
-    }
-
-    /// The same, which is done when these payments are final.
-    #[must_use]
-    pub(crate) fn until_final(mut self, payments: &[ItemId]) -> Self {
-        self.merchant.wait_for(payments);
-        self
     }
 
     /// Its chain.
@@ -123,23 +110,28 @@ impl Miner {
         self.picked = self.chain.head();
         let waits = match self.lottery.config.mining {
             Mining::Normal => time::normal(&self.lottery.config, &mut draws),
-            Mining::Slot => self.lottery.config.mean - cx.now % self.lottery.config.mean,
-            Mining::Exponential => {
-                time::exponential(self.lottery.config.mean, power, self.lottery.total, &mut draws)
+            Mining::Slots => {
+                self.lottery.config.block_time - cx.now % self.lottery.config.block_time
             }
+            Mining::Exponential => time::exponential(
+                self.lottery.config.block_time,
+                power,
+                self.lottery.total,
+                &mut draws,
+            ),
         };
         cx.wake_in(waits, WIN);
     }
 
-    /// Whether it may not draw any more, or has no ids left for two more blocks.
+    /// Whether it may not draw any more, or has no ids left for further blocks.
     fn is_exhausted(&self) -> bool {
         self.drawn >= DRAWS_MAX / self.lottery.power.len() as u64 || self.made + 2 > NTH_MAX
     }
 
     /// Whether it wins now.
     fn wins(&self, cx: &Context<GossipMessage>) -> bool {
-        self.lottery.config.mining != Mining::Slot || {
-            let slot = cx.now / self.lottery.config.mean;
+        self.lottery.config.mining != Mining::Slots || {
+            let slot = cx.now / self.lottery.config.block_time;
             let seed = cx.draw(purposes::LOTTERY, &[]);
             time::winners(seed, slot, &self.lottery.power, self.lottery.config.winners)
                 .contains(&self.me)
@@ -157,9 +149,6 @@ impl Miner {
 
     /// The payments that it keeps and that are not in the chain up to `parent`.
     fn open_payments(&self, store: &Store, parent: BlockId) -> Vec<Payment> {
-        if self.policy == Policy::Censor {
-            return Vec::new();
-        }
         if self.policy == Policy::Private {
             let included = |payment: &Payment| {
                 let mut earlier = self.private.iter().flat_map(|block| &block.payments);
@@ -180,10 +169,7 @@ impl Miner {
             store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
         let included =
             |payment: &Payment| if elsewhere { before(payment) } else { self.chain.has(payment) };
-        stored
-            .filter(|payment| !included(payment))
-            .take(self.lottery.config.block_max as usize)
-            .collect()
+        stored.filter(|payment| !included(payment)).take(BLOCK_MAX).collect()
     }
 
     fn make(
@@ -210,7 +196,7 @@ impl Miner {
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
             self.merchant.check(&self.chain, cx);
             let high = self.chain.height() >= self.lottery.config.blocks;
-            if !self.done && (high || self.merchant.has_all()) {
+            if !self.done && high {
                 self.done = true;
                 cx.decide(NOTHING, 0);
             }
@@ -228,13 +214,14 @@ impl Miner {
         }
         let private = self.private.last().map_or(0, |block| block.height);
         let public = self.chain.height();
-        if public >= private + self.lottery.config.give_up {
+        if public >= private + GIVE_UP {
             self.policy = Policy::Publish;
             self.private.clear();
             return Vec::new();
         }
         let paid = self.chain.decided().map(|(_, _, height)| height).min();
-        let shipped = paid.is_some_and(|height| public + 1 >= height + self.lottery.config.ship);
+        let shipped =
+            paid.is_some_and(|height| public + 1 >= height + self.lottery.config.confirmations);
         if !shipped || private <= public {
             return Vec::new();
         }
@@ -244,16 +231,13 @@ impl Miner {
 }
 
 impl Peer {
-    /// The time that a peer had to wait is over. If it wins, it makes a block.
+    /// The time that a node had to wait is over. If it wins, it makes a block.
     pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
         let Some(mut miner) = self.miner.take() else { return };
         if miner.wins(cx) {
             let parent = miner.tip();
             let payments = miner.open_payments(self.store(), parent);
-            let second_payments =
-                (miner.policy == Policy::TwoBlocks).then(|| other_versions(&payments));
             let block = miner.make(parent, payments, cx);
-            let others = self.all_links(None);
             match miner.policy {
                 Policy::Private => miner.private.push(block),
                 Policy::Withhold => {
@@ -263,18 +247,10 @@ impl Peer {
                     miner.add(&block, cx);
                     miner.private.push(block);
                 }
-                Policy::TwoBlocks => {
-                    let second = miner.make(parent, second_payments.unwrap_or_default(), cx);
+                Policy::Publish => {
                     miner.add(&block, cx);
-                    miner.add(&second, cx);
-                    let (one, two) = others.split_at(others.len() / 2);
-                    self.send_block(&miner, one, &block, 1, cx);
-                    self.send_block(&miner, two, &second, 1, cx);
-                }
-                Policy::Publish | Policy::Censor => {
-                    miner.add(&block, cx);
-                    let receivers = self.block_receivers(&miner, None, cx);
-                    self.send_block(&miner, &receivers, &block, 1, cx);
+                    let receivers = self.block_receivers(None, cx);
+                    self.send_block(&receivers, &block, cx);
                 }
             }
             self.release_blocks(&mut miner, cx);
@@ -295,7 +271,7 @@ impl Peer {
         let Some(miner) = &self.miner else { return };
         let attached = miner.chain.block(block.id).is_some();
         let new = !miner.chain.has_seen(block.id);
-        let onward = match self.service() {
+        let onward = match self.gossip().service {
             Service::Direct => false,
             Service::Flood => new,
             _ => ttl > 0,
@@ -313,7 +289,7 @@ impl Peer {
             self.send(&[from], 1, &Content::BlockRequest(missing), cx);
         }
         if onward {
-            let receivers = self.block_receivers(&miner, Some(from), cx);
+            let receivers = self.block_receivers(Some(from), cx);
             let content = Content::Block(Rc::clone(block), ttl.saturating_sub(1));
             self.send(&receivers, hop.saturating_add(1), &content, cx);
         }
@@ -321,35 +297,23 @@ impl Peer {
         self.miner = Some(miner);
     }
 
-    /// The peers to which it sends a block.
-    fn block_receivers(
-        &self,
-        miner: &Miner,
-        from: Option<NodeId>,
-        cx: &Context<GossipMessage>,
-    ) -> Vec<NodeId> {
-        match self.service() {
+    /// The nodes to which it sends a block.
+    fn block_receivers(&self, from: Option<NodeId>, cx: &Context<GossipMessage>) -> Vec<NodeId> {
+        match self.gossip().service {
             Service::Direct | Service::Flood => self.all_links(from),
-            _ => self.some_links(miner.lottery.config.fanout, from, cx),
+            _ => self.some_links(self.gossip().fanout, from, cx),
         }
     }
 
-    fn send_block(
-        &mut self,
-        miner: &Miner,
-        to: &[NodeId],
-        block: &Rc<Block>,
-        hop: Round,
-        cx: &mut Context<GossipMessage>,
-    ) {
-        self.send(to, hop, &Content::Block(Rc::clone(block), miner.lottery.config.ttl), cx);
+    fn send_block(&mut self, to: &[NodeId], block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        self.send(to, 1, &Content::Block(Rc::clone(block), self.gossip().ttl), cx);
     }
 
     fn release_blocks(&mut self, miner: &mut Miner, cx: &mut Context<GossipMessage>) {
         for block in miner.release() {
             miner.add(&block, cx);
             let receivers = self.all_links(None);
-            self.send_block(miner, &receivers, &block, 1, cx);
+            self.send_block(&receivers, &block, cx);
         }
     }
 }
@@ -361,12 +325,12 @@ fn other_versions(payments: &[Payment]) -> Vec<Payment> {
     payments.iter().map(other).collect()
 }
 
-/// What all peers of a lottery share.
+/// What all nodes of a lottery share.
 #[derive(Debug)]
 pub(crate) struct SharedLottery {
     pub(super) config: LotteryConfig,
-    /// Each peer's share of the power, 0 for those that may not win, and the sum of all.
-    pub(super) power: Vec<u32>,
+    /// Each node's share of the power, 0 for those that may not win, and the sum of all.
+    pub(super) power: Vec<u64>,
     pub(super) total: u64,
     pub(super) faulty: Vec<NodeId>,
 }
@@ -376,26 +340,23 @@ impl SharedLottery {
     pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Rc<Self> {
         let may_win = |id: NodeId| config.leader == Leader::Any || scenario.is_honest(id);
         let share = |(&share, id)| if may_win(id) { share } else { 0 };
-        let power: Vec<u32> = config.power.iter().zip(0..).map(share).collect();
-        let total = power.iter().map(|&share| u64::from(share)).sum();
+        let power: Vec<u64> = config.power.iter().zip(0..).map(share).collect();
+        let total = power.iter().sum();
         Rc::new(Self { config: config.clone(), power, total, faulty: scenario.faulty.clone() })
     }
 }
 
 impl BlockProducer for Miner {
-    /// Begins. A private chain has some blocks from the start.
+    /// Begins. A private chain has one block from the start.
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
         if self.policy == Policy::Private {
-            for _ in 0..self.lottery.config.lead {
-                let tip = self.tip();
-                let block = self.make(tip, Vec::new(), cx);
-                self.private.push(block);
-            }
+            let block = self.make(self.base, Vec::new(), cx);
+            self.private.push(block);
         }
         self.wait(cx);
     }
 
-    /// It becomes a traitor, or loyal, and gives up its private chain. A new one begins here.
+    /// It becomes Byzantine, or honest, and gives up its private chain. A new one begins here.
     fn set_byzantine(&mut self, byzantine: bool) {
         self.policy = if byzantine { self.byzantine_policy } else { Policy::Publish };
         self.private.clear();

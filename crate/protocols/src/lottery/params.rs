@@ -1,51 +1,42 @@
 //! The parameters of a lottery.
 
-use crate::gossip::Service;
-use crate::protocol::Participants;
-use bivouac_scenario::params::Fallback::{Nothing, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::{
-    NODES_OR_NONE, Param, SOME, SOME_TICKS, SWITCH, TICKS, choice, param,
-};
-use bivouac_scenario::{ParamReader, ParamType, choice};
-use bivouac_sim::{NodeId, Tick};
+use crate::gossip::{Client, Service};
+use crate::protocol::Members;
+use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
+use bivouac_scenario::params::Role::{Algorithm, Size};
+use bivouac_scenario::params::groups::{UNTIL, strategy};
+use bivouac_scenario::params::{DURATION, Param, SHARE, SOME, choice, param};
+use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
+use bivouac_sim::{MILLION, NodeId, Tick};
+
+/// The most payments in a block.
+pub(super) const BLOCK_MAX: usize = 100;
+/// How many blocks a private chain may be behind before it is given up.
+pub(crate) const GIVE_UP: u32 = 60;
+/// The most blocks of a chain.
+const BLOCKS_MAX: u64 = 60_000;
 
 /// The parameters of a lottery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LotteryConfig {
     /// How a winner is drawn.
     pub mining: Mining,
-    /// The mean time until somebody wins; with normal times, until one peer does.
-    pub mean: Tick,
-    /// The standard deviation of normal times.
-    pub sd: Tick,
-    /// Each peer's share of the power.
-    pub power: Vec<u32>,
-    /// How many peers win a slot.
+    /// The mean time until somebody wins; with normal times, until one node does.
+    pub block_time: Tick,
+    /// Each node's weight in the lottery.
+    pub power: Vec<u64>,
+    /// How many nodes win a slot.
     pub winners: u32,
-    /// How many payments a block holds.
-    pub block_max: u32,
-    /// To how many peers a block is sent on.
-    pub fanout: u32,
-    /// How many times a block is sent on after its first hop.
-    pub ttl: u32,
-    /// Which chains are valid.
-    pub rule: ChainRule,
     /// Who may win.
     pub leader: Leader,
-    /// How many blocks deep a payment is final. Its own block is the first.
-    pub confirm: u32,
-    /// The merchant.
-    pub shop: NodeId,
-    /// How many blocks deep a payment is when the merchant ships.
-    pub ship: u32,
-    /// How many blocks a private chain has at the start.
-    pub lead: u32,
-    /// How many blocks a private chain may be behind before it is given up.
-    pub give_up: u32,
-    /// How many of 1,000 loyal miners go on with a faulty miner's block if two chains are equally
-    /// long.
-    pub follow_pm: u32,
+    /// How many blocks deep a payment is confirmed, and the merchant ships. Its own block is the
+    /// first.
+    pub confirmations: u32,
+    /// The merchant: the first honest node.
+    pub merchant: NodeId,
+    /// The share of the honest miners that go on with a faulty miner's block if two chains are
+    /// equally long, in millionths.
+    pub gamma: u64,
     /// The height at which a run ends.
     pub blocks: u32,
 }
@@ -53,109 +44,102 @@ pub struct LotteryConfig {
 choice! {
     /// How a winner is drawn.
     Mining {
-        /// Each peer wins after a normally distributed time, whatever the others do, as in the
-        /// course's network.
+        /// Each node wins after a normally distributed time, whatever the others do, as in the
+        /// course's network. Its standard deviation is a fifth of its mean.
         Normal = "normal",
-        /// Each peer may win at any moment, with a probability proportional to its power.
+        /// Each node may win at any moment, with a probability proportional to its power.
         Exponential = "exponential",
         /// Time has slots, and each slot has its winners.
-        Slot = "slot",
-    }
-}
-
-choice! {
-    /// Which chains are valid.
-    ChainRule {
-        /// Those with at most one version of each payment.
-        OneVersion = "one",
-        /// All. The course's chain has no rule.
-        Any = "any",
+        Slots = "slots",
     }
 }
 
 choice! {
     /// Who may win.
     Leader {
-        /// All peers.
+        /// All nodes.
         Any = "any",
-        /// Only loyal peers.
+        /// Only honest nodes.
         Honest = "honest",
     }
 }
 
-const DEPTH: ParamType = ParamType::Int { min: 1, max: 1_000 };
+/// The services by which a block goes to some neighbours, not to all.
+const PUSHES: &[(&str, &[&str])] = &[(
+    "gossip",
+    &["push", "pull", "ranged", "push_pull", "uniform_push", "uniform_pull", "uniform_push_pull"],
+)];
 
-/// The parameters of every lottery, also of one that follows gossip.
+/// The parameters of a lottery beside those of payments.
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
-    param("mine", Algorithm, choice(Mining::NAMES), Value("exponential"))
-        .needs(&[("then", &["lottery"])]),
-    param("mine_mean", Algorithm, SOME_TICKS, Value("1500000")).unit("ticks")
-        .needs(&[("then", &["lottery"])]),
-    param("mine_sd", Algorithm, TICKS, Value("300000")).unit("ticks")
-        .needs(&[("then", &["lottery"]), ("mine", &["normal"])]),
-    param("power", Algorithm, ParamType::Numbers { max: 1_000_000 }, Nothing)
-        .needs(&[("then", &["lottery"])]),
-    param("winners", Algorithm, SOME, Value("1")).unit("peers")
-        .needs(&[("then", &["lottery"]), ("mine", &["slot"])]),
-    param("leader", Algorithm, choice(Leader::NAMES), Value("any"))
-        .needs(&[("then", &["lottery"])]),
-    param("valid", Algorithm, choice(ChainRule::NAMES), Value("one"))
-        .needs(&[("then", &["lottery"])]),
-    param("block_max", Algorithm, SOME, Value("100")).unit("payments")
-        .needs(&[("then", &["lottery"])]),
-    param("block_fanout", Algorithm, SOME, Value("6")).unit("peers")
-        .needs(&[("then", &["lottery"])]),
-    param("block_ttl", Algorithm, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops")
-        .needs(&[("then", &["lottery"])]),
-    param("confirm", Algorithm, DEPTH, Value("6")).unit("blocks").needs(&[("then", &["lottery"])]),
-    param("shop", Generals, NODES_OR_NONE, Value("0")).needs(&[("then", &["lottery"])]),
-    param("ship", Algorithm, DEPTH, Value("2")).unit("blocks").needs(&[("then", &["lottery"])]),
-    param("blocks", Algorithm, ParamType::Int { min: 1, max: 60_000 }, Value("60000"))
-        .unit("blocks").needs(&[("then", &["lottery"])]),
-];
-
-/// What faulty peers may do.
-const STRATEGIES: &[&str] =
-    &["withhold", "two_blocks", "censor", "private", "selfish", "silent", "honest"];
-
-/// The parameters of a scenario that is a lottery from the start.
-#[rustfmt::skip]
-pub(crate) const OWN_PARAMS: &[Param] = &[
-    param("adv", Generals, choice(STRATEGIES), Value("withhold")),
-    param("gossip", Algorithm, choice(Service::NAMES), Value("push")),
-    param("lead", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("1")).unit("blocks")
-        .needs(&[("adv", &["private"])]),
-    param("give_up", Algorithm, DEPTH, Value("60")).unit("blocks").needs(&[("adv", &["private"])]),
-    param("follow_pm", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("0"))
-        .unit("per_mille").needs(&[("adv", &["selfish"])]),
-    param("hello", Network, choice(SWITCH), Value("off")),
-    param("until", Network, SOME_TICKS, Value("60000000")).unit("ticks"),
+    strategy(&["withhold", "private", "selfish", "silent", "honest"], "withhold"),
+    param("power", Algorithm, ParamType::Weights, Nothing).guesses(&["hashrate", "alpha"]),
+    param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
+        .unit("blocks"),
+    param("block_time", Algorithm, DURATION, Value("1s")).prominent(),
+    param("draw", Algorithm, choice(Mining::NAMES), Value("exponential")).prominent(),
+    param("winners", Algorithm, SOME, Value("1")).unit("nodes").needs(&[("draw", &["slots"])]),
+    param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
+    param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
+        .unit("blocks").prominent(),
+    param("gamma", Algorithm, SHARE, Value("0")).needs(&[("strategy", &["selfish"])]),
+    param("client", Algorithm, choice(Client::NAMES), Value("none"))
+        .defaults_with(&[("strategy", "private", "honest")]).prominent(),
+    param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
+    param("fanout", Size, SOME, Value("6")).unit("nodes").needs(PUSHES),
+    param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops").needs(PUSHES),
+    Param { default: Derived("100 * blocks * block_time"), ..UNTIL },
 ];
 
 /// Reads the parameters.
-pub(crate) fn configure(reader: &mut ParamReader, participants: &Participants) -> LotteryConfig {
-    let n = participants.n;
-    reader.at_most("shop", (0, n - 1), "n - 1");
+pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryConfig {
+    let Members { n, faulty, .. } = *members;
     reader.at_most("winners", (1, n), "n");
+    let is_private = reader.word("strategy") == "private";
+    // The attacker makes the second version of the payment himself.
+    if is_private && reader.word("client") != "honest" {
+        reader.refuse("client", Allowed::Either { one: "client", other: "strategy=private" });
+    }
+    if is_private && reader.int("payments") == 0 {
+        reader.refuse("payments", Allowed::Either { one: "payments=0", other: "strategy=private" });
+    }
+    let confirmations = reader.int("confirmations");
+    let blocks = match reader.optional_int("blocks") {
+        Some(blocks) => blocks,
+        None if reader.has("until") => BLOCKS_MAX,
+        // The attacks need longer runs for the formulas of their papers to hold.
+        None if reader.word("strategy") == "selfish" => 100,
+        None => confirmations + if is_private { 34 } else { 14 },
+    };
     LotteryConfig {
-        mining: Mining::named(reader.word("mine")),
-        mean: reader.int("mine_mean"),
-        sd: reader.int("mine_sd"),
-        power: reader.shares("power", n),
+        mining: Mining::named(reader.word("draw")),
+        block_time: reader.settings.time("block_time").expect("the table has a default"),
+        power: power(reader, members),
         winners: reader.int("winners") as u32,
-        block_max: reader.int("block_max") as u32,
-        fanout: reader.int("block_fanout") as u32,
-        ttl: reader.int("block_ttl") as u32,
-        rule: ChainRule::named(reader.word("valid")),
         leader: Leader::named(reader.word("leader")),
-        confirm: reader.int("confirm") as u32,
-        shop: reader.int("shop") as NodeId,
-        ship: reader.int("ship") as u32,
-        // A lottery that follows gossip has no private chain.
-        lead: reader.optional_int("lead").unwrap_or(0) as u32,
-        give_up: reader.optional_int("give_up").unwrap_or(0) as u32,
-        follow_pm: reader.optional_int("follow_pm").unwrap_or(0) as u32,
-        blocks: reader.int("blocks") as u32,
+        confirmations: confirmations as u32,
+        merchant: (0..n).find(|node| !faulty.contains(node)).unwrap_or(0),
+        gamma: reader.settings.share("gamma").unwrap_or(0),
+        blocks: blocks as u32,
+    }
+}
+
+/// A weight for each node: as listed, or from the one share that the faulty nodes have together.
+fn power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) -> Vec<u64> {
+    let Some(ParamValue::Weights(weights)) = reader.settings.get("power") else {
+        return vec![1; n as usize];
+    };
+    let t = faulty.len() as u64;
+    match weights[..] {
+        [share @ ..=MILLION] if t > 0 && t < n.into() => {
+            let (theirs, others) = (share * (u64::from(n) - t), (MILLION - share) * t);
+            (0..n).map(|node| if faulty.contains(&node) { theirs } else { others }).collect()
+        }
+        [..=MILLION] if t == 0 && n > 1 => {
+            reader.only_with("power", &["t".into(), "faulty".into()]);
+            vec![1; n as usize]
+        }
+        _ => reader.weights("power", n),
     }
 }

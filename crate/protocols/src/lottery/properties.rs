@@ -1,8 +1,8 @@
-//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is spent
-//! twice (Nakamoto 2008, sections 2 and 11).
+//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is
+//! spent twice (Nakamoto 2008, sections 2 and 11).
 
-use super::{ChainRule, LotteryConfig};
-use crate::ledger::{self, Block, BlockId, ItemId};
+use super::LotteryConfig;
+use crate::ledger::{self, Block, BlockId, PaymentId};
 use crate::protocol::Scenario;
 use crate::protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
 use crate::protocol::properties::{Change, Nodes, Replay};
@@ -18,8 +18,8 @@ struct Head {
     block: usize,
     /// Whether the node has replaced a confirmed block to get it.
     reverses: bool,
-    /// How money is spent twice in it, if it is.
-    double_spend: Option<Reason>,
+    /// Whether it has the other version of a payment for which the node has shipped.
+    double_spend: bool,
 }
 
 /// The height of each block and the index of its parent, in the order in which they were made.
@@ -56,7 +56,11 @@ fn properties(tree: Tree, confirm: u32) -> Vec<Property<Nodes<Head>>> {
             "finality",
             none_has(|it| it.reverses.then_some(Reason::Reversed)),
         ),
-        Property::always("no_double_spend", "no-double-spend", none_has(|it| it.double_spend)),
+        Property::always(
+            "no_double_spend",
+            "no-double-spend",
+            none_has(|it| it.double_spend.then_some(Reason::Merchant)),
+        ),
     ]
 }
 
@@ -93,11 +97,10 @@ pub(crate) fn judge(
     let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
     let tree =
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
-    let has_both = with_both_versions(&blocks, &tree, lottery.rule);
     let rows = trace.rows();
     let mut heads: Vec<Change<Head>> = Vec::new();
     // What the merchant has shipped for, and the height of its chain.
-    let (mut shipped, mut height) = (BTreeMap::<ItemId, Value>::new(), 0_u32);
+    let (mut shipped, mut height) = (BTreeMap::<PaymentId, Value>::new(), 0_u32);
     for (kind, row) in trace.rows_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
         let (node, subject) = (rows.node[row], rows.subject_id[row]);
         if kind == ledger::SHIP {
@@ -106,33 +109,17 @@ pub(crate) fn judge(
         }
         let block = indices[&subject];
         let replaced = if kind == ledger::REORGANISE { rows.round[row].into() } else { 0 };
-        let mut double_spend = has_both[block].then_some(Reason::BothVersions);
-        if node == lottery.shop {
+        let mut double_spend = false;
+        if node == lottery.merchant {
             let kept =
                 std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
             let new = tree.back(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
             let mut payments = new.flat_map(|block| &block.payments);
-            if payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version)) {
-                double_spend = double_spend.or(Some(Reason::Merchant));
-            }
+            double_spend =
+                payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
         }
-        let reverses = replaced >= lottery.confirm;
+        let reverses = replaced >= lottery.confirmations;
         heads.push((row, node, Some(Head { block, reverses, double_spend })));
     }
-    replay.judge(properties(tree, lottery.confirm), Nodes::of(scenario), heads)
-}
-
-/// For each block, whether its chain has two versions of a payment. With the usual rule no correct
-/// node accepts such a block.
-fn with_both_versions(blocks: &[&Block], tree: &Tree, rule: ChainRule) -> Vec<bool> {
-    let mut found = vec![false; blocks.len()];
-    for (index, block) in blocks.iter().enumerate().filter(|_| rule != ChainRule::OneVersion) {
-        let contradicts = |new: &ledger::Payment| {
-            let mut earlier = tree.back(Some(index)).flat_map(|it| &blocks[it].payments);
-            earlier.any(|old| old.id == new.id && old.version != new.version)
-        };
-        let parent = tree.0[index].1;
-        found[index] = parent.is_some_and(|it| found[it]) || block.payments.iter().any(contradicts);
-    }
-    found
+    replay.judge(properties(tree, lottery.confirmations), Nodes::of(scenario), heads)
 }

@@ -7,32 +7,32 @@ use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::rng::{Draws, below, draw};
 use bivouac_sim::{NodeId, Tick};
 
-/// How long a peer with this share of the power waits until it wins (Nakamoto 2008). It is equally
+/// How long a node with this share of the power waits until it wins (Nakamoto 2008). It is equally
 /// likely to win at every moment, so the time is exponentially distributed.
-pub(super) fn exponential(mean: Tick, power: u32, total: u64, draws: &mut Draws) -> Tick {
-    let waits = -libm::log(1.0 - draws.fraction()) * mean as f64 * total as f64 / f64::from(power);
+pub(super) fn exponential(mean: Tick, power: u64, total: u64, draws: &mut Draws) -> Tick {
+    let waits = -libm::log(1.0 - draws.fraction()) * mean as f64 * total as f64 / power as f64;
     (libm::round(waits) as Tick).max(1)
 }
 
-/// How long a peer waits in the course's lottery, whatever the others do.
+/// How long a node waits in the course's lottery, whatever the others do.
 pub(super) fn normal(lottery: &LotteryConfig, draws: &mut Draws) -> Tick {
-    normal_ticks(Normal { mean: lottery.mean, sd: lottery.sd }, draws).max(1)
+    normal_ticks(Normal { mean: lottery.block_time, sd: lottery.block_time / 5 }, draws).max(1)
 }
 
-/// The winners of a slot: different peers, drawn by their shares of the power that is left. Every
-/// peer can compute them from the seed.
-pub(super) fn winners(seed: u64, slot: u64, power: &[u32], count: u32) -> Vec<NodeId> {
-    let mut left: Vec<u32> = power.to_vec();
+/// The winners of a slot: different nodes, drawn by their shares of the power that is left. Every
+/// node can compute them from the seed.
+pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
+    let mut left = power.to_vec();
     let mut winners = Vec::new();
     for index in 0..u64::from(count) {
-        let total: u64 = left.iter().map(|&share| u64::from(share)).sum();
+        let total: u64 = left.iter().sum();
         if total == 0 {
             break;
         }
         let mut lot = below(total, draw(seed, purposes::LOTTERY, &[slot, index]));
         let winner = left.iter().position(|&share| {
-            let hit = lot < u64::from(share);
-            lot = lot.saturating_sub(u64::from(share));
+            let hit = lot < share;
+            lot = lot.saturating_sub(share);
             hit
         });
         let winner = winner.expect("a lot below the total hits a share");

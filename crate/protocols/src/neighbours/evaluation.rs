@@ -1,6 +1,6 @@
 //! A majority vote without an engine: round by round instead of message by message.
 //!
-//! A round lasts longer than any message takes, so no vote is late. The last vote of a loyal
+//! A round lasts longer than any message takes, so no vote is late. The last vote of an honest
 //! neighbour is the value that it holds now, and only the votes of faulty neighbours have to be
 //! kept.
 //!
@@ -11,7 +11,6 @@ use super::params::{NeighbourTie, Stop, Update, VotingConfig};
 use super::vote_counts::VoteCounts;
 use super::voter::{in_turn, observer, turns};
 use crate::protocol::cost::MESSAGES_MAX;
-use crate::protocol::run_result::has_only_known_keys;
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::adversary::Adversary;
 use bivouac_sim::engine::Observation;
@@ -33,21 +32,14 @@ pub struct Evaluation {
     pub sent: u64,
 }
 
-/// The keys that only votes have.
-#[rustfmt::skip]
-const KEYS: &[&str] = &[
-    "clients", "values", "inputs", "share_pm", "update", "stop", "stable", "after", "rounds",
-    "p_pm", "p_ppm", "links", "degree", "rewire_pm", "attach", "edges", "topo_seed", "order_seed",
-];
-
 /// The result of a scenario's vote; `None` if the scenario is not accepted.
 pub fn evaluate(scenario: &Scenario) -> Option<Evaluation> {
-    if !has_only_known_keys(scenario, KEYS) {
+    if !scenario.is_reliable() || scenario.until.is_some() {
         return None;
     }
     let mut observer = observer(scenario);
     let mut vote = Vote::new(scenario);
-    let nodes = 0..scenario.nodes() as usize;
+    let nodes = 0..scenario.n as usize;
     nodes.clone().try_for_each(|node| vote.send(node))?;
     let order = in_turn(&turns(scenario));
     loop {
@@ -61,7 +53,7 @@ pub fn evaluate(scenario: &Scenario) -> Option<Evaluation> {
                 vote.send(node)
             })?,
         }
-        if observer.look(&vote.held, vote.loyal_decided).again.is_none() {
+        if observer.look(&vote.held, vote.correct_decided).again.is_none() {
             break;
         }
         if vote.voting.update == Update::Sync {
@@ -85,7 +77,7 @@ struct Vote<'a> {
     rounds: Vec<Round>,
     stable: Vec<Round>,
     decided: Vec<Option<(Value, Round)>>,
-    loyal_decided: u32,
+    correct_decided: u32,
     crashed: Vec<bool>,
     /// How many messages were sent, and how many with those that were withheld.
     sent: u64,
@@ -94,7 +86,7 @@ struct Vote<'a> {
 
 impl<'a> Vote<'a> {
     fn new(scenario: &'a Scenario) -> Self {
-        let (neighbours, nodes) = (scenario.neighbours(), scenario.nodes() as usize);
+        let (neighbours, nodes) = (scenario.neighbours(), scenario.n as usize);
         Self {
             scenario,
             voting: scenario.config(),
@@ -105,7 +97,7 @@ impl<'a> Vote<'a> {
             rounds: vec![0; nodes],
             stable: vec![0; nodes],
             decided: vec![None; nodes],
-            loyal_decided: 0,
+            correct_decided: 0,
             crashed: vec![false; nodes],
             sent: 0,
             numbered: 0,
@@ -138,14 +130,10 @@ impl<'a> Vote<'a> {
     /// The value that a node holds after its next vote.
     fn winner(&self, node: usize) -> Option<Value> {
         let own = self.held[node]?;
-        if node as NodeId >= self.scenario.n {
-            return Some(own);
-        }
         let vote = |(&peer, lie): (&NodeId, &Option<Value>)| {
             if self.adversary.is_honest(peer) { self.held[peer as usize] } else { *lie }
         };
         let peers = self.neighbours[node].iter().zip(&self.lies[node]);
-        let peers = peers.take_while(|(peer, _)| **peer < self.scenario.n);
         let counts =
             VoteCounts::of(peers.filter_map(vote).chain(self.voting.own_vote.then_some(own)));
         let counters = [node as u64, u64::from(self.rounds[node] + 1)];
@@ -158,15 +146,15 @@ impl<'a> Vote<'a> {
     /// A node takes a value, and may decide.
     fn adopt(&mut self, node: usize, value: Option<Value>) {
         self.rounds[node] += 1;
-        if node as NodeId >= self.scenario.n || self.decided[node].is_some() || self.crashed[node] {
+        if self.decided[node].is_some() || self.crashed[node] {
             return;
         }
         let same = self.held[node] == value;
         self.stable[node] = if same { self.stable[node] + 1 } else { 0 };
         self.held[node] = value;
-        if self.voting.stop == Stop::Local && self.stable[node] >= self.voting.stable {
+        if self.voting.stop == Stop::Decided && self.stable[node] >= self.voting.stable {
             self.decided[node] = value.map(|value| (value, self.rounds[node]));
-            self.loyal_decided += u32::from(self.adversary.is_honest(node as NodeId));
+            self.correct_decided += u32::from(self.adversary.is_honest(node as NodeId));
         }
     }
 }

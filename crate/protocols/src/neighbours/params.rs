@@ -1,9 +1,10 @@
 //! The parameters of votes.
 
-use crate::protocol::{Config, Participants};
-use bivouac_scenario::params::Fallback::{Derived, Nothing, Required, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::{NODES, Param, ROUNDS, SEED, choice, param};
+use crate::protocol::Config;
+use bivouac_scenario::params::Fallback::Value;
+use bivouac_scenario::params::Role::Algorithm;
+use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
+use bivouac_scenario::params::{Param, ROUNDS, choice, param};
 use bivouac_scenario::{ParamReader, ParamType, choice};
 use bivouac_sim::Round;
 
@@ -20,14 +21,11 @@ pub struct VotingConfig {
     pub own_vote: bool,
     /// Who ends the run.
     pub stop: Stop,
-    /// For how many rounds a value must be stable before a node decides by itself.
+    /// For how many rounds a value must be stable before a node decides by itself; or for how many
+    /// the observer goes on after all correct nodes hold one value.
     pub stable: Round,
-    /// How many rounds to go on after all loyal nodes hold one value.
-    pub after: Round,
     /// The most rounds.
     pub rounds: Round,
-    /// The seed of the order in which nodes vote one after another.
-    pub order_seed: u64,
 }
 
 choice! {
@@ -69,55 +67,50 @@ choice! {
 choice! {
     /// Who ends the run.
     Stop {
-        /// An observer that sees what all loyal nodes hold.
-        Oracle = "oracle",
+        /// An observer that sees what all honest nodes hold.
+        Agreed = "agreed",
         /// Each node decides by itself when its value has been stable for some rounds.
-        Local = "local",
+        Decided = "decided",
     }
 }
 
 /// The parameters that all votes in rounds have.
 #[rustfmt::skip]
 pub(crate) const ROUNDS_OF_VOTES: &[Param] = &[
-    param("n", Generals, NODES, Required).unit("peers"),
+    N,
     param("rounds", Algorithm, ROUNDS, Value("1000")).unit("rounds"),
-    param("say", Generals, ParamType::Steps, Nothing),
+    UNTIL,
 ];
 
 /// What faulty voters may do.
 #[rustfmt::skip]
 const STRATEGIES: &[&str] = &[
     "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
-    "scripted",
 ];
 
 /// The parameters of majority votes, among all or among neighbours.
 #[rustfmt::skip]
 pub(crate) const MAJORITY_VOTES: &[Param] = &[
-    param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values"),
-    param("stop", Algorithm, choice(Stop::NAMES), Value("oracle")),
-    param("stable", Algorithm, ROUNDS, Value("3")).unit("rounds").needs(&[("stop", &["local"])]),
-    param("after", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("0")).unit("rounds"),
-    param("adv", Generals, choice(STRATEGIES), Value("random")),
+    param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values")
+        .prominent(),
+    param("stop", Algorithm, choice(Stop::NAMES), Value("agreed")),
+    param("stable", Algorithm, ParamType::Int { min: 0, max: 10_000 }, Value("0")).unit("rounds")
+        .defaults_with(&[("stop", "decided", "3")]),
+    strategy(STRATEGIES, "random"),
 ];
 
 /// The parameters of votes among neighbours alone.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
-    param("clients", Generals, ParamType::Int { min: 0, max: 100 }, Value("0")).unit("clients"),
     param("rule", Algorithm, choice(VoteRule::NAMES), Value("plurality")),
     param("tie", Algorithm, choice(NeighbourTie::NAMES), Value("first"))
-        .needs(&[("rule", &["plurality"])]),
-    param("update", Algorithm, choice(Update::NAMES), Value("in_place")),
-    param("order_seed", Network, SEED, Derived("seed")).needs(&[("update", &["in_place"])]),
+        .needs(&[("rule", &["plurality"])]).prominent(),
+    param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
+    graph("grid").prominent(),
 ];
 
 /// Reads the parameters. `among_all` says that everybody votes with everybody.
-pub(crate) fn configure(
-    reader: &ParamReader,
-    participants: &Participants,
-    among_all: bool,
-) -> Config {
+pub(crate) fn configure(reader: &ParamReader, among_all: bool) -> Config {
     Config::new(VotingConfig {
         rule: VoteRule::named(reader.word("rule")),
         tie: NeighbourTie::named(reader.word("tie")),
@@ -125,27 +118,6 @@ pub(crate) fn configure(
         own_vote: among_all,
         stop: Stop::named(reader.word("stop")),
         stable: reader.int("stable") as Round,
-        after: reader.int("after") as Round,
         rounds: reader.int("rounds") as Round,
-        order_seed: reader.optional_int("order_seed").unwrap_or(participants.seed),
-    })
-}
-
-/// The parameters of a vote about contested payments.
-pub(crate) fn configure_for_payments(
-    reader: &ParamReader,
-    participants: &Participants,
-    among_all: bool,
-) -> Config {
-    Config::new(VotingConfig {
-        rule: VoteRule::Plurality,
-        tie: if among_all { NeighbourTie::Lowest } else { NeighbourTie::First },
-        update: if among_all { Update::Sync } else { Update::InPlace },
-        own_vote: among_all,
-        stop: Stop::Oracle,
-        stable: 3,
-        after: 0,
-        rounds: reader.int("then_rounds") as Round,
-        order_seed: participants.seed,
     })
 }

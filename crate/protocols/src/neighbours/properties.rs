@@ -50,7 +50,7 @@ fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Outcome {
 
 fn of_decisions(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
     let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
-    let is_local = scenario.config::<VotingConfig>().stop == Stop::Local;
+    let is_local = scenario.config::<VotingConfig>().stop == Stop::Decided;
     is_local.then(|| vec![Property::always("agreement", "agreement", agreement)])
 }
 
@@ -60,7 +60,7 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     )
 }
 
-/// Why the observer has ended the vote. `None` if it ran out of messages before.
+/// Why the observer has ended the vote. `None` if it ran out of messages or time before.
 fn end(scenario: &Scenario, seen: &Observation) -> Option<End> {
     let voting: &VotingConfig = scenario.config();
     match seen.stuck {
@@ -73,7 +73,7 @@ fn end(scenario: &Scenario, seen: &Observation) -> Option<End> {
 
 /// The judgement on a finished run.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
-    let (trace, end) = (engine.trace(), engine.observation(0).and_then(|it| end(scenario, it)));
+    let (trace, end) = (engine.trace(), engine.observation().and_then(|it| end(scenario, it)));
     let replay = Replay::new(scenario, trace, end);
     let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
     let decided = of_decisions(scenario).map(|list| by(list, EventKind::DECIDE));

@@ -19,8 +19,8 @@ pub(crate) const MEASURES: &[Measure] = &[
 
 /// The report on a finished run.
 pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
-    let observation = engine.observation(0).expect("an observer watches each vote");
-    let (held, decided) = (engine.held(0), &engine.trace().tally().decided);
+    let observation = engine.observation().expect("an observer watches each vote");
+    let (held, decided) = (engine.held(), &engine.trace().tally().decided);
     let decisions = decisions(scenario, observation, &held, decided);
     let measures = measures(scenario, observation, &held, decided);
     let rounds = observation.reached.unwrap_or(observation.rounds);
@@ -35,19 +35,18 @@ pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
     RunResult::new(judge_evaluation(scenario, vote), rounds, *sent, measures)
 }
 
-/// What each node decided. If only an observer knows when the vote is over, this is what each peer
-/// held when all loyal ones held the same.
+/// What each node decided. If only an observer knows when the vote is over, this is what each node
+/// held when all honest ones held the same.
 fn decisions(
     scenario: &Scenario,
     observation: &Observation,
     held: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> Vec<Option<Value>> {
-    if scenario.config::<VotingConfig>().stop == Stop::Local {
+    if scenario.config::<VotingConfig>().stop == Stop::Decided {
         return decided.iter().map(|decided| decided.map(|(value, _)| value)).collect();
     }
-    let counts = |id: usize| observation.reached.is_some() && (id as u32) < scenario.n;
-    held.iter().enumerate().map(|(id, held)| held.filter(|_| counts(id))).collect()
+    held.iter().map(|held| held.filter(|_| observation.reached.is_some())).collect()
 }
 
 fn measures(
@@ -70,7 +69,7 @@ fn measures(
     measures
 }
 
-/// How many loyal nodes decided on a value that was not the most common one of the loyal in the
+/// How many honest nodes decided on a value that was not the most common one of the honest in the
 /// end. If several values are equally common, none of them is wrong.
 fn wrong_stops(
     scenario: &Scenario,

@@ -8,10 +8,10 @@ use bivouac_scenario::Alphabet;
 use bivouac_sim::engine::Observer;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, Step};
-use bivouac_sim::network::latency::longest;
 use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Stream;
-use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::{NodeId, Round, Tick, Value};
 
 /// The value that its sender holds in a round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -47,12 +47,12 @@ impl Message for Vote {
     }
 }
 
-/// A peer or a client.
+/// A node of a vote.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Voter {
     me: NodeId,
     config: VoterConfig,
-    /// The receivers of its votes. It counts the votes of the peers among them, which come first.
+    /// The receivers of its votes, whose votes it counts.
     neighbours: Vec<NodeId>,
     value: Value,
     /// In how many rounds it has voted.
@@ -70,8 +70,6 @@ pub struct Voter {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct VoterConfig {
     voting: VotingConfig,
-    /// The first id of a client.
-    clients_from: NodeId,
     /// How long it takes until all votes have arrived.
     slot: Tick,
     /// Where nodes vote one after another: this node's place in the order, and how many there are.
@@ -81,8 +79,7 @@ struct VoterConfig {
 
 /// The longest time that a message takes, and two ticks more.
 pub fn slot(scenario: &Scenario) -> Tick {
-    let places = scenario.network_config.as_ref().and_then(|network| network.places.as_ref());
-    2 + places.map_or(2 * scenario.network.delay, longest)
+    2 + 2 * scenario.network.delay
 }
 
 /// The voters of a scenario, by id.
@@ -94,10 +91,9 @@ pub fn voters(scenario: &Scenario) -> Vec<Voter> {
         me: me as NodeId,
         config: VoterConfig {
             voting: voting.clone(),
-            clients_from: scenario.n,
             slot: slot(scenario),
             turn: turns[me],
-            turns: Tick::from(scenario.nodes()),
+            turns: Tick::from(scenario.n),
         },
         heard: vec![None; neighbours.len()],
         neighbours,
@@ -110,15 +106,12 @@ pub fn voters(scenario: &Scenario) -> Vec<Voter> {
     neighbours.into_iter().enumerate().map(voter).collect()
 }
 
-/// The place of each node in the order in which they vote: first the loyal in a random order, then
-/// the faulty, then the clients.
+/// The place of each node in the order in which they vote: first the honest in a random order, then
+/// the faulty.
 pub(super) fn turns(scenario: &Scenario) -> Vec<Tick> {
-    let seed = scenario.config::<VotingConfig>().order_seed;
-    let mut order: Vec<NodeId> = (0..scenario.nodes()).collect();
-    Stream::new(seed, purposes::TURN_ORDER).shuffle(&mut order);
-    let kind =
-        |node: NodeId| u64::from(node >= scenario.n) * 2 + u64::from(!scenario.is_honest(node));
-    order.sort_by_key(|&node| kind(node));
+    let mut order: Vec<NodeId> = (0..scenario.n).collect();
+    Stream::new(scenario.seed, purposes::TURN_ORDER).shuffle(&mut order);
+    order.sort_by_key(|&node| !scenario.is_honest(node));
     let mut turns = vec![0; order.len()];
     for (turn, &node) in order.iter().enumerate() {
         turns[node as usize] = turn as Tick;
@@ -136,14 +129,14 @@ pub(super) fn in_turn(turns: &[Tick]) -> Vec<usize> {
 /// Whether faulty nodes send the same in every round.
 fn constant_lies(scenario: &Scenario) -> bool {
     let unchanging = [Strategy::Same, Strategy::Silent, Strategy::Split];
-    unchanging.contains(&scenario.adversary_config.strategy)
-        && scenario.adversary_config.script.is_empty()
+    unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 
 /// Whether each round follows from the one before.
 pub(super) fn repeats(scenario: &Scenario, voting: &VotingConfig) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
-    constant && scenario.network.loss_pm == 0 && voting.tie != NeighbourTie::Random
+    let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
+    constant && is_steady && voting.tie != NeighbourTie::Random
 }
 
 /// The observer that ends the vote of a scenario.
@@ -153,14 +146,14 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
     let (first, every) = match voting.update {
         Update::Sync => (slot, slot),
         Update::InPlace => {
-            let round = slot * Tick::from(scenario.nodes());
+            let round = slot * Tick::from(scenario.n);
             (slot + round, round)
         }
     };
     Observer {
         first,
-        until_decided: voting.stop == Stop::Local,
-        after: voting.after,
+        until_decided: voting.stop == Stop::Decided,
+        after: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
         repeats: repeats(scenario, voting),
         constant_lies: constant_lies(scenario),
         ..scenario.observer(every, voting.rounds)
@@ -234,11 +227,8 @@ impl Node for Voter {
 }
 
 impl Voter {
-    /// Sends its value to its neighbours. A node without a value abstains.
+    /// Sends its value to its neighbours.
     fn send_vote(&self, cx: &mut Context<Vote>) {
-        if self.value == NO_PROPOSAL {
-            return;
-        }
         let step = Step { round: self.round + 1, phase: 1, from: self.me };
         for &to in &self.neighbours {
             cx.send(to, Vote { step, value: self.value });
@@ -248,7 +238,7 @@ impl Voter {
     /// Takes the value that wins among the votes, unless it has decided.
     fn vote(&mut self, cx: &mut Context<Vote>) {
         self.round += 1;
-        if self.decided || self.me >= self.config.clients_from {
+        if self.decided {
             return;
         }
         let voting = &self.config.voting;
@@ -262,18 +252,15 @@ impl Voter {
             self.stable = 0;
             cx.hold(value, self.round);
         }
-        if voting.stop == Stop::Local && self.stable >= voting.stable {
+        if voting.stop == Stop::Decided && self.stable >= voting.stable {
             self.decided = true;
             cx.decide(value, self.round);
         }
     }
 
-    /// The votes of its neighbours without clients, in the order of their ids, and its own if that
-    /// counts.
+    /// The votes of its neighbours in the order of their ids, and its own if that counts.
     fn votes(&self) -> VoteCounts {
-        let peers = self.neighbours.iter().zip(&self.heard);
-        let peers = peers.filter(|(peer, _)| **peer < self.config.clients_from);
-        let own = self.config.voting.own_vote && self.value != NO_PROPOSAL;
-        VoteCounts::of(peers.filter_map(|(_, vote)| *vote).chain(own.then_some(self.value)))
+        let own = self.config.voting.own_vote.then_some(self.value);
+        VoteCounts::of(self.heard.iter().flatten().copied().chain(own))
     }
 }

@@ -1,8 +1,8 @@
 //! OM(m) without an engine, for many runs or huge ones. The results equal those of the engine.
 //!
 //! Paths are evaluated depth first. The receivers of a path are the bits of a word, and their
-//! majorities are counted side by side. So it accepts at most 64 generals, with any strategy and
-//! any lies, if all messages arrive.
+//! majorities are counted side by side. So it accepts at most 64 generals, with any strategy,
+//! if all messages arrive and there is no schedule.
 //!
 //! If only the decisions of the loyal are needed, most paths are pruned. Lemma 1 (Lamport, Shostak,
 //! Pease 1982): OM(d) keeps IC2 if there are more than 2k + d generals, k of them traitors. After a
@@ -15,7 +15,6 @@ use super::lies::{Lies, ReceiverMasks};
 use super::params::{OmConfig, Rule, Tie};
 use super::{COMMANDER, messages};
 use crate::protocol::Scenario;
-use crate::protocol::run_result::has_only_known_keys;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::message_key::{HOPS_MAX, Path};
 use bivouac_sim::{NodeId, Round, Value};
@@ -81,8 +80,7 @@ impl Evaluator {
     pub fn new(scenario: &Scenario) -> Option<Self> {
         let om: &OmConfig = scenario.config();
         let small = scenario.n <= 64 && om.m < HOPS_MAX as u32;
-        let known = has_only_known_keys(scenario, &["m", "order", "messengers", "timeout"]);
-        (small && known).then(|| Self {
+        (small && scenario.is_reliable() && scenario.until.is_none()).then(|| Self {
             n: scenario.n,
             m: om.m,
             attack: om.order == ATTACK,
@@ -213,7 +211,7 @@ impl Evaluator {
 /// only for the generals in `wanted`.
 struct Walk<'a, C> {
     evaluator: Evaluator,
-    lies: &'a Lies<'a>,
+    lies: &'a Lies,
     counter: &'a mut C,
 }
 

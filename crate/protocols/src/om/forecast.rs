@@ -72,12 +72,10 @@ struct GeneralForecast {
 /// runs, and for counts beyond 128 bits.
 pub fn forecast(scenario: &Scenario) -> Option<Forecast> {
     super::config(scenario)?;
-    let network = &scenario.network;
-    let changed = !scenario.adversary_config.script.is_empty() || !scenario.schedule.is_empty();
-    if changed || network.loss_pm > 0 || network.timeout.is_some() {
+    if !scenario.is_reliable() || scenario.until.is_some() {
         return None;
     }
-    let lie = match scenario.adversary_config.strategy {
+    let lie = match scenario.strategy {
         Strategy::Honest => None,
         Strategy::Retreat => Some(RETREAT),
         Strategy::Attack => Some(ATTACK),
@@ -158,7 +156,7 @@ mod tests {
 
     #[test]
     fn the_decisions_of_the_loyal_need_few_paths() {
-        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a";
+        let text = "alg=om&n=19&m=6&faulty=0,14,15,16,17,18&strategy=split&order=attack";
         let loyal_decisions =
             loyal_decisions(&Scenario::parse(text).expect("a valid text")).expect("few paths");
         assert_eq!(loyal_decisions.agreement, Verdict::Held);

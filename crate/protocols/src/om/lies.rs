@@ -4,7 +4,7 @@ use super::bit_counters::set_bits;
 use crate::protocol::Scenario;
 use crate::protocol::scenario::Strategy;
 use bivouac_scenario::{ATTACK, RETREAT};
-use bivouac_sim::adversary::{Adversary, Script};
+use bivouac_sim::adversary::Adversary;
 use bivouac_sim::message_key::{MessageKey, Path};
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::{NodeId, Value};
@@ -52,29 +52,28 @@ enum Choice {
     ByMessage,
 }
 
-/// The strategy and the script of a scenario of at most 64 generals.
+/// The strategy of a scenario of at most 64 generals.
 #[derive(Debug)]
-pub(super) struct Lies<'a> {
+pub(super) struct Lies {
     adversary: Adversary,
-    script: &'a Script,
     choice: Choice,
 }
 
-impl<'a> Lies<'a> {
-    pub(super) fn new(scenario: &'a Scenario) -> Self {
+impl Lies {
+    pub(super) fn new(scenario: &Scenario) -> Self {
         let adversary = scenario.adversary();
         let all = u64::MAX >> (64 - scenario.n);
         let key = MessageKey::Path(Path::from_origin(0));
         let masks = |held| ReceiverMasks::each(all, |to| adversary.strategy_value(&key, to, held));
         let choice = if adversary.ignores_path() {
             Choice::ByValue([masks(RETREAT), masks(ATTACK)])
-        } else if scenario.adversary_config.strategy == Strategy::Random {
+        } else if scenario.strategy == Strategy::Equivocate {
             let receivers = (0..u64::from(scenario.n)).map(Counter::new);
             Choice::Drawn(adversary.lie_draw(), receivers.collect())
         } else {
             Choice::ByMessage
         };
-        Self { adversary, script: &scenario.adversary_config.script, choice }
+        Self { adversary, choice }
     }
 
     /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
@@ -88,7 +87,7 @@ impl<'a> Lies<'a> {
         to: u64,
     ) -> ReceiverMasks {
         let path = || before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender));
-        let mut masks = match &self.choice {
+        match &self.choice {
             Choice::ByValue(masks) => masks[usize::from(attack)].among(to),
             Choice::Drawn(draw, receivers) => {
                 let draw = draw.by(&path().counters());
@@ -100,15 +99,7 @@ impl<'a> Lies<'a> {
                 let (key, held) = (MessageKey::Path(path()), if attack { ATTACK } else { RETREAT });
                 ReceiverMasks::each(to, |to| self.adversary.strategy_value(&key, to, held))
             }
-        };
-        if !self.script.is_empty() {
-            let key = MessageKey::Path(path());
-            for ((_, receiver), value) in self.script.range((key, 0)..=(key, NodeId::MAX)) {
-                masks.set(*receiver, *value);
-            }
-            masks = masks.among(to);
         }
-        masks
     }
 
     /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
@@ -116,9 +107,7 @@ impl<'a> Lies<'a> {
     #[inline]
     pub(super) fn last_round(&self) -> Option<[u64; 2]> {
         match &self.choice {
-            Choice::ByValue(masks) if self.script.is_empty() => {
-                Some(masks.map(|masks| masks.attack))
-            }
+            Choice::ByValue(masks) => Some(masks.map(|masks| masks.attack)),
             _ => None,
         }
     }

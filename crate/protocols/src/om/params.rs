@@ -1,13 +1,12 @@
-//! The parameters of oral messages, and which lies its messages can carry.
+//! The parameters of oral messages, and which paths its messages have.
 
-use crate::protocol::{Config, Participants, purposes};
-use bivouac_scenario::params::Fallback::{Derived, Nothing, Required, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
+use crate::protocol::{Config, Members, purposes};
+use bivouac_scenario::params::Fallback::{Derived, Value};
+use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
+use bivouac_scenario::params::groups::{N, UNTIL, strategy};
 use bivouac_scenario::params::{Param, choice, param};
-use bivouac_scenario::{ATTACK, Allowed, Lie, ParamReader, ParamType, RETREAT, choice};
-use bivouac_sim;
+use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, RETREAT, choice};
 use bivouac_sim::NodeId;
-use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::rng::draw;
 
 /// The parameters of OM(m).
@@ -27,9 +26,9 @@ choice! {
     /// The commander's order: whether the city can be attacked.
     Order {
         /// The city can be attacked.
-        Attack = "a",
+        Attack = "attack",
         /// It cannot.
-        Retreat = "r",
+        Retreat = "retreat",
         /// Chance decides.
         Random = "random",
     }
@@ -56,53 +55,58 @@ choice! {
 }
 
 /// The most generals; with m = 1 they send about a million messages.
-pub(super) const GENERALS_MAX: u64 = 1_000;
+const GENERALS_MAX: u64 = 1_000;
 
 /// What faulty generals may do.
-const STRATEGIES: &[&str] =
-    &["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "scripted"];
+const STRATEGIES: &[&str] = &[
+    "honest",
+    "retreat",
+    "attack",
+    "flip",
+    "alternate",
+    "split",
+    "equivocate",
+    "silent",
+    "random",
+];
 
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
-    param("n", Generals, ParamType::Int { min: 1, max: GENERALS_MAX }, Required).unit("generals"),
-    param("m", Algorithm, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("min(t, n - 2)"))
-        .unit("rounds"),
-    param("order", Algorithm, choice(Order::NAMES), Value("a")),
-    param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")),
+    Param { kind: ParamType::Int { min: 1, max: GENERALS_MAX }, unit: "generals", ..N },
+    param("m", Size, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("min(t, n - 2)"))
+        .unit("rounds").prominent(),
+    strategy(STRATEGIES, "retreat"),
+    param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
+    param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
     param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")),
-    param("adv", Generals, choice(STRATEGIES), Value("retreat")),
-    param("say", Generals, ParamType::Paths, Nothing),
-    param("messengers", Network, choice(&["own", "each"]), Value("own")),
-    param("timeout", Network, ParamType::Int { min: 1, max: 1_000_000_000_000_000 }, Nothing)
-        .unit("ticks"),
+    param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
+    // The generals stop waiting, so late messages count as lost.
+    Param { role: Fault, ..UNTIL },
 ];
 
 /// Reads the parameters.
-pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -> Config {
-    let deepest = participants.n.saturating_sub(2);
+pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
+    let deepest = members.n.saturating_sub(2);
     reader.at_most("m", (0, deepest), "n - 2");
     let m = reader.optional_int("m").map(|m| m as u32);
     Config::new(OmConfig {
-        m: m.unwrap_or(deepest.min(participants.faulty.len() as u32)),
+        m: m.unwrap_or(deepest.min(members.faulty.len() as u32)),
         order: match Order::named(reader.word("order")) {
             Order::Attack => ATTACK,
             Order::Retreat => RETREAT,
-            Order::Random => bivouac_sim::Value(
-                (draw(participants.seed, purposes::COMMANDER_ORDER, &[]) & 1) as u8,
-            ),
+            Order::Random => {
+                bivouac_sim::Value((draw(members.seed, purposes::COMMANDER_ORDER, &[]) & 1) as u8)
+            }
         },
         rule: Rule::named(reader.word("rule")),
         tie: Tie::named(reader.word("tie")),
     })
 }
 
-/// What would be allowed in place of a lie that no report can carry.
-pub(super) fn lie_error(lie: &Lie, n: u32, m: u32) -> Option<Allowed> {
-    let MessageKey::Path(path) = &lie.key else { return Some(Allowed::Type(ParamType::Paths)) };
-    let hops = path.hops();
+/// What would be allowed in place of a path to a general that no report has.
+pub(super) fn path_error(hops: &[u16], to: NodeId, n: u32, m: u32) -> Option<Allowed> {
     let repeats = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
-    let known = hops.iter().all(|&hop| NodeId::from(hop) < n) && lie.to < n;
-    let long = u32::from(path.round()) > m + 1;
-    let wrong = hops[0] != 0 || repeats || !known || path.passes(lie.to) || long;
+    let known = hops.iter().all(|&hop| NodeId::from(hop) < n && NodeId::from(hop) != to);
+    let wrong = hops.first() != Some(&0) || repeats || !known || hops.len() as u32 > m + 1;
     wrong.then_some(Allowed::PathsUpTo { max: n - 1, hops: m + 1 })
 }

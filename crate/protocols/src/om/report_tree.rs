@@ -328,12 +328,12 @@ mod tests {
     #[test]
     fn a_report_is_pivotal_if_the_decision_changes_with_it() {
         for text in [
-            "v=1&alg=om&n=7&t=2",
-            "v=1&alg=om&n=4&m=2&bad=2.3",
-            "v=1&alg=om&n=6&m=2&bad=0.4&adv=split",
-            "v=1&alg=om&n=5&m=1&t=1&adv=silent&tie=first",
-            "v=1&alg=om&n=3&bad=2&tie=first",
-            "v=1&alg=om&n=2&m=0",
+            "v=2&alg=om&n=7&t=2",
+            "v=2&alg=om&n=4&m=2&faulty=2,3",
+            "v=2&alg=om&n=6&m=2&faulty=0,4&strategy=split",
+            "v=2&alg=om&n=5&m=1&t=1&strategy=silent&tie=first",
+            "v=2&alg=om&n=3&faulty=2&tie=first",
+            "v=2&alg=om&n=2&m=0",
         ] {
             let run = finished(text);
             let (scenario, trace) = (run.scenario(), run.trace());
@@ -368,7 +368,7 @@ mod tests {
 
     #[test]
     fn a_path_is_complete_when_no_report_that_continues_it_is_missing() {
-        let run = finished("v=1&alg=om&n=5&m=2&t=1");
+        let run = finished("v=2&alg=om&n=5&m=2&t=1");
         let at = |t| report_tree(run.scenario(), run.trace(), t, 2).unwrap();
         assert!(at(0).levels.iter().all(|level| !level.complete.contains('1')));
         let end = at(run.trace().ticks());

@@ -3,18 +3,12 @@
 
 use super::config::PaymentsConfig;
 use crate::gossip::{Client, Service};
-use crate::lottery::LotteryConfig;
+use crate::lottery::{GIVE_UP, Leader, LotteryConfig, Mining};
 use crate::protocol::Scenario;
 use crate::protocol::scenario::Strategy;
+use bivouac_sim::MILLION;
 use serde::Serialize;
 
-/// A scenario with any other key may differ from the models of the papers.
-#[rustfmt::skip]
-const KEYS: &[&str] = &[
-    "v", "alg", "n", "bad", "t", "adv", "seed", "title", "names", "at", "topo", "gossip", "delay",
-    "clients", "client", "ties", "produce_from", "produce_count", "mine_mean", "power", "blocks",
-    "until", "ship", "confirm", "give_up", "follow_pm",
-];
 /// The papers assume that blocks arrive at once. Here the time between two blocks is at least this
 /// many times the delay.
 const DELAYS: u64 = 100;
@@ -37,41 +31,35 @@ pub struct Formula {
 /// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
 /// one faulty miner, and a complete network without faults and with short delays.
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
-    let PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
+    let PaymentsConfig { gossip, lottery, until, .. } = scenario.config.get()?;
     let (lottery, &[attacker]) = (lottery.as_ref()?, &scenario.faulty[..]) else { return None };
     let n = scenario.n as usize;
     let neighbours = scenario.neighbours();
     let complete = neighbours[..n]
         .iter()
         .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
-    let total: f64 = lottery.power.iter().copied().map(f64::from).sum();
-    let q = f64::from(lottery.power[attacker as usize]) / total;
+    let total = lottery.power.iter().sum::<u64>() as f64;
+    let q = lottery.power[attacker as usize] as f64 / total;
     let blocks = f64::from(lottery.blocks);
     // The honest miners alone reach the last block in half of the time.
-    let has_time = 2.0 * blocks * lottery.mean as f64 <= (1.0 - q) * gossip.until as f64;
-    let is_fast = lottery.mean >= DELAYS * scenario.network.delay;
-    let floods = gossip.service == Service::Flood;
-    if !(scenario.gives_only(|key| KEYS.contains(&key))
-        && complete
-        && floods
-        && is_fast
-        && has_time)
-    {
+    let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * *until as f64;
+    let is_fast = lottery.block_time >= DELAYS * scenario.network.delay;
+    let is_ideal = scenario.is_reliable() && !gossip.is_course && gossip.service == Service::Flood;
+    let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
+    if !(is_ideal && is_fair && complete && is_fast && has_time) {
         return None;
     }
-    let client = &gossip.client;
-    let pays_once =
-        scenario.clients == 1 && (client.kind, client.from, client.count) == (Client::Plain, 0, 1);
-    let (name, mean) = match (measure, scenario.adversary_config.strategy) {
+    let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
+    let (name, mean) = match (measure, scenario.strategy) {
         ("shipped_lost", Strategy::Private)
-            if pays_once && attacker != lottery.shop && cut_off(q, lottery) <= CUT_OFF_MAX =>
+            if pays_once && attacker != lottery.merchant && cut_off(q, lottery) <= CUT_OFF_MAX =>
         {
-            ("rosenfeld", double_spend(q, lottery.ship))
+            ("rosenfeld", double_spend(q, lottery.confirmations))
         }
         ("faulty_blocks", Strategy::Selfish)
             if lottery.blocks >= SELFISH_LIMITS.0 && q <= SELFISH_LIMITS.1 =>
         {
-            ("eyal-sirer", blocks * selfish_share(q, f64::from(lottery.follow_pm) / 1e3))
+            ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
         }
         ("faulty_blocks", Strategy::Honest) => ("power", blocks * q),
         _ => return None,
@@ -82,11 +70,11 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 /// A bound on the chance that an attacker with share `q` would win only after the last block
 /// (Chernoff), or after it has given up (gambler's ruin).
 fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
-    if lottery.ship > lottery.blocks {
+    if lottery.confirmations > lottery.blocks {
         return 1.0;
     }
     let p = 1.0 - q;
-    libm::pow(4.0 * p * q, lottery.blocks.into()) + libm::pow(q / p, lottery.give_up.into())
+    libm::pow(4.0 * p * q, lottery.blocks.into()) + libm::pow(q / p, GIVE_UP.into())
 }
 
 /// The chance that an attacker with share `q` < 1/2 and one block mined in advance reverses a

@@ -1,14 +1,13 @@
 //! The measures of gossip and lotteries.
 
 use super::config::PaymentsConfig;
-use super::run::NetworkRun;
-use crate::gossip::{GossipConfig, StoredPayment};
-use crate::ledger::{self, Block, BlockId, GENESIS, Item, ItemId, creator};
+use crate::gossip::StoredPayment;
+use crate::ledger::{self, Block, BlockId, GENESIS, Item, PaymentId, creator};
 use crate::lottery::{Miner, Peer};
 use crate::protocol::report::{Measure, Measures, measure};
-use crate::protocol::{ProtocolRun, Scenario, rounding};
+use crate::protocol::{Scenario, rounding};
 use bivouac_sim::trace::Trace;
-use bivouac_sim::{TAMPERED, Tick};
+use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const MEASURES: &[Measure] = &[
@@ -25,76 +24,69 @@ pub(crate) const MEASURES: &[Measure] = &[
     measure("holders_true_pm", "per_mille"),
     measure("tampered_pm", "per_mille"),
     measure("seen_pm", "thousandths"),
-    measure("delay", "ticks"),
-    measure("delay_p95", "ticks"),
-    measure("last_heard", "ticks"),
+    measure("delay_ms", "milliseconds"),
+    measure("delay_p95_ms", "milliseconds"),
+    measure("last_heard_ms", "milliseconds"),
     measure("contested", "payments"),
-    measure("then_messages", "messages"),
     measure("blocks", "blocks"),
     measure("height", "blocks"),
     measure("forks", "heights"),
     measure("stale", "blocks"),
     measure("heads", "blocks"),
     measure("faulty_blocks", "blocks"),
-    measure("contradictions", "payments"),
     measure("shipped", "payments"),
     measure("shipped_lost", "payments"),
-    measure("decided_about", "payments"),
     measure("settled", "payments"),
-    measure("settled_valid", "payments"),
 ];
 
-/// Payments of the last two seconds of gossip are left out of some measures: they had no time to
-/// spread.
+/// Payments of the last two seconds before the time limit are left out of some measures: they had
+/// no time to spread.
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, run: &NetworkRun) -> Measures {
+pub(super) fn measures(scenario: &Scenario, peers: &[Peer], trace: &Trace) -> Measures {
     let mut measures = Measures::new();
-    let trace = run.engine().trace();
-    let peers = &run.peers()[..scenario.n as usize];
-    let PaymentsConfig { gossip, .. } = scenario.config();
+    let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
     if !ledger::items(trace).is_empty() {
         let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
         let honest: Vec<&Peer> = honest.map(|(peer, _)| peer).collect();
         shares(&mut measures, &honest, &ledger::items(trace));
-        spreading(&mut measures, gossip, &honest, &ledger::items(trace));
+        spreading(&mut measures, config.until, &honest, &ledger::items(trace));
         money(&mut measures, &ledger::items(trace));
     }
-    if let Some(lottery) = run.lottery() {
+    if let Some(lottery) = &config.lottery {
         chains(&mut measures, scenario, peers, trace);
-        let shop = peers.get(lottery.shop as usize).and_then(Peer::miner);
-        if let Some(shop) = shop {
-            let lost = shop.merchant().shipped().iter();
-            let lost = lost.filter(|&(&id, &version)| shop.chain().version(id, 1) != Some(version));
-            measures.insert("shipped", shop.merchant().shipped().len() as u64);
+        let merchant = peers.get(lottery.merchant as usize).and_then(Peer::miner);
+        if let Some(merchant) = merchant {
+            let lost = merchant.merchant().shipped().iter();
+            let lost =
+                lost.filter(|&(&id, &version)| merchant.chain().version(id, 1) != Some(version));
+            measures.insert("shipped", merchant.merchant().shipped().len() as u64);
             measures.insert("shipped_lost", lost.count() as u64);
         }
     }
-    if let Some(left) = run.left() {
-        measures.insert("contested", left.contested.len() as u64);
-        measures.insert("then_messages", u64::from(trace.sent() - left.messages));
-    }
     measures
+}
+
+fn whole_milliseconds(ticks: Tick) -> u64 {
+    (ticks + MILLISECOND / 2) / MILLISECOND
 }
 
 fn per_mille(part: usize, whole: usize) -> u64 {
     rounding::scaled(part as u64, whole as u64, 1_000)
 }
 
-/// Messages and bytes that loyal peers handled.
+/// Messages and bytes that honest nodes handled.
 fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
-    let honest = || (0..scenario.n).filter(|&id| scenario.is_honest(id));
-    let all =
-        trace.tallies().iter().flat_map(|tally| honest().map(|id| tally.handled[id as usize]));
+    let all = scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
     let (messages, bytes) =
         all.fold((0, 0), |sum: (u64, u64), one| (sum.0 + u64::from(one.0), sum.1 + one.1));
     measures.insert("received", messages);
     measures.insert("bytes", bytes);
 }
 
-/// The shares of loyal peers that hold the version that the client recorded, another one, or none.
+/// The shares of honest nodes that hold the version that the client recorded, another one, or none.
 fn shares(measures: &mut Measures, peers: &[&Peer], items: &[Item]) {
     let cells = peers.len() * items.len();
     let held = |item: &Item| {
@@ -111,16 +103,16 @@ fn shares(measures: &mut Measures, peers: &[&Peer], items: &[Item]) {
     measures.insert("none_pm", per_mille(cells - any, cells));
 }
 
-/// How many peers payments reached, and how fast.
-fn spreading(measures: &mut Measures, gossip: &GossipConfig, peers: &[&Peer], items: &[Item]) {
-    let holders = |id: ItemId| peers.iter().filter_map(move |peer| peer.store().get(id));
-    let old = |item: &&Item| item.tick + TIME_TO_SPREAD <= gossip.until;
+/// How many nodes payments reached, and how fast.
+fn spreading(measures: &mut Measures, until: Tick, peers: &[&Peer], items: &[Item]) {
+    let holders = |id: PaymentId| peers.iter().filter_map(move |peer| peer.store().get(id));
+    let old = |item: &&Item| item.tick + TIME_TO_SPREAD <= until;
     let old: Vec<&Item> = items.iter().filter(old).collect();
     let reached_all = items.iter().filter(|item| holders(item.a.id).count() == peers.len());
     let delays =
         reached_all.flat_map(|item| holders(item.a.id).map(|stored| stored.tick - item.tick));
     if let Some(last) = delays.max() {
-        measures.insert("last_heard", last);
+        measures.insert("last_heard_ms", whole_milliseconds(last));
     }
     let (mut same, mut any, mut full, mut unanimous) = (0, 0, 0, 0);
     for item in &old {
@@ -159,8 +151,8 @@ fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a St
         let count = delays.len();
         measures.insert("seen_pm", libm::round(1_000.0 * seen as f64 / count as f64) as u64);
         let mean = delays.iter().sum::<Tick>() / count as Tick;
-        measures.insert("delay", mean);
-        measures.insert("delay_p95", delays[(count * 95).div_ceil(100) - 1]);
+        measures.insert("delay_ms", whole_milliseconds(mean));
+        measures.insert("delay_p95_ms", whole_milliseconds(delays[(count * 95).div_ceil(100) - 1]));
     }
 }
 
@@ -171,7 +163,7 @@ fn money(measures: &mut Measures, items: &[Item]) {
     measures.insert("overdraft", u64::from((-lowest).max(0).unsigned_abs()));
 }
 
-/// Blocks and forks, by the longest chain of a loyal peer.
+/// Blocks and forks, by the longest chain of an honest node.
 fn chains(measures: &mut Measures, scenario: &Scenario, peers: &[Peer], trace: &Trace) {
     let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
     let chains: Vec<_> = honest.filter_map(|(peer, _)| peer.miner()).map(Miner::chain).collect();
@@ -195,5 +187,4 @@ fn chains(measures: &mut Measures, scenario: &Scenario, peers: &[Peer], trace: &
     measures.insert("heads", heads.len() as u64);
     let faulty = main.iter().filter(|&&id| id != GENESIS && !scenario.is_honest(creator(id)));
     measures.insert("faulty_blocks", faulty.count() as u64);
-    measures.insert("contradictions", best.contradictions() as u64);
 }

@@ -23,8 +23,7 @@ pub(super) const METHODS: &[&str] =
 /// The fields of every message that a program cannot replace, as it can `round` and `phase`.
 pub(super) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];
 /// The fields of `me` that a program cannot change.
-const READ_ONLY: &[&str] =
-    &["id", "n", "f", "rounds", "input", "values", "neighbours", "now", "payment"];
+const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neighbours", "now"];
 /// About how much memory the trace takes for a message, and for another event. It also counts where
 /// no trace is kept, so a sweep has the same runs as the page.
 const MESSAGE_BYTES: u64 = 160;
@@ -80,7 +79,7 @@ pub(super) struct Outbox {
 /// How far the nodes of an instance are.
 #[derive(Debug)]
 pub(super) struct Progress {
-    /// The loyal nodes that still have to decide.
+    /// The honest nodes that still have to decide.
     pub(super) undecided: Vec<NodeId>,
     /// The last round whose end a node was told.
     pub(super) ended: Round,

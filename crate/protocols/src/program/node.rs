@@ -4,8 +4,7 @@ use super::content::read_fields;
 use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, names_of};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers, signers_of};
-use super::{End, ProgramConfig};
-use crate::ledger::{ItemId, name_of};
+use super::{ProgramConfig, Stop};
 use crate::neighbours::slot;
 use crate::protocol::Scenario;
 use crate::protocol::properties::{Nodes, Role};
@@ -205,10 +204,6 @@ pub(super) struct ProgramNode {
     pub(super) disk: Option<Data>,
     pub(super) outbox: Outbox,
     config: Rc<ProgramConfig>,
-    /// The payment that it decides about, after gossip.
-    payment: Option<ItemId>,
-    /// When its instance started. The program counts time from there.
-    started: Tick,
     /// How long a round takes, if an observer ends the run.
     round_ticks: Tick,
     /// Whether the program has run since its state was described.
@@ -217,11 +212,7 @@ pub(super) struct ProgramNode {
 }
 
 /// The nodes of a scenario, by id.
-pub(super) fn nodes(
-    scenario: &Scenario,
-    payment: Option<ItemId>,
-    shared: &Rc<RefCell<Shared>>,
-) -> Vec<ProgramNode> {
+pub(super) fn nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
     let (config, roles) = (scenario.config::<ProgramConfig>(), Nodes::<Value>::of(scenario).roles);
     let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != super::SENDER;
@@ -245,8 +236,6 @@ pub(super) fn nodes(
             &progress,
         ),
         config: shared.borrow().config.clone(),
-        payment,
-        started: 0,
         round_ticks: slot(scenario),
         has_run: Cell::new(true),
         shared: shared.clone(),
@@ -287,13 +276,10 @@ impl Node for ProgramNode {
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
         self.has_started = true;
-        if self.payment.is_some() {
-            self.started = cx.now;
-        }
         if !self.outbox.generals {
             cx.hold(self.outbox.input, 0);
         }
-        if self.config.end == End::Agreed && self.config.has_rounds() {
+        if self.config.stop == Stop::Agreed && self.config.has_rounds() {
             cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
         }
         if !self.crashed {
@@ -425,7 +411,7 @@ impl Node for ProgramNode {
         self.call_within_round("wake", Argument::Data(name), cx);
     }
 
-    /// After the last loyal node has decided, programs are not told about later rounds.
+    /// After the last honest node has decided, programs are not told about later rounds.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
         let mut progress = self.outbox.progress.borrow_mut();
         if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {
@@ -440,7 +426,7 @@ impl Node for ProgramNode {
             machine.set_field("round", &now);
         }
         // No round follows the last one, so nothing may arrive any more.
-        self.outbox.holds_back = round >= self.config.rounds && self.config.end != End::Agreed;
+        self.outbox.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
         for (to, message) in std::mem::take(&mut self.outbox.waiting) {
             self.outbox.send(to, message, cx);
         }
@@ -497,15 +483,15 @@ impl ProgramNode {
         }
     }
 
-    /// A message makes one hop in a round. So what this handler sends to others belongs to the next.
-    /// With an observer, rounds have a fixed length instead.
+    /// A message makes one hop in a round. So what this handler sends to others belongs to the
+    /// next. With an observer, rounds have a fixed length instead.
     fn call_within_round(
         &mut self,
         name: &str,
         argument: Argument,
         cx: &mut Context<ProgramMessage>,
     ) {
-        self.outbox.holds_back = self.config.has_rounds() && self.config.end != End::Agreed;
+        self.outbox.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
         self.call(name, vec![argument], cx);
         self.outbox.holds_back = false;
     }
@@ -528,8 +514,7 @@ impl ProgramNode {
             ("round", Data::from(u32::from(self.outbox.round))),
             ("now", milliseconds(0)),
         ];
-        let name = |id| Data::Text(name_of(id));
-        self.payment.map(|id| ("payment", name(id))).into_iter().chain(fields).collect()
+        fields.into()
     }
 
     /// Calls a function of the program, if it has it. After a fault no node does anything.
@@ -538,7 +523,7 @@ impl ProgramNode {
             return;
         }
         let Some(machine) = &mut self.machine else { return };
-        machine.set_field("now", &milliseconds(cx.now - self.started));
+        machine.set_field("now", &milliseconds(cx.now));
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
         machine.lines = (watched || self.shared.borrow().recorder.wants_lines).then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };

@@ -3,14 +3,14 @@
 use super::python::{GIVEN, Module, is_eventual};
 use super::reads::Reads;
 use crate::neighbours::ROUNDS_OF_VOTES;
-use crate::protocol::{Config, Participants};
+use crate::protocol::{Config, Members};
 use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
-use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::groups::{ANY_GRAPH, SHARES};
-use bivouac_scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
-use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
+use bivouac_scenario::params::Role::{Algorithm, Code, Network};
+use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, graph, strategy};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
+use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, choice};
 use bivouac_sim::{NodeId, Round, Tick};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -50,7 +50,7 @@ pub struct ProgramConfig {
     /// Whether the scenario allows signatures, if it says so.
     pub signatures: Option<bool>,
     /// When the run ends.
-    pub end: End,
+    pub stop: Stop,
     /// What nodes have on their disks at the start, by id.
     pub(super) disks: BTreeMap<NodeId, Data>,
     /// The properties in Python, if there are any.
@@ -71,8 +71,8 @@ impl PartialEq for ProgramConfig {
         let key =
             |it: &Self| (it.f, it.rounds, it.problem, it.has_client, it.deadline, it.signatures);
         (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
-            && (&self.properties, self.steps_max, self.end)
-                == (&other.properties, other.steps_max, other.end)
+            && (&self.properties, self.steps_max, self.stop)
+                == (&other.properties, other.steps_max, other.stop)
     }
 }
 
@@ -100,81 +100,63 @@ impl ProgramConfig {
 
 choice! {
     /// When a run ends.
-    End {
-        /// When all loyal nodes have decided.
+    Stop {
+        /// When all honest nodes have decided.
         Decided = "decided",
         /// When nothing is left to do.
         Quiet = "quiet",
-        /// When an observer sees that all loyal nodes hold one value. Rounds have a fixed length.
+        /// When an observer sees that all honest nodes hold one value. Rounds have a fixed length.
         Agreed = "agreed",
     }
 }
 
 /// What faulty nodes may do.
 const STRATEGIES: &[&str] =
-    &["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent", "scripted"];
+    &["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent"];
 
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
-    param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values"),
-    param("domain", Algorithm, ParamType::Literals, Nothing),
-    param("inputs", Generals, ParamType::Literals, Nothing),
+    param("values", Algorithm, ParamType::CountOrLiterals, Value("2")).unit("values"),
+    param("inputs", Algorithm, ParamType::Literals, Nothing),
     SHARES,
-    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty"),
-    param("end", Algorithm, choice(End::NAMES), Value("decided")),
-    param("adv", Generals, choice(STRATEGIES), Value("random")),
+    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
+    param("stop", Algorithm, choice(Stop::NAMES), Value("decided")),
+    strategy(STRATEGIES, "random"),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("problem", &["generals"])]),
-    param("timeout", Network, SOME_TICKS, Nothing).unit("ticks"),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
-    PROGRAM,
+    param(KEY, Code, ParamType::Program { max: 32_768 }, Nothing).guesses(&["program", "code"]),
+    graph("complete"),
 ];
-
-/// The program's text.
-pub(super) const PROGRAM: Param =
-    param(KEY, Algorithm, ParamType::Program { max: 32_768 }, Nothing);
-
-/// Everybody reaches everybody, unless the scenario says otherwise.
-const GRAPH: &[Param] = &[param("topo", Network, choice(Topology::NAMES), Value("complete"))];
 
 /// All parameters.
 pub(super) fn params() -> Vec<Param> {
-    let other_graphs = ANY_GRAPH.iter().filter(|param| param.key != "topo").copied();
-    [PARAMS, ROUNDS_OF_VOTES, GRAPH, model::PROGRAM_PARAMS]
-        .concat()
-        .into_iter()
-        .chain(other_graphs)
-        .collect()
+    [PARAMS, ROUNDS_OF_VOTES, GRAPH_DETAILS, model::PROGRAM_PARAMS].concat()
 }
 
 /// Reads the parameters, and the program, which is `text` unless the scenario has one.
-pub(super) fn configure(
-    reader: &mut ParamReader,
-    participants: &Participants,
-    text: &str,
-) -> Config {
-    let basic = basic(reader, participants, text, "f", "rounds");
-    let problem = problem(reader, &basic.text);
-    let end = if problem == ProblemKind::Generals {
-        if reader.has("end") {
-            reader.refuse_value(
-                "end",
-                reader.word("end"),
-                Allowed::Either { one: "end", other: "problem=generals" },
-            );
+pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str) -> Config {
+    let Members { n, faulty, .. } = *members;
+    reader.at_most("f", (0, n - 1), "n - 1");
+    let text = reader.text(KEY).unwrap_or_else(|| text.into());
+    let (text, program) = program(reader, text);
+    let problem = problem(reader, &text);
+    let stop = if problem == ProblemKind::Generals {
+        if reader.has("stop") {
+            reader.refuse("stop", Allowed::Either { one: "stop", other: "problem=generals" });
         }
-        End::Quiet
+        Stop::Quiet
     } else {
         reader.only_with("messengers", &["problem=generals".into()]);
-        End::named(reader.word("end"))
+        Stop::named(reader.word("stop"))
     };
     let (key, properties) = match reader.text(GIVEN) {
         Some(text) => (GIVEN, Module::given(&text)),
-        None => (KEY, Module::own(&basic.text, &basic.program)),
+        None => (KEY, Module::own(&text, &program)),
     };
     let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
     let commits = || {
-        let reads = basic.text.contains("committed").then(|| Reads::of(&basic.text));
+        let reads = text.contains("committed").then(|| Reads::of(&text));
         reads.is_some_and(|reads| reads.field("committed") && reads.field("log"))
     };
     let switch = |key| reader.optional_word(key).map(|word| word == "on");
@@ -183,12 +165,16 @@ pub(super) fn configure(
         has_log: problem == ProblemKind::Log || (problem != ProblemKind::Custom && commits()),
         has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
         signatures: switch("signatures"),
-        deadline: reader.optional_int("deadline"),
-        end,
-        disks: disks(reader, participants.n),
+        deadline: reader.settings.time("deadline"),
+        stop,
+        disks: disks(reader, n),
         properties: properties.map(Arc::new),
         steps_max: reader.optional_int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
-        ..basic
+        f: reader.optional_int("f").map_or((faulty.len() as u32).min(n - 1), |f| f as u32),
+        rounds: reader.int("rounds") as Round,
+        watched: None,
+        program,
+        text,
     })
 }
 
@@ -221,37 +207,6 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
         reader.refuse_value("disk", &text, Allowed::Disks { max: n - 1 });
         BTreeMap::new()
     })
-}
-
-/// Reads the program and the two numbers that it always needs. The rest has its default.
-pub(super) fn basic(
-    reader: &mut ParamReader,
-    participants: &Participants,
-    text: &str,
-    f_key: &'static str,
-    rounds_key: &str,
-) -> ProgramConfig {
-    let Participants { n, faulty, .. } = *participants;
-    reader.at_most(f_key, (0, n - 1), "n - 1");
-    let f = reader.optional_int(f_key).map(|f| f as u32);
-    let text = reader.text(KEY).unwrap_or_else(|| text.into());
-    let (text, program) = program(reader, text);
-    ProgramConfig {
-        program,
-        watched: None,
-        text,
-        f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
-        rounds: reader.int(rounds_key) as Round,
-        problem: ProblemKind::Consensus,
-        has_log: false,
-        has_client: false,
-        deadline: None,
-        signatures: None,
-        end: End::Decided,
-        disks: BTreeMap::new(),
-        properties: None,
-        steps_max: MILLION_STEPS,
-    }
 }
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the

@@ -2,20 +2,20 @@
 
 use super::log::Committed;
 use super::node::{ProgramNode, nodes};
-use super::params::{End, KEY, ProgramConfig};
+use super::params::{KEY, ProgramConfig, Stop};
 use super::properties::NodeState;
 use super::supervisor::{Handle, Judge};
 use super::watch::Recorder;
 use crate::neighbours::slot;
 use crate::protocol::monitor::Judgement;
-use crate::protocol::report::{Output, Printed, RunFault};
-use crate::protocol::{ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario};
+use crate::protocol::report::{Output, Printed, RunError};
+use crate::protocol::{ProtocolReport, ProtocolRun, Scenario};
 use bivouac_interpreter::{Budget, Error, Machine, Problem};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
-use bivouac_sim::engine::{Engine, Instance, Nodes, World};
+use bivouac_sim::engine::{Engine, Nodes, Setup};
 use bivouac_sim::trace::Record;
-use bivouac_sim::{NodeId, Tick, Value};
+use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -51,15 +51,12 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    fn new(config: &ProgramConfig, values: ValueTable) -> Rc<RefCell<Self>> {
-        let budget = Budget::new(config.steps_max);
-        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget)
-    }
-
     pub(super) fn of_run(scenario: &Scenario) -> Rc<RefCell<Self>> {
         let letters = || ValueTable::letters(scenario.values);
         let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
-        let shared = Self::new(scenario.config(), values);
+        let config: &ProgramConfig = scenario.config();
+        let budget = Budget::new(config.steps_max);
+        let shared = Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
         shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
         shared
     }
@@ -101,22 +98,22 @@ impl Shared {
         *state = new;
     }
 
-    pub(super) fn fault(&self) -> Option<&RunFault> {
-        self.output.fault.as_ref()
+    pub(super) fn fault(&self) -> Option<&RunError> {
+        self.output.error.as_ref()
     }
 
-    pub(super) fn take_fault(&mut self) -> Option<RunFault> {
-        self.output.fault.take()
+    pub(super) fn take_fault(&mut self) -> Option<RunError> {
+        self.output.error.take()
     }
 
     pub(super) fn has_failed(&self) -> bool {
-        self.output.fault.is_some()
+        self.output.error.is_some()
     }
 
     /// Ends the run: no node does anything after that.
     pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Error) {
         let error = InputError::of_program(KEY, &self.config.text, fault);
-        self.output.fault = Some(RunFault { node, t, error });
+        self.output.error = Some(RunError { node, t, error });
     }
 
     pub(super) fn print(&mut self, node: NodeId, t: Tick, text: &str) -> Result<(), Problem> {
@@ -131,38 +128,8 @@ impl Shared {
     }
 }
 
-fn instance(scenario: &Scenario) -> Instance {
-    let (config, instance) = (scenario.config::<ProgramConfig>(), scenario.instance());
-    if config.end == End::Agreed {
-        instance.with_observer(scenario.observer(slot(scenario), config.rounds))
-    } else if config.has_rounds() {
-        instance.with_rounds(config.rounds)
-    } else {
-        instance
-    }
-}
-
-/// Starts the program once for each contested payment. Peers without a version start with `none`.
-pub(super) fn about_payments(
-    contested: &ContestedPayments,
-    world: World,
-    none: Value,
-) -> Box<Engine> {
-    let versions = ValueTable::letters(contested.scenario.values).closed();
-    let shared = Shared::new(contested.scenario.config(), versions);
-    let about = |payment: &ContestedPayment| {
-        let scenario = contested.scenario_about(payment, none);
-        let nodes = nodes(&scenario, Some(payment.id), &shared);
-        (instance(&scenario).about(payment.id, Vec::new()), nodes)
-    };
-    let (instances, nodes) = contested.payments.iter().map(about).unzip();
-    let mut engine: Box<Engine> = Engine::several(world, instances, nodes);
-    engine.end_when_all_decided(contested.scenario.n);
-    engine
-}
-
 /// What the program has printed, and the error that ended it, if any.
-pub(super) fn output(engine: &Engine) -> Output {
+fn output(engine: &Engine) -> Output {
     let output = engine.first_node::<ProgramNode>().map(|node| node.shared.borrow().output.clone());
     let fields = &engine.trace().descriptions().fields;
     let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
@@ -181,10 +148,15 @@ impl ProgramRun {
         let config: &ProgramConfig = scenario.config();
         let shared = Shared::of_run(scenario);
         let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
-        let (nodes, handle) = (nodes(scenario, None, &shared), Box::new(Handle(judge.clone())));
-        let mut engine =
-            scenario.supervised_engine(instance(scenario), nodes, record, Some(handle));
-        if config.end == End::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
+        let is_observed = config.stop == Stop::Agreed;
+        let setup = Setup {
+            observer: is_observed.then(|| scenario.observer(slot(scenario), config.rounds)),
+            rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
+            supervisor: Some(Box::new(Handle(judge.clone()))),
+            ..scenario.setup(record)
+        };
+        let mut engine = Engine::new(setup, nodes(scenario, &shared));
+        if config.stop == Stop::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
         }
         Self { engine, judge, is_over: false }
@@ -234,11 +206,11 @@ impl ProtocolRun for ProgramRun {
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
         let engine = self.engine();
         let output = output(engine);
-        let agreed = engine.observation(0).and_then(|seen| seen.reached);
-        let report = match agreed.filter(|_| output.fault.is_none()) {
+        let agreed = engine.observation().and_then(|seen| seen.reached);
+        let report = match agreed.filter(|_| output.error.is_none()) {
             // The value that a node holds counts as its decision, unless it has decided.
             Some(round) => {
-                let held = engine.held(0).into_iter().zip(&engine.trace().tally().decided);
+                let held = engine.held().into_iter().zip(&engine.trace().tally().decided);
                 let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
                 ProtocolReport::of_decisions(decisions.collect(), round)
             }

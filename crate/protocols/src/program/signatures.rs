@@ -1,5 +1,5 @@
-//! Signatures. Nobody can sign in the name of a loyal node, and everybody sees whether a signature
-//! is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
+//! Signatures. Nobody can sign in the name of an honest node, and everybody sees whether a
+//! signature is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
 
 use super::node::{Fields, ProgramMessage, VALUE};
 use bivouac_interpreter::Data;

@@ -133,7 +133,8 @@ struct Rest {
     waiting: Vec<(NodeId, ProgramMessage)>,
 }
 
-/// What is kept of every state. Its machine can be computed again from the step that first led to it.
+/// What is kept of every state. Its machine can be computed again from the step that first led to
+/// it.
 #[derive(Clone, Copy, Debug)]
 struct Summary {
     node: NodeId,
@@ -262,7 +263,7 @@ impl Steps {
                 has_properties: config.properties.is_some(),
                 dead_fields: if is_exact { Vec::new() } else { reads.dead_fields() },
             },
-            nodes: nodes(scenario, None, &shared),
+            nodes: nodes(scenario, &shared),
             scenario: scenario.clone(),
             shared,
             context: Context::new(Randomness::Seed(0)),

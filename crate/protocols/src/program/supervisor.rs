@@ -4,7 +4,7 @@
 //! Only a setting ends a run, never a violation. Neither reads the fault model.
 
 use super::log::Client;
-use super::params::{End as Ending, ProgramConfig};
+use super::params::{ProgramConfig, Stop};
 use super::properties::{State, properties};
 use super::run::Shared;
 use crate::protocol::Scenario;
@@ -79,9 +79,9 @@ impl Judge {
             first_roles: state.decisions.roles.clone(),
             state,
             client: config.has_client.then(|| Client::new(scenario)),
-            timeout: scenario.network.timeout.filter(|_| scenario.settings.has("timeout")),
+            timeout: scenario.until.filter(|_| scenario.settings.has("until")),
             delay: scenario.network.delay,
-            may_be_endless: scenario.network.timeout.is_none() && (has_timers || config.has_client),
+            may_be_endless: scenario.until.is_none() && (has_timers || config.has_client),
             first_decision: None,
             terminated: None,
             has_begun: false,
@@ -167,8 +167,8 @@ impl Judge {
         }
     }
 
-    /// When this much time has passed after the network has stabilised. Time-outs that doubled until
-    /// then need time in proportion.
+    /// When this much time has passed after the network has stabilised. Time-outs that doubled
+    /// until then need time in proportion.
     fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
         // A faulty sender may begin its broadcast at any time.
         let is_free =
@@ -191,8 +191,7 @@ impl Judge {
             }
             (Some(deadline), None) => self.after(deadline, engine),
             (None, Some(_))
-                if self.config.problem == ProblemKind::Log
-                    && self.config.end == Ending::Decided =>
+                if self.config.problem == ProblemKind::Log && self.config.stop == Stop::Decided =>
             {
                 return engine.halt();
             }
@@ -212,8 +211,8 @@ impl Judge {
         }
         self.update(engine, None);
         // Once an observer sees all hold one value, that counts as their decision.
-        if engine.observation(0).is_some_and(|seen| seen.reached.is_some()) {
-            let values = self.state.decisions.values.iter_mut().zip(engine.held(0));
+        if engine.observation().is_some_and(|seen| seen.reached.is_some()) {
+            let values = self.state.decisions.values.iter_mut().zip(engine.held());
             values.for_each(|(decision, held)| *decision = decision.or(held));
         }
         self.show(engine, self.end(engine));
@@ -223,7 +222,7 @@ impl Judge {
     fn end(&self, engine: &Engine) -> Option<End> {
         let (faults, chance) = (engine.faults(), self.state.shared.borrow().uses_chance);
         let last_round = End::Rounds { rounds: self.config.rounds, chance };
-        if let Some(seen) = engine.observation(0) {
+        if let Some(seen) = engine.observation() {
             let is_last = seen.rounds >= self.config.rounds;
             return seen.reached.map(|_| End::Stop).or(is_last.then_some(last_round));
         }

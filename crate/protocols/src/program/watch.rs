@@ -2,7 +2,6 @@
 
 use super::ProgramConfig;
 use super::node::ProgramNode;
-use crate::payments::map_votes;
 use crate::protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -91,14 +90,11 @@ impl Recorder {
     }
 }
 
-/// The same run, with these calls recorded. `None` if no program runs, alone or after gossip.
+/// The same run, with these calls recorded. `None` if no program runs.
 fn begin(scenario: &Scenario, watched: Watched) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
-    let watch = |config: &Config| {
-        let program = config.get::<ProgramConfig>()?;
-        Some(Config::new(ProgramConfig { watched: Some(watched), ..program.clone() }))
-    };
-    scenario.config = watch(&scenario.config).or_else(|| map_votes(&scenario.config, watch))?;
+    let program = scenario.config.get::<ProgramConfig>()?.clone();
+    scenario.config = Config::new(ProgramConfig { watched: Some(watched), ..program });
     Some(scenario.protocol.start(&scenario, Record::Sums))
 }
 

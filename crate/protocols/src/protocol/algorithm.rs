@@ -6,14 +6,12 @@ use bivouac_sim::Round;
 use bivouac_sim::trace::EventKind;
 use serde::Serialize;
 
-/// An algorithm by which the participants try to agree.
+/// An algorithm by which the nodes try to agree.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Algorithm {
     /// Its name in the text.
     pub name: &'static str,
-    /// The parameters that the editor shows first, in this order.
-    pub settings: &'static [&'static str],
     /// The names of its values.
     #[serde(skip)]
     pub alphabet: Alphabet,
@@ -46,13 +44,13 @@ pub struct Algorithm {
 pub struct Capabilities {
     /// The nodes are generals, and node 0 is their commander.
     pub commander: bool,
-    /// Peers hold values and vote about them in rounds.
+    /// Nodes hold values and vote about them in rounds.
     pub votes: bool,
-    /// Clients make payments, and peers pass them on.
+    /// Clients make payments, and nodes pass them on.
     pub payments: bool,
-    /// Peers put payments into blocks.
+    /// Nodes put payments into blocks.
     pub blocks: bool,
-    /// The peers run a program that a reader writes.
+    /// The nodes run a program that a reader writes.
     pub editable: bool,
     /// All vote at the same time, and nobody sends a message of the next round before that.
     pub synchronous: bool,

@@ -8,9 +8,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Condition {
-    /// `n>=3m+1`, `m>=traitors`, `n>=3f+1`, `n>=5f+1`, `n>=2f+1` or `f>=faulty`; `same_to_all`,
-    /// whether the faulty say the same to all; `honest_power>faulty_power`; `block_gap>=10*delay`,
-    /// in ticks.
+    /// `n>=3m+1`, `m>=traitors`, `n>=3f+1`, `n>=5f+1`, `n>=2f+1` or `f>=faulty`;
+    /// `honest_power>faulty_power`; `block_gap>=10*delay`, in ticks.
     pub name: &'static str,
     /// The greater side.
     #[cfg_attr(feature = "types", ts(type = "number"))]
@@ -29,8 +28,8 @@ impl Condition {
     }
 }
 
-/// The conditions of a scenario's protocol. Nodes that interventions
-/// make faulty count as faulty.
+/// The conditions of a scenario's protocol. Nodes that the schedule
+/// makes faulty count as faulty.
 pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let scenario = &scenario.with_faulty(&scenario.made_faulty());
     scenario.protocol.conditions(scenario)

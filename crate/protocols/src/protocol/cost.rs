@@ -1,6 +1,7 @@
 //! How many messages a run sends, computed before anything is allocated.
 
 use super::Scenario;
+use bivouac_scenario::params::Role;
 use serde::Serialize;
 
 /// What the size of a run allows.
@@ -24,7 +25,7 @@ const DRAW_MAX: u128 = 5_000;
 const RUN_MAX: u128 = 200_000;
 /// The most messages of a run with its trace.
 pub const MESSAGES_MAX: u128 = 1_000_000;
-/// The most messages of a network between peers. Its cost is an estimate, so the run may send more
+/// The most messages of a network between nodes. Its cost is an estimate, so the run may send more
 /// than that; and where no trace is kept, this many are allowed.
 pub const NETWORK_MESSAGES_MAX: u128 = 4_000_000;
 /// A run is not refused for an estimate below this: it may be smaller, and it ends at its limit.
@@ -32,7 +33,7 @@ const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;
 
 /// The most messages that a run of a scenario sends: after that nobody sends any more.
 pub fn limit(scenario: &Scenario) -> u128 {
-    if scenario.network_config.is_some() { NETWORK_MESSAGES_MAX } else { MESSAGES_MAX }
+    if scenario.capabilities().payments { NETWORK_MESSAGES_MAX } else { MESSAGES_MAX }
 }
 
 impl Band {
@@ -103,15 +104,13 @@ impl Cost {
     }
 }
 
-/// The keys on which the cost of a run depends most.
-const COSTLY_KEYS: [&str; 7] = ["m", "ttl", "block_ttl", "fanout", "blocks", "until", "n"];
-
-/// The greatest value of each key that would be small enough, all other keys as they are.
+/// The greatest value of each key of the size that would be small enough, all other keys as they
+/// are.
 fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {
         // Values from `fits` up to `most` are not examined yet; a smaller value never costs more.
-        let given = scenario.number(key).or_else(|| scenario.derived(key)?.parse().ok());
+        let given = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
         let (mut fits, mut most) = (0, given?);
         while fits + 1 < most {
             let middle = u64::midpoint(fits, most);
@@ -121,17 +120,18 @@ fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)>
         let cost = cost(key, fits).filter(|cost| cost.band() != Band::Refuse)?;
         Some((key, fits, cost.messages))
     };
-    COSTLY_KEYS.into_iter().filter_map(smaller).collect()
+    let sizes = scenario.settings.params().filter(|param| param.role == Role::Size);
+    sizes.filter_map(|param| smaller(param.key)).collect()
 }
 
 impl Scenario {
     /// How many receivers all nodes together can reach directly, clients included; of a random
     /// graph, the expected number.
     pub(crate) fn links(&self) -> u128 {
-        2 * (self.graph.edges(self.n) + u128::from(self.clients * self.client_links))
+        2 * (self.graph.edges(self.n) + u128::from(self.client_links))
     }
 
-    /// How many other peers a peer can reach directly, on average.
+    /// How many other nodes a node can reach directly, on average.
     pub(crate) fn degree(&self) -> f64 {
         2.0 * self.graph.edges(self.n) as f64 / f64::from(self.n)
     }

@@ -244,21 +244,6 @@ impl Judgement {
                 self.note(t, index, Verdict::Open, None);
             }
         }
-        for (&subject, verdicts) in &mut self.subjects {
-            let is_known =
-                |(_, it): &&mut (Name, Verdict)| matches!(it, Verdict::Held | Verdict::Vacuous);
-            for (property, verdict) in verdicts.0.iter_mut().filter(is_known) {
-                *verdict = Verdict::Open;
-                let (property, subject) = (property.clone(), Some(subject));
-                self.events.push(VerdictEvent {
-                    t,
-                    property,
-                    subject,
-                    verdict: *verdict,
-                    violation: None,
-                });
-            }
-        }
         (self.error, self.terminated) = (Some(error), false);
     }
 

@@ -6,7 +6,7 @@ use super::monitor::{Judgement, Monitor, Outcome, Property};
 use super::scenario::Strategy;
 use super::violation::{End, Reason, Violation};
 use bivouac_sim::trace::{EventKind, Trace};
-use bivouac_sim::{NodeId, Tick, Value};
+use bivouac_sim::{NodeId, Value};
 
 /// How a node has failed so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub(crate) type Names<'a> = &'a dyn Fn(Value) -> String;
 impl<T: Copy + PartialEq> Nodes<T> {
     /// The nodes before the start. None has a value.
     pub(crate) fn of(scenario: &Scenario) -> Self {
-        let only_crash = scenario.adversary_config.strategy == Strategy::Crash;
+        let only_crash = scenario.strategy == Strategy::Crash;
         let mut roles = vec![Role::Correct; scenario.n as usize];
         for &node in &scenario.faulty {
             roles[node as usize] = if only_crash { Role::Crashed } else { Role::Byzantine };
@@ -197,8 +197,7 @@ pub(crate) struct Replay<'a> {
     trace: &'a Trace,
     /// From this row on, this node has this role.
     faults: Vec<(usize, NodeId, Role)>,
-    /// The last tick that counts, and the end of the run there.
-    last: (Tick, Option<End>),
+    end: Option<End>,
 }
 
 impl<'a> Replay<'a> {
@@ -215,12 +214,7 @@ impl<'a> Replay<'a> {
             (node < scenario.n).then_some((row, node, role))
         };
         let faults = trace.rows_of(&kinds).filter_map(fault).collect();
-        Self { trace, faults, last: (trace.ticks(), end) }
-    }
-
-    /// The same run, as if it ended at an earlier tick.
-    pub(crate) fn until(self, last: Tick, end: Option<End>) -> Self {
-        Self { last: (last, end), ..self }
+        Self { trace, faults, end }
     }
 
     /// Judges the run in which the values of `nodes` change like this, in the order of the rows.
@@ -230,10 +224,10 @@ impl<'a> Replay<'a> {
         mut nodes: Nodes<T>,
         changes: Vec<Change<T>>,
     ) -> Judgement {
-        let (mut monitor, (last, end)) = (Monitor::new(properties), self.last);
+        let mut monitor = Monitor::new(properties);
         let tick = |row: usize| self.trace.rows().time.at(row);
-        let mut faults = self.faults.iter().filter(|fault| tick(fault.0) <= last).peekable();
-        let mut changes = changes.into_iter().filter(|change| tick(change.0) <= last);
+        let mut faults = self.faults.iter().peekable();
+        let mut changes = changes.into_iter();
         monitor.observe(0, &nodes, None);
         let mut counts = Counts::of(&nodes);
         loop {
@@ -258,13 +252,13 @@ impl<'a> Replay<'a> {
                 monitor.observe(tick(row), &nodes, None);
             }
         }
-        monitor.observe(last, &nodes, end);
+        monitor.observe(self.trace.ticks(), &nodes, self.end);
         monitor.judgement
     }
 }
 
-/// How many correct nodes have each value. No predicate depends on more than which values there are,
-/// so a replay need not look at all nodes after each change.
+/// How many correct nodes have each value. No predicate depends on more than which values there
+/// are, so a replay need not look at all nodes after each change.
 struct Counts<T>(Vec<(Option<T>, usize)>);
 
 impl<T: Copy + PartialEq> Counts<T> {

@@ -3,12 +3,12 @@
 use super::monitor::{Verdict, Verdicts};
 use super::violation::{Reason, Violation};
 use super::{ProtocolRun, Scenario};
-use crate::ledger::ItemId;
+use crate::ledger::PaymentId;
 use bivouac_scenario::{InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
-use bivouac_sim::{NodeId, Round, Tick, Value};
-use serde::Serialize;
+use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
+use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
 /// The name of a value, or `None`.
@@ -29,9 +29,10 @@ pub struct Report {
     /// How many rounds it took. Among generals these are rounds of messages; else they count until
     /// the loyal agreed or decided, or until the run was given up.
     pub rounds: Round,
-    /// The tick of the last event.
+    /// The time of the last event. Like all times of a report, it is written in milliseconds.
+    #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub ticks: u64,
+    pub duration: Tick,
     /// The verdict on each property, by name.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, Verdict>"))]
     pub verdict: Verdicts,
@@ -52,14 +53,14 @@ pub struct Report {
     /// Further measures by name.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub measures: BTreeMap<&'static str, u64>,
-    /// One entry for each payment, where payments are decided one by one.
+    /// One entry for each payment.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<InstanceReport>>"))]
-    pub instances: Vec<InstanceReport>,
-    /// The effect of each intervention, in their order.
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<PaymentReport>>"))]
+    pub payments: Vec<PaymentReport>,
+    /// The effect of each entry of the schedule, in their order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<FaultReport>>"))]
-    pub interventions: Vec<FaultReport>,
+    pub schedule: Vec<FaultReport>,
     /// What the reader's program printed, and why it broke off, where there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
@@ -91,22 +92,24 @@ pub struct Generals {
 /// The decisions about one payment.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct InstanceReport {
+pub struct PaymentReport {
     /// The client's name and the payment's number.
     pub id: String,
     /// The payment's number in the trace.
-    pub payment: ItemId,
-    /// The version that each peer held before.
+    pub subject: PaymentId,
+    /// The version that each node received first.
     pub inputs: Vec<Named>,
-    /// The version that each peer decided on.
+    /// The same, or in a lottery the version that is confirmed in each chain.
     pub decisions: Vec<Named>,
     /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, Verdict>"))]
     pub verdict: Verdicts,
     /// How many rounds it took; where payments are put into blocks, the height of the chain.
     pub rounds: u16,
-    /// How many messages it took; with blocks, those of the whole run.
-    pub messages: u32,
+    /// If honest nodes of gossip hold different versions, and the trace is kept: by algorithm, the
+    /// scenario in which it decides between them.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub decide: BTreeMap<&'static str, String>,
 }
 
 /// What a program printed, and how it ended.
@@ -116,7 +119,7 @@ pub struct Output {
     /// The first lines that its nodes printed.
     pub printed: Vec<Printed>,
     /// Why it broke off, if it did. Nodes do nothing after that.
-    pub fault: Option<RunFault>,
+    pub error: Option<RunError>,
     /// The fields of each message as JSON: `{"about":2}`. The list ends at the last message that
     /// has fields.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -131,19 +134,21 @@ pub struct Printed {
     /// The node.
     pub node: NodeId,
     /// The moment.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub t: Tick,
     /// The text.
     pub text: String,
 }
 
-/// A fault that ended a run.
+/// An error of a program that ended a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct RunFault {
+pub struct RunError {
     /// The node whose program it was.
     pub node: NodeId,
     /// The moment.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub t: Tick,
     /// What is wrong, and in which line.
@@ -191,29 +196,29 @@ pub struct Answer {
 
 impl Report {
     /// The error with which the reader's program failed, if it did.
-    pub fn fault(&self) -> Option<&RunFault> {
-        self.output.as_ref()?.fault.as_ref()
+    pub fn error(&self) -> Option<&RunError> {
+        self.output.as_ref()?.error.as_ref()
     }
 }
 
 /// Reports on a finished run. A node that was a traitor at any time, or crashed for good, counts as
 /// faulty.
 pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
-    let (trace, interventions) = (run.engine().trace(), run.engine().faults());
+    let (trace, faults) = (run.engine().trace(), run.engine().faults());
     let mut judgement = run.judge(scenario);
-    let scenario = &scenario.with_faulty(&interventions.made_faulty());
-    let ProtocolReport { decisions, rounds, mut measures, mut instances, generals, output } =
+    let scenario = &scenario.with_faulty(&faults.made_faulty());
+    let ProtocolReport { decisions, rounds, mut measures, mut payments, generals, output } =
         run.report(scenario);
     if !scenario.schedule.is_empty() {
-        let missed = interventions.outcomes().filter(|(_, outcome)| outcome.is_err());
-        measures.insert("missed_interventions", missed.count() as u64);
+        let missed = faults.outcomes().filter(|(_, outcome)| outcome.is_err());
+        measures.insert("missed_entries", missed.count() as u64);
     }
     // What was measured before a program failed says nothing about the algorithm.
     if judgement.error.take_if(|error| error.reason == Reason::Error).is_some() {
         measures.clear();
     }
-    for instance in &mut instances {
-        instance.verdict = judgement.subjects.remove(&instance.payment).unwrap_or_default();
+    for payment in &mut payments {
+        payment.verdict = judgement.subjects.remove(&payment.subject).unwrap_or_default();
     }
     let nodes = nodes(scenario, trace, &decisions, &run.value_names(scenario));
     Report {
@@ -222,19 +227,40 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         digest: trace.digest(),
         messages: counts(trace),
         rounds,
-        ticks: trace.ticks(),
+        duration: trace.ticks(),
         violations: judgement.violations().cloned().collect(),
         verdict: judgement.verdicts,
         terminated: judgement.terminated,
         property_error: judgement.error,
         measures,
-        instances,
-        interventions: fault_reports(scenario, interventions),
+        payments,
+        schedule: fault_reports(scenario, faults),
         decisions: nodes.iter().map(|node| node.decision.clone()).collect(),
         nodes,
         generals,
         output,
     }
+}
+
+/// Writes ticks as milliseconds.
+///
+/// # Errors
+/// Those of the serializer.
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature is serde's")]
+pub fn as_milliseconds<S: Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::Error> {
+    out.serialize_f64(milliseconds(*ticks))
+}
+
+/// The same for a time that may be missing.
+///
+/// # Errors
+/// Those of the serializer.
+#[allow(clippy::ref_option, reason = "the signature is serde's")]
+pub fn as_optional_milliseconds<S: Serializer>(
+    ticks: &Option<Tick>,
+    out: S,
+) -> Result<S::Ok, S::Error> {
+    ticks.map(milliseconds).serialize(out)
 }
 
 /// The names of some values.
@@ -243,12 +269,8 @@ pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
 }
 
 fn counts(trace: &Trace) -> Counts {
-    let sum = |of: fn(&Tally) -> u32| trace.tallies().iter().map(of).sum();
-    Counts {
-        sent: trace.sent(),
-        delivered: sum(|tally| tally.delivered),
-        dropped: sum(|tally| tally.dropped),
-    }
+    let Tally { sent, delivered, dropped, .. } = *trace.tally();
+    Counts { sent, delivered, dropped }
 }
 
 fn nodes(
@@ -269,15 +291,16 @@ fn nodes(
     (0..decisions.len()).map(node).collect()
 }
 
-/// The effect of one intervention.
+/// The effect of one entry of the schedule.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FaultReport {
-    /// The intervention as the scenario writes it.
+    /// The entry as the scenario writes it.
     pub text: String,
     /// Its row in the trace; `None` if it had no effect.
     pub row: Option<u32>,
-    /// The tick of that row.
+    /// The time of that row.
+    #[serde(rename = "ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub tick: Option<Tick>,
     /// Why it had no effect, if it had none.
@@ -285,14 +308,14 @@ pub struct FaultReport {
 }
 
 /// One entry for each, in their order.
-fn fault_reports(scenario: &Scenario, interventions: &Faults) -> Vec<FaultReport> {
+fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),
         row: outcome.ok().map(|(row, _)| row),
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
     };
-    interventions.outcomes().map(report).collect()
+    faults.outcomes().map(report).collect()
 }
 
 /// The result of a run.
@@ -304,8 +327,8 @@ pub struct ProtocolReport {
     pub rounds: Round,
     /// Further measures by name.
     pub measures: Measures,
-    /// The payments that were decided about one by one.
-    pub(crate) instances: Vec<InstanceReport>,
+    /// One entry for each payment.
+    pub(crate) payments: Vec<PaymentReport>,
     /// Both answers, where there is a commander.
     pub generals: Option<Generals>,
     /// What the reader's program printed, where there is one.
@@ -319,7 +342,7 @@ impl ProtocolReport {
             decisions,
             rounds,
             measures: Measures::new(),
-            instances: Vec::new(),
+            payments: Vec::new(),
             generals: None,
             output: None,
         }
@@ -342,7 +365,7 @@ fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>])
     rounds?.into_iter().max().filter(|&last| last > 0)
 }
 
-/// Measures by name. All are whole numbers: counts, ticks, or shares per mille.
+/// Measures by name. All are whole numbers: counts, milliseconds, or shares per mille.
 pub(crate) type Measures = BTreeMap<&'static str, u64>;
 
 /// A measure: a whole number that a report may have.

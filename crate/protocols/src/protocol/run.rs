@@ -114,8 +114,8 @@ impl Run {
         self.running.judge(&self.scenario)
     }
 
-    /// The period of each round of a recorded run. Networks have none, nor have programs that do
-    /// not use rounds.
+    /// The period of each round of a recorded run. Gossip and lotteries have none, nor have
+    /// programs that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
         let (capabilities, trace) = (self.scenario.capabilities(), self.trace());
         let has_rounds = !capabilities.editable || capabilities.observer || trace.has_rounds();

@@ -1,12 +1,12 @@
 //! What a sweep needs to know of one run. Where the protocol can evaluate the scenario without an
-//! engine, it does; both results are equal.
+//! engine, it does; both results are equal, apart from the duration.
 
 use super::Scenario;
 use super::monitor::{Judgement, Verdicts};
-use super::report::{Measures, Report, RunFault};
+use super::report::{Measures, Report, RunError};
 use super::run::{Run, refusal};
-use bivouac_sim::Round;
 use bivouac_sim::trace::Record;
+use bivouac_sim::{Round, Tick};
 
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,11 +16,13 @@ pub struct RunResult {
     /// Whether all has happened that must happen eventually.
     pub terminated: bool,
     /// The error of the program, or of a property in Python.
-    pub error: Option<Box<RunFault>>,
+    pub error: Option<Box<RunError>>,
     /// How many rounds it took.
     pub rounds: Round,
     /// How many messages were sent.
     pub sent: u64,
+    /// The tick of the last event. An evaluator does not know it.
+    pub duration: Option<Tick>,
     /// Further measures by name.
     pub measures: Measures,
 }
@@ -29,7 +31,7 @@ impl RunResult {
     /// The result of a run that an evaluator has computed.
     pub(crate) fn new(judgement: Judgement, rounds: Round, sent: u64, measures: Measures) -> Self {
         let Judgement { verdicts: verdict, terminated, .. } = judgement;
-        Self { verdict, terminated, error: None, rounds, sent, measures }
+        Self { verdict, terminated, error: None, rounds, sent, duration: None, measures }
     }
 
     /// The result of one run; `None` for one that costs too much.
@@ -46,26 +48,11 @@ impl RunResult {
         while !run.advance(u32::MAX).done {}
         let report = run.report();
         let of_property = report.property_error.as_ref().and_then(|violation| {
-            Some(RunFault { node: 0, t: violation.t, error: violation.error.clone()? })
+            Some(RunError { node: 0, t: violation.t, error: violation.error.clone()? })
         });
-        let error = report.fault().cloned().or(of_property).map(Box::new);
-        let Report { verdict, terminated, rounds, messages, measures, .. } = report;
-        Some(Self { verdict, terminated, error, rounds, sent: messages.sent.into(), measures })
+        let error = report.error().cloned().or(of_property).map(Box::new);
+        let Report { verdict, terminated, rounds, messages, duration, measures, .. } = report;
+        let (sent, duration) = (messages.sent.into(), Some(duration));
+        Some(Self { verdict, terminated, error, rounds, sent, duration, measures })
     }
-}
-
-/// The keys that every evaluator knows. They change no decision, or only through what it reads.
-#[rustfmt::skip]
-const KNOWN: &[&str] = &[
-    "v", "c", "req", "alg", "n", "bad", "t", "t_pm", "pick", "adv", "say", "topo", "delay",
-    "jitter_pm", "loss_pm", "seed", "at", "title", "names", "d", "rule", "tie", "faults", "timing",
-    "channels", "trusted", "t_max",
-];
-
-/// Whether all keys that the scenario gives are known or among `more`, and no message gets lost.
-pub(crate) fn has_only_known_keys(scenario: &Scenario, more: &[&str]) -> bool {
-    let known = |key: &str| KNOWN.contains(&key) || more.contains(&key);
-    let network = &scenario.network;
-    let reliable = network.loss_pm == 0 && network.miss == 0 && network.timeout.is_none();
-    reliable && scenario.gives_only(known)
 }

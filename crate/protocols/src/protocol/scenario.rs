@@ -5,24 +5,22 @@
 
 use super::cost::{Cost, limit};
 use super::monitor::PropertyInfo;
-use super::{Algorithm, Capabilities, Config, Participants, Protocol};
-use crate::{PARAMS, named};
+use super::{Algorithm, Capabilities, Config, Members, Protocol};
+use crate::{PARAMS, named, payments};
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
-    ATTACK, Allowed, Alphabet, InputError, Lie, Notice, ParamReader, ParamValue, RETREAT, Settings,
-    Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
+    ATTACK, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings, Source,
+    TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
 };
-use bivouac_sim::adversary::{Adversary, Behaviour, Script};
-use bivouac_sim::engine::{
-    Engine, FaultSource, Faults, Instance, Nodes, Observer, Supervisor, World,
-};
+use bivouac_sim::adversary::{Adversary, Behaviour};
+use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
+use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::network::topology::{self, Graph};
-use bivouac_sim::network::{Channels, Network, NetworkConfig};
-use bivouac_sim::node::Node;
+use bivouac_sim::network::{Network, NetworkConfig};
 use bivouac_sim::omissions::Omissions;
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::{Record, Trace};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, VALUES_MAX, Value};
+use bivouac_sim::{NodeId, Round, Tick, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
@@ -30,14 +28,12 @@ use std::sync::Arc;
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// How many participants: generals with their commander (id 0), or peers.
+    /// How many nodes there are, without a client. The commander of generals is node 0.
     pub n: u32,
-    /// How many clients, whose ids come after the peers'.
-    pub clients: u32,
     /// The ids of the faulty, ascending.
     pub faulty: Vec<NodeId>,
     /// What the faulty send.
-    pub adversary_config: AdversaryConfig,
+    pub strategy: Strategy,
     /// Its protocol.
     pub protocol: &'static dyn Protocol,
     /// The parameters of the protocol.
@@ -46,21 +42,21 @@ pub struct Scenario {
     pub values: u8,
     /// What they are, unless they are letters or orders.
     pub domain: Option<Arc<ValueTable>>,
-    /// What each participant and client holds at the start; empty where the protocol has no inputs.
+    /// What each node holds at the start; empty where the protocol has no inputs.
     pub inputs: Vec<Value>,
     /// How messages travel.
-    pub network: Channels,
-    /// The network between peers, where the protocol has one.
-    pub network_config: Option<NetworkConfig>,
+    pub network: NetworkConfig,
+    /// The tick before which the run ends, if there is one.
+    pub until: Option<Tick>,
     /// Who can reach whom.
     pub graph: Graph,
-    /// How many peers a client is linked to at most.
+    /// To how many nodes the client is linked at most; 0 if there is no client. Its id is `n`.
     pub client_links: u32,
     /// The seed of a random graph.
-    pub topo_seed: u64,
+    pub graph_seed: u64,
     /// The seed of all other randomness.
     pub seed: u64,
-    /// What a reader does to the run while it goes, by row.
+    /// The fault schedule, sorted.
     pub schedule: Vec<ScheduleEntry>,
     /// What adds entries to the schedule during the run. No text has one: a checker sets it.
     pub fault_source: Option<SourceFactory>,
@@ -68,7 +64,7 @@ pub struct Scenario {
     pub at: Option<Tick>,
     /// The title of the run.
     pub title: Option<String>,
-    /// The names of the participants and clients.
+    /// The names of the nodes.
     pub names: Vec<String>,
     /// The digest that the run is expected to have, or its beginning.
     pub expected_digest: Option<String>,
@@ -93,15 +89,6 @@ impl PartialEq for SourceFactory {
 }
 
 impl Eq for SourceFactory {}
-
-/// What the faulty send.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AdversaryConfig {
-    /// The strategy of all of them.
-    pub strategy: Strategy,
-    /// The values of single messages. They take precedence over the strategy.
-    pub script: Script,
-}
 
 /// The result of reading a text. If there are errors, the wrong keys of the scenario have their
 /// defaults.
@@ -169,11 +156,6 @@ impl Scenario {
         with_seed(self, seed)
     }
 
-    /// The number of a key, given or by default.
-    pub(crate) fn number(&self, key: &str) -> Option<u64> {
-        self.settings.int(key)
-    }
-
     /// The same scenario with another number; `None` if that is not valid.
     pub(crate) fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
         with_number(self, key, number)
@@ -198,11 +180,10 @@ impl Scenario {
     /// but that of a program is never guessed.
     pub fn derived(&self, key: &str) -> Option<String> {
         let is_program = self.protocol.algorithm().capabilities.editable;
-        self.protocol.derived(self, key).or_else(|| match (key, &self.graph) {
-            ("links", Graph::RandomEdges { links }) => Some(links.to_string()),
-            ("topo_seed", _) => Some(self.topo_seed.to_string()),
-            ("faults", _) if !is_program => Some("byzantine".into()),
-            ("timing", _) if !is_program => Some("sync".into()),
+        self.protocol.derived(self, key).or_else(|| match key {
+            "graph_seed" => Some(self.graph_seed.to_string()),
+            "faults" if !is_program => Some("byzantine".into()),
+            "timing" if !is_program => Some("sync".into()),
             _ => None,
         })
     }
@@ -217,9 +198,10 @@ impl Scenario {
         self.settings.keys()
     }
 
-    /// Whether the text gave only keys that are known.
-    pub(crate) fn gives_only(&self, known: impl Fn(&str) -> bool) -> bool {
-        self.settings.given().all(known)
+    /// Whether only the faulty nodes keep a message from arriving as it was sent.
+    pub(crate) fn is_reliable(&self) -> bool {
+        let NetworkConfig { loss, miss, churn, .. } = self.network;
+        loss == 0 && miss == 0 && churn.is_none() && self.schedule.is_empty()
     }
 
     /// The algorithm's name in the text.
@@ -261,22 +243,27 @@ impl Scenario {
         self.config.get().expect("a protocol is asked only about its own scenarios")
     }
 
-    /// How many nodes there are: participants and clients.
-    pub fn nodes(&self) -> u32 {
-        self.n + self.clients
+    /// How many clients there are: none or one.
+    pub fn clients(&self) -> u32 {
+        u32::from(self.client_links > 0)
     }
 
-    /// Whether a node is loyal, at the start.
+    /// How many nodes there are, with the client.
+    pub fn nodes(&self) -> u32 {
+        self.n + self.clients()
+    }
+
+    /// Whether a node is honest, at the start.
     pub fn is_honest(&self, node: NodeId) -> bool {
         self.faulty.binary_search(&node).is_err()
     }
 
-    /// The participants that are not faulty.
+    /// The nodes that are not faulty.
     pub(crate) fn correct_nodes(&self) -> impl Iterator<Item = NodeId> {
         (0..self.n).filter(|&node| self.is_honest(node))
     }
 
-    /// The same scenario with more faulty participants.
+    /// The same scenario with more faulty nodes.
     #[must_use]
     pub(crate) fn with_faulty(&self, more: &[NodeId]) -> Self {
         let mut scenario = self.clone();
@@ -286,7 +273,7 @@ impl Scenario {
         scenario
     }
 
-    /// The participants that its interventions would make faulty.
+    /// The nodes that its schedule would make faulty.
     pub(crate) fn made_faulty(&self) -> Vec<NodeId> {
         let made_faulty = self.schedule.iter().filter_map(ScheduleEntry::makes_faulty);
         made_faulty.filter(|&node| node < self.n).collect()
@@ -300,7 +287,7 @@ const DRAWS_MAX: u64 = 10_000;
 choice! {
     /// What faulty nodes send. All of them follow one strategy.
     Strategy {
-        /// What the protocol says, as a loyal node would.
+        /// What the protocol says, as an honest node would.
         Honest = "honest",
         /// Always RETREAT.
         Retreat = "retreat",
@@ -312,28 +299,22 @@ choice! {
         Alternate = "alternate",
         /// ATTACK or `a` to receivers with an even id, RETREAT or `b` to the others.
         Split = "split",
-        /// A random value: generals draw one for each message, voters one for each round.
+        /// A random value for each broadcast, the same to all receivers.
         Random = "random",
-        /// A random value for each receiver and round.
+        /// A random value for each message.
         Equivocate = "equivocate",
         /// One random value for the whole run, the same to all.
         Same = "same",
         /// One random value for the whole run in phase 1, one for each round in phase 2.
-        Cell = "cell",
+        Course = "course",
         /// The truth, until the node crashes while it sends.
         Crash = "crash",
         /// Nothing.
         Silent = "silent",
-        /// What the script says, and the truth where it says nothing.
-        Scripted = "scripted",
         /// Payments that it passes on: half of the copies as they are, half with a changed content.
         Tamper = "tamper",
         /// The truth, but it sends nobody the blocks that it makes.
         Withhold = "withhold",
-        /// Two blocks in place of one, each to half of its peers.
-        TwoBlocks = "two_blocks",
-        /// Blocks without payments.
-        Censor = "censor",
         /// A secret chain, which it publishes once that is longer than the public one.
         Private = "private",
         /// Blocks only once others have found one, too.
@@ -345,55 +326,48 @@ choice! {
 pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenario {
     let protocol = named(settings.algorithm());
     let mut reader = ParamReader { settings: &mut settings, errors };
-    let n = reader.participants();
-    let clients = reader.optional_int("clients").unwrap_or(0) as u32;
+    let n = reader.node_count();
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
-    let config = protocol.configure(&mut reader, &Participants { n, faulty: &faulty, seed });
+    let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
     let Algorithm { alphabet, capabilities, .. } = *protocol.algorithm();
     let (domain, inputs) =
         capabilities.editable.then(|| reader.program_values(n, seed)).flatten().unzip();
     let letters = reader.optional_int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
-    let inputs = inputs.unwrap_or_else(|| reader.inputs(n, clients, values, seed));
-    // A program gives the further indices to the values that it computes.
-    let last = Value(if capabilities.editable { values } else { VALUES_MAX } - 1);
-    let lie_error = &|lie: &Lie| match lie.says {
-        Some(value) if value > last && value != NO_PROPOSAL => {
-            Some(Allowed::ValuesUpTo { last: alphabet.name(last) })
-        }
-        _ => protocol.lie_error(lie, n, &config),
-    };
-    let (nodes, proposals) = (n + clients, capabilities.proposals);
-    let schedule = reader.schedule(&Limits { alphabet, proposals, lie_error, n, nodes, values });
-    let script = reader.script(lie_error, (&faulty, &schedule));
-    let strategy = reader.optional_word("adv").map_or(Strategy::Honest, Strategy::named);
-    let adversary_config = AdversaryConfig { strategy, script };
+    let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
+    let payments = config.get::<payments::PaymentsConfig>();
+    let client_links = payments.map_or(0, |it| it.gossip.client.links);
+    let nodes = n + u32::from(client_links > 0);
+    let mut network = reader.network(n, nodes - n, seed);
+    network.validation = payments.map(|it| it.gossip.validation);
+    let until = payments.map(|it| it.until).or(reader.settings.time("until"));
+    let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
+    let proposals = capabilities.proposals;
+    let schedule =
+        reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
+    let strategy = reader.optional_word("strategy").map_or(Strategy::Honest, Strategy::named);
     let graph = reader.graph(n);
-    let network = reader.network(n);
-    let network_config = reader.network_config(n, n + clients, seed);
-    let client_links = reader.optional_int("ties").unwrap_or(1) as u32;
     reader.check_model(n);
-    let names = reader.names(n + clients);
+    let names = reader.names(nodes);
     Scenario {
         n,
-        clients,
         faulty,
-        adversary_config,
+        strategy,
         protocol,
         config,
         values,
         domain: domain.map(Arc::new),
         inputs,
         network,
-        network_config,
+        until,
         client_links,
         graph,
-        topo_seed: settings.int("topo_seed").unwrap_or(seed),
+        graph_seed: settings.int("graph_seed").unwrap_or(seed),
         seed,
         schedule,
         fault_source: None,
-        at: settings.int("at"),
+        at: settings.time("at"),
         title: settings.string("title"),
         names,
         expected_digest: settings.string("d"),
@@ -430,75 +404,56 @@ fn valid(settings: Settings) -> Option<Scenario> {
 /// the scenario is valid with every seed.
 fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
     let counted = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
-    let untouched = first.adversary_config.script.is_empty() && first.schedule.is_empty();
-    counted && untouched && first.inputs.is_empty() && first.network_config.is_none()
+    counted && first.inputs.is_empty() && first.network.regions.is_none()
 }
 
 /// The same scenario with another seed, without reading all values again: a sweep does this for
 /// each run.
 fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     let mut again = first.clone();
-    if !settings.has("bad") && settings.word("pick") == Some("random") {
+    if settings.word("faulty").is_some() {
         again.faulty = random_ids(first.n, first.faulty.len(), seed);
     }
-    let participants = Participants { n: first.n, faulty: &again.faulty, seed };
+    let members = Members { n: first.n, faulty: &again.faulty, seed };
     let mut reader = ParamReader { settings: &mut settings, errors: &mut Vec::new() };
-    again.config = first.protocol.configure(&mut reader, &participants);
+    again.config = first.protocol.configure(&mut reader, &members);
     again.seed = seed;
-    again.topo_seed = settings.int("topo_seed").unwrap_or(seed);
+    again.graph_seed = settings.int("graph_seed").unwrap_or(seed);
     again.settings = settings;
     again
 }
 
 /// The parts of the engine that a scenario describes.
 impl Scenario {
-    /// A run of one instance. Its first messages are in the queue.
-    pub fn engine<N: Node + 'static>(
-        &self,
-        instance: Instance,
-        nodes: Vec<N>,
-        record: Record,
-    ) -> Box<Engine<Nodes<N>>> {
-        self.supervised_engine(instance, nodes, record, None)
-    }
-
-    /// The same, perhaps with a supervisor.
-    pub(crate) fn supervised_engine<N: Node + 'static>(
-        &self,
-        instance: Instance,
-        nodes: Vec<N>,
-        record: Record,
-        supervisor: Option<Box<dyn Supervisor>>,
-    ) -> Box<Engine<Nodes<N>>> {
+    /// All that its engine needs beside the nodes, without rounds and without an observer.
+    pub fn setup(&self, record: Record) -> Setup {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
-        let trace = Trace::new(record, self.nodes()).with_capacity(capacity);
-        let faults = Faults::new(self.schedule.clone(), self.faulty.clone(), self.omissions());
-        let world = World::new(self.network(), faults, trace, limit(self) as u32);
-        let source = self.fault_source.as_ref().map(|factory| factory.0());
-        Engine::new(world.with_hooks(source, supervisor), instance, nodes, self.network.timeout)
-    }
-
-    /// An instance with its adversary and its seed.
-    pub fn instance(&self) -> Instance {
-        Instance::new(self.adversary(), self.seed)
+        let omissions = Omissions::new(&self.network, self.n, &self.faulty, self.seed);
+        Setup {
+            network: self.network(),
+            trace: Trace::new(record, self.nodes()).with_capacity(capacity),
+            faults: Faults::new(self.schedule.clone(), self.faulty.clone(), omissions),
+            adversary: self.adversary(),
+            seed: self.seed,
+            limit: limit(self) as u32,
+            until: self.until,
+            rounds: 0,
+            observer: None,
+            source: self.fault_source.as_ref().map(|factory| factory.0()),
+            supervisor: None,
+        }
     }
 
     /// The network at the start.
     pub fn network(&self) -> Network {
-        Network::new(&self.network, self.network_config.as_ref(), (self.n, self.nodes()), self.seed)
-    }
-
-    /// Its random losses, its partition and its downtimes.
-    pub fn omissions(&self) -> Omissions {
-        Omissions::new(&self.network, self.network_config.as_ref(), self.n, &self.faulty, self.seed)
+        Network::new(&self.network, self.nodes(), self.seed)
     }
 
     /// What chooses the messages of its faulty nodes.
     pub fn adversary(&self) -> Adversary {
         let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
-        let AdversaryConfig { strategy, script } = self.adversary_config.clone();
-        Adversary::new(faulty, strategy.behaviour(self.alphabet()), script, self.values, self.seed)
+        Adversary::new(faulty, self.strategy.behaviour(self.alphabet()), self.values, self.seed)
     }
 
     /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
@@ -506,14 +461,14 @@ impl Scenario {
         Observer::new(self.correct_nodes().collect(), &self.inputs, round_ticks, rounds)
     }
 
-    /// The neighbours of each peer and client.
+    /// The neighbours of each node and client.
     pub fn neighbours(&self) -> topology::Neighbours {
-        topology::neighbours(&self.graph, self.n, (self.clients, self.client_links), self.topo_seed)
+        topology::neighbours(&self.graph, self.n, self.client_links, self.graph_seed)
     }
 
-    /// The connected components of the peers. `None` if the graph is complete or too large.
+    /// The connected components of the nodes. `None` if the graph is complete or too large.
     pub fn groups(&self) -> Option<Vec<Vec<NodeId>>> {
-        let is_small = topology::draws(&self.graph, self.n, self.clients) <= DRAWS_MAX;
+        let is_small = topology::draws(&self.graph, self.n) <= DRAWS_MAX;
         (self.graph != Graph::Complete && is_small)
             .then(|| topology::groups(&self.neighbours(), self.n))
     }
@@ -525,23 +480,17 @@ impl Strategy {
         let orders = alphabet == Alphabet::Orders;
         match self {
             // Miners carry out their strategies themselves.
-            Self::Honest
-            | Self::Scripted
-            | Self::Withhold
-            | Self::TwoBlocks
-            | Self::Censor
-            | Self::Private
-            | Self::Selfish => Behaviour::Honest,
+            Self::Honest | Self::Withhold | Self::Private | Self::Selfish => Behaviour::Honest,
             Self::Retreat => Behaviour::Constant(RETREAT),
             Self::Attack => Behaviour::Constant(ATTACK),
             Self::Split if orders => Behaviour::Split(ATTACK, RETREAT),
             Self::Split => Behaviour::Split(Value(0), Value(1)),
-            Self::Random if !orders => Behaviour::Random,
-            Self::Random | Self::Equivocate => Behaviour::Equivocate,
+            Self::Random => Behaviour::Random,
+            Self::Equivocate => Behaviour::Equivocate,
             Self::Flip => Behaviour::Flip,
             Self::Alternate => Behaviour::Alternate,
             Self::Same => Behaviour::Same,
-            Self::Cell => Behaviour::Cell,
+            Self::Course => Behaviour::Course,
             Self::Crash => Behaviour::Crash,
             Self::Silent => Behaviour::Silent,
             Self::Tamper => Behaviour::Tamper,

@@ -1,7 +1,7 @@
 //! How a property is violated, as codes with parameters. Each language has their sentences.
 
 use super::monitor::Name;
-use super::report::RunFault;
+use super::report::{RunError, as_milliseconds};
 use bivouac_scenario::InputError;
 use bivouac_sim::{NodeId, Round, Tick};
 use serde::Serialize;
@@ -13,7 +13,9 @@ pub struct Violation {
     /// The name of the property; `error` for an error of the program.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub property: Name,
-    /// When it is violated.
+    /// When it is violated. It is written in milliseconds.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
     pub t: Tick,
     /// What is wrong.
     pub reason: Reason,
@@ -50,8 +52,6 @@ pub enum Reason {
     NotLargest,
     /// The correct nodes hold `one`, but `other` was more common among them at the start.
     NotMostCommon,
-    /// `first` has decided the version `one`, which no correct node had received.
-    NotHeld,
     /// The nodes have not decided.
     Undecided,
     /// `first` holds `one`, and `last` holds `other`.
@@ -62,8 +62,6 @@ pub enum Reason {
     Fork,
     /// `first` has replaced a confirmed block.
     Reversed,
-    /// The chain of `first` has both versions of a payment.
-    BothVersions,
     /// The merchant `first` has shipped for a payment, and its chain has the other version.
     Merchant,
     /// `first` commits the entry `one`, which no client has requested.
@@ -140,8 +138,8 @@ impl Violation {
     }
 }
 
-impl From<RunFault> for Violation {
-    fn from(RunFault { node, t, error }: RunFault) -> Self {
+impl From<RunError> for Violation {
+    fn from(RunError { node, t, error }: RunError) -> Self {
         let violation = Self::new(Reason::Error, vec![node], Vec::new());
         Self { property: "error".into(), t, error: Some(error), ..violation }
     }

@@ -1,94 +1,74 @@
-//! Groups of parameters that several protocols have: inputs, a graph, or a network with places,
-//! bandwidths and downtimes.
+//! The parameters that all protocols have, or several.
 
-use super::Fallback::{Derived, Nothing, Value};
-use super::Group::{Algorithm, Generals, Network, Run, Text};
-use super::{PEERS_MAX, PER_MILLE, Param, SEED, SOME_TICKS, SWITCH, TICKS, choice, param};
-use crate::choices::{Location, Offline, Pick, Topology};
+use super::Fallback::{Derived, Nothing, Required, Value};
+use super::Role::{Algorithm, Fault, Faulty, Graph, Label, Network, Seed, Size, Text};
+use super::{DURATION, NODES, NODES_MAX, Param, SEED, SHARE, TICKS_MAX, choice, param};
+use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
-/// What each peer holds at the start.
-pub const INPUTS: &[Param] = &[param("inputs", Generals, ParamType::Values, Nothing), SHARES];
+/// How many nodes there are.
+pub const N: Param =
+    param("n", Size, NODES, Required).unit("nodes").prominent().guesses(&["nodes", "generals"]);
+
+/// What the faulty nodes may do, and what they do by default.
+pub const fn strategy(names: &'static [&'static str], default: &'static str) -> Param {
+    let param = param("strategy", Faulty, choice(names), Value(default));
+    param.prominent().guesses(&["adversary", "attack", "behaviour", "behavior"])
+}
+
+/// The time limit of a run.
+pub const UNTIL: Param =
+    param("until", Algorithm, DURATION, Nothing).guesses(&["duration", "time", "limit"]);
+
+/// What each node holds at the start.
+pub const INPUTS: &[Param] = &[param("inputs", Algorithm, ParamType::Values, Nothing), SHARES];
 
 /// How likely each value is as a random input.
-pub const SHARES: Param = param("share_pm", Generals, ParamType::Numbers { max: 1_000 }, Nothing);
+pub const SHARES: Param =
+    param("shares", Algorithm, ParamType::Weights, Nothing).overridden_by("inputs");
 
 /// A graph in which everybody reaches everybody.
-#[rustfmt::skip]
-pub const COMPLETE_GRAPH: &[Param] = &[
-    param("topo", Network, choice(&["complete"]), Value("complete")),
-];
+pub const COMPLETE_GRAPH: &[Param] =
+    &[param("graph", Graph, choice(&["complete"]), Value("complete"))];
 
-/// Any graph.
-#[rustfmt::skip]
-pub const ANY_GRAPH: &[Param] = &[
-    param("topo", Network, choice(Topology::NAMES), Value("er")),
-    param("p_pm", Network, PER_MILLE, Value("400")).unit("per_mille").needs(&[("topo", &["er"])]),
-    param("p_ppm", Network, ParamType::Int { min: 0, max: 1_000_000 }, Nothing).unit("per_million")
-        .needs(&[("topo", &["er"])]),
-    param("links", Network, ParamType::Int { min: 0, max: 1_000_000 }, Derived("2n"))
-        .unit("connections").needs(&[("topo", &["gnm"])]),
-    param("degree", Network, ParamType::Int { min: 0, max: PEERS_MAX }, Value("4"))
-        .unit("neighbours").needs(&[("topo", &["ws", "regular"])]),
-    param("rewire_pm", Network, PER_MILLE, Value("100")).unit("per_mille")
-        .needs(&[("topo", &["ws"])]),
-    param("attach", Network, ParamType::Int { min: 1, max: PEERS_MAX }, Value("2"))
-        .unit("neighbours").needs(&[("topo", &["ba"])]),
-    param("edges", Network, ParamType::Edges, Nothing).needs(&[("topo", &["edges"])]),
-    param("topo_seed", Network, SEED, Derived("seed")),
-];
+/// Any graph. It goes together with [`GRAPH_DETAILS`].
+pub const fn graph(default: &'static str) -> Param {
+    let param = param("graph", Graph, choice(GraphKind::NAMES), Value(default));
+    param.overridden_by("edges").guesses(&["topology"])
+}
 
-/// The network between peers.
+/// The further parameters of any graph.
 #[rustfmt::skip]
-pub const PEER_NETWORK: &[Param] = &[
-    param("sign", Algorithm, choice(SWITCH), Value("on")),
-    param("validate", Algorithm, choice(&["on", "off", "skip"]), Value("on")),
-    param("loc", Network, choice(Location::NAMES), Value("none")),
-    param("lat", Network, ParamType::RoundTrips, Nothing).needs(&[("loc", &["list"])]),
-    param("places", Network, ParamType::Numbers { max: 15 }, Nothing)
-        .needs(&[("loc", &["course", "list"])]),
-    param("bandwidth", Network, ParamType::IntOr { min: 1, max: 1_000_000, word: "free" },
-        Value("50")).unit("mebibits_per_second"),
-    param("bandwidth_sd", Network, ParamType::Int { min: 0, max: 1_000_000 }, Value("10"))
-        .unit("mebibits_per_second"),
-    param("downtime", Network, choice(Offline::NAMES), Value("none")),
-    param("down_after", Network, TICKS, Value("1500000")).unit("ticks")
-        .needs(&[("downtime", &["random"])]),
-    param("down_after_sd", Network, TICKS, Value("200000")).unit("ticks")
-        .needs(&[("downtime", &["random"])]),
-    param("up", Network, TICKS, Value("800000")).unit("ticks").needs(&[("downtime", &["random"])]),
-    param("up_sd", Network, TICKS, Value("200000")).unit("ticks")
-        .needs(&[("downtime", &["random"])]),
-    param("down", Network, TICKS, Value("200000")).unit("ticks")
-        .needs(&[("downtime", &["random"])]),
-    param("down_sd", Network, TICKS, Value("100000")).unit("ticks")
-        .needs(&[("downtime", &["random"])]),
-    param("down_list", Network, ParamType::Downtimes, Nothing).needs(&[("downtime", &["list"])]),
-    param("part", Network, ParamType::Ids, Nothing),
-    param("part_from", Network, TICKS, Value("1000000")).unit("ticks"),
-    param("part_to", Network, SOME_TICKS, Value("3000000")).unit("ticks"),
+pub const GRAPH_DETAILS: &[Param] = &[
+    param("p", Graph, SHARE, Value("0.4")).needs(&[("graph", &["random"])]).overridden_by("edges"),
+    param("degree", Graph, ParamType::Int { min: 0, max: NODES_MAX }, Value("4"))
+        .unit("neighbours").needs(&[("graph", &["regular"])]).overridden_by("edges"),
+    param("edges", Graph, ParamType::Edges, Nothing),
+    param("graph_seed", Graph, SEED, Derived("seed")),
 ];
 
 /// The parameters that are the same for every protocol.
 #[rustfmt::skip]
 pub(super) const SHARED: &[Param] = &[
-    param("v", Text, choice(&["1"]), Value("1")),
+    param("v", Text, choice(&["2"]), Value("2")),
     param("c", Text, ParamType::Checksum, Nothing),
-    param("req", Text, ParamType::Tokens, Nothing),
-    param("bad", Generals, ParamType::Ids, Nothing),
-    param("t", Generals, ParamType::IntOr { min: 0, max: PEERS_MAX, word: "random" }, Nothing)
-        .unit("faulty"),
-    param("t_pm", Generals, PER_MILLE, Nothing).unit("per_mille"),
-    param("pick", Generals, choice(Pick::NAMES), Value("last")),
-    param("delay", Network, ParamType::Int { min: 1, max: 1_000_000_000 }, Value("10000"))
-        .unit("ticks"),
-    param("jitter_pm", Network, ParamType::Int { min: 0, max: 900 }, Value("200"))
-        .unit("per_mille"),
-    param("loss_pm", Network, PER_MILLE, Value("0")).unit("per_mille"),
-    param("seed", Run, SEED, Value("1")),
-    param("at", Run, SEED, Nothing).unit("ticks"),
-    param("title", Run, ParamType::Text { max: 80 }, Nothing),
-    param("names", Run, ParamType::Labels { max: 24 }, Nothing),
-    param("do", Run, ParamType::Interventions, Nothing),
-    param("d", Run, ParamType::Digest, Nothing),
+    param("t", Faulty, ParamType::Count { max: NODES_MAX as u32 }, Nothing).unit("faulty")
+        .guesses(&["traitors", "byzantine"]),
+    param("faulty", Faulty, ParamType::IdsOrRandom, Nothing),
+    param("delay", Network, ParamType::Time { min: 1, max: 1_000_000_000 }, Value("10ms"))
+        .needs(&[("network", &["ideal"])]).overridden_by("latency"),
+    param("jitter", Network, ParamType::Share { max: 900_000, step: 1_000 }, Value("0.2")),
+    param("network", Network, choice(&["ideal", P2PSIMPY]), Value("ideal")),
+    param("regions", Network, ParamType::Numbers { max: 15 }, Nothing),
+    param("latency", Network, ParamType::Times, Nothing),
+    param("loss", Fault, SHARE, Value("0")).guesses(&["drop"]),
+    param("churn", Fault, ParamType::Share { max: 900_000, step: 1 }, Value("0"))
+        .guesses(&["offline"]),
+    param("schedule", Fault, ParamType::Schedule, Nothing)
+        .guesses(&["partition", "crash", "crashes", "lies", "events"]),
+    param("seed", Seed, SEED, Value("1")).prominent(),
+    param("at", Label, ParamType::Time { min: 0, max: 1_000 * TICKS_MAX }, Nothing),
+    param("title", Label, ParamType::Text { max: 80 }, Nothing),
+    param("names", Label, ParamType::Labels { max: 24 }, Nothing),
+    param("d", Label, ParamType::Digest, Nothing),
 ];

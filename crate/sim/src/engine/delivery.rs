@@ -2,88 +2,88 @@
 
 use super::event::{Delivery, Event, Step};
 use super::{Engine, Input};
-use crate::network::{Route, Transfer};
+use crate::network::Route;
 use crate::node::{Effect, MessageView, Randomness};
+use crate::schedule::{MessageFault, ScheduleEntry};
 use crate::trace::{EventKind, Outcome, Sent};
 use crate::{NodeId, Tick, Value};
 
 impl Engine {
     /// A message reaches the next step on its way.
-    pub(super) fn step(&mut self, it: usize, delivery: Delivery) {
-        let number = delivery.number(&self.world.trace);
+    pub(super) fn step(&mut self, delivery: Delivery) {
+        let number = delivery.number(&self.trace);
         match delivery.step {
-            Step::Depart => self.depart(it, number, delivery),
-            Step::Arrive => self.arrive(it, number, delivery),
+            Step::Depart => self.depart(number, delivery),
+            Step::Arrive => self.arrive(number, delivery),
             Step::Lose => self.end_delivery(number, delivery, Outcome::Lost),
-            Step::Handle | Step::Reject => self.handle_message(it, number, delivery, true),
+            Step::Handle | Step::Reject => self.handle_message(number, delivery, true),
         }
     }
 
     /// A message departs, unless its sender has crashed.
-    fn depart(&mut self, it: usize, number: u32, delivery: Delivery) {
-        let from = self.world.trace.messages().from[number as usize];
-        if self.world.faults.loses_waiting(from) {
+    fn depart(&mut self, number: u32, delivery: Delivery) {
+        let from = self.trace.messages().from[number as usize];
+        if self.faults.loses_waiting(from) {
             return self.end_delivery(number, delivery, Outcome::Lost);
         }
-        let cause = self.world.trace.depart(self.world.now, number, delivery.cause);
-        self.schedule_arrival(it, number, Delivery { cause, ..delivery });
+        let cause = self.trace.depart(self.now, number, delivery.cause);
+        self.schedule_arrival(number, Delivery { cause, ..delivery });
     }
 
     /// When a message arrives or is lost.
     fn arrives(&self, number: u32) -> Tick {
-        self.world.trace.messages().arrived.at(number as usize)
+        self.trace.messages().arrived.at(number as usize)
     }
 
     /// Puts the arrival or the loss of a message into the queue.
-    fn schedule_arrival(&mut self, it: usize, number: u32, delivery: Delivery) {
+    fn schedule_arrival(&mut self, number: u32, delivery: Delivery) {
         let step = if delivery.lost { Step::Lose } else { Step::Arrive };
-        self.push(self.arrives(number), it, Event::Message(Delivery { step, ..delivery }));
+        self.queue.push(self.arrives(number), Event::Message(Delivery { step, ..delivery }));
     }
 
     /// A message has arrived. Its receiver handles it now, or later if it waits in the inbox.
-    fn arrive(&mut self, it: usize, number: u32, delivery: Delivery) {
-        let now = self.world.now;
+    fn arrive(&mut self, number: u32, delivery: Delivery) {
+        let now = self.now;
         self.settle_delay(number);
         if self.link_is_cut(number) {
             return self.end_delivery(number, delivery, Outcome::Lost);
         }
-        let to = self.receiver(it, number);
-        let world_id = self.instances[it].world_id(to);
-        if self.world.faults.crashed(world_id) {
+        let to = self.receiver(number);
+        if self.faults.crashed(to) {
             return self.end_delivery(number, delivery, Outcome::Missed);
         }
         let view = self.nodes.view(delivery.slot);
-        if !view.meta.skips_links && !self.nodes.listens((it, to), view.key.sender()) {
+        if !view.meta.skips_links && !self.nodes.listens(to, view.key.sender()) {
             return self.end_delivery(number, delivery, Outcome::Refused);
         }
-        let network = &mut self.world.network;
+        let network = &mut self.network;
         let rejected = view.meta.forged || network.rejects(&view.meta, view.value);
         let step = if rejected { Step::Reject } else { Step::Handle };
-        let done = network.enqueue(now, &view.key, world_id, &view.meta);
+        let done = network.enqueue(now, &view.key, to, &view.meta);
         if done > now {
-            let cause = self.world.trace.arrive(now, number, delivery.cause);
+            let cause = self.trace.arrive(now, number, delivery.cause);
             let delivery = Delivery { cause, step, ..delivery };
-            return self.push(done, it, Event::Message(delivery));
+            return self.queue.push(done, Event::Message(delivery));
         }
-        self.handle_message(it, number, Delivery { step, ..delivery }, false);
+        self.handle_message(number, Delivery { step, ..delivery }, false);
     }
 
     fn end_delivery(&mut self, number: u32, delivery: Delivery, outcome: Outcome) {
         self.forget_delay(number);
-        self.world.trace.end(self.world.now, number, outcome, delivery.cause);
+        self.trace.end(self.now, number, outcome, delivery.cause);
         self.nodes.discard(delivery.slot);
     }
 
     fn link_is_cut(&self, number: u32) -> bool {
-        let (messages, index) = (self.world.trace.messages(), number as usize);
-        self.world.faults.is_cut(messages.from[index], messages.to[index])
+        let (messages, index) = (self.trace.messages(), number as usize);
+        self.faults.is_cut(messages.from[index], messages.to[index])
     }
 
     /// A receiver handles a message, unless it is offline or finds the message invalid.
-    fn handle_message(&mut self, it: usize, number: u32, delivery: Delivery, waited: bool) {
-        let (now, cause) = (self.world.now, delivery.cause);
-        let to = self.receiver(it, number);
-        let outcome = if !self.world.online(self.instances[it].world_id(to)) {
+    fn handle_message(&mut self, number: u32, delivery: Delivery, waited: bool) {
+        let (now, cause) = (self.now, delivery.cause);
+        let to = self.receiver(number);
+        let outcome = if !self.online(to) {
             Outcome::Missed
         } else if delivery.step == Step::Reject {
             Outcome::Rejected
@@ -91,159 +91,138 @@ impl Engine {
             Outcome::Delivered
         };
         let row = if waited {
-            self.world.trace.handle(now, number, outcome, cause)
+            self.trace.handle(now, number, outcome, cause)
         } else {
-            self.world.trace.end(now, number, outcome, cause)
+            self.trace.end(now, number, outcome, cause)
         };
         if outcome == Outcome::Delivered {
-            self.run_node(it, to, row, Input::Receive(delivery.slot));
+            self.run_node(to, row, Input::Receive(delivery.slot));
         } else {
             self.nodes.discard(delivery.slot);
         }
     }
 
     /// Lets a node act, and does what it asks.
-    pub(super) fn run_node(&mut self, it: usize, id: NodeId, row: u32, input: Input) {
-        if self.world.faults.crashed(self.instances[it].world_id(id)) {
-            return self.defer(it, id, input);
+    pub(super) fn run_node(&mut self, id: NodeId, row: u32, input: Input) {
+        if self.faults.crashed(id) {
+            return self.defer(id, input);
         }
-        let has_hooks = self.world.hooks.is_some();
+        let has_hooks = self.hooks.is_some();
         if has_hooks {
             self.before_handler(id, &input);
         }
         let mut effects = std::mem::take(&mut self.effects);
-        let randomness = Randomness::Seed(self.instances[it].seed);
+        let randomness = Randomness::Seed(self.seed);
         let fired = if let Input::Wake(timer) = input { Some(timer) } else { None };
-        self.nodes.handle((it, id), input, (self.world.now, randomness), &mut effects);
-        if self.world.trace.keeps_changes() {
-            self.record_changes((it, id), fired);
+        self.nodes.handle(id, input, (self.now, randomness), &mut effects);
+        if self.trace.keeps_changes() {
+            self.record_changes(id, fired);
         }
         let mut cause = row;
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
             if has_hooks {
-                self.before_effect(it, id, &effect);
+                self.before_effect(id, &effect);
             }
-            if let Some(source) = self.crash_at(it, id, &effect) {
+            if let Some(source) = self.crash_at(id, &effect) {
                 let rest = std::iter::once(effect).chain(&mut rest).collect();
-                self.crash_while_sending((it, id), source, rest, cause);
+                self.crash_while_sending(id, source, rest, cause);
             } else {
-                cause = self.apply_effect(it, id, effect, cause);
+                cause = self.apply_effect(id, effect, cause);
             }
         }
         drop(rest);
         self.effects = effects;
         if has_hooks {
-            self.after_step(Some(self.instances[it].world_id(id)));
+            self.after_step(Some(id));
         }
     }
 
     /// Does one thing that a node asks for. Returns the row that is the cause of what it asks next.
-    pub(super) fn apply_effect(
-        &mut self,
-        it: usize,
-        id: NodeId,
-        effect: Effect,
-        cause: u32,
-    ) -> u32 {
-        let (now, world_id) = (self.world.now, self.instances[it].world_id(id));
-        let trace = &mut self.world.trace;
+    pub(super) fn apply_effect(&mut self, id: NodeId, effect: Effect, cause: u32) -> u32 {
+        let now = self.now;
+        let trace = &mut self.trace;
         match effect {
-            Effect::Send(to, slot) => self.send(it, (id, to), slot, cause),
-            Effect::Wake(ticks, timer) if self.open => self.set_timer((it, id), timer, now + ticks),
+            Effect::Send(to, slot) => self.send((id, to), slot, cause),
+            Effect::Wake(ticks, timer) if self.open => self.set_timer(id, timer, now + ticks),
             Effect::Wake(..) => {}
-            Effect::Cancel(timer) => self.cancel_timers((it, id), |_, other| other == timer),
-            Effect::Silence(path) => return trace.silence(now, world_id, &path),
+            Effect::Cancel(timer) => self.cancel_timers(id, |_, other| other == timer),
+            Effect::Silence(path) => return trace.silence(now, id, &path),
             Effect::Hold(value, round) => {
-                trace.note(now, EventKind::HOLD, world_id, (value, round), cause);
+                trace.note(now, EventKind::HOLD, id, (value, round), cause);
             }
             Effect::Toss(value, round) => {
-                trace.note(now, EventKind::TOSS, world_id, (value, round), cause);
+                trace.note(now, EventKind::TOSS, id, (value, round), cause);
             }
             Effect::Decide(value, round) => {
-                let honest = self.world.faults.is_correct(world_id);
-                self.instances[it].decided += u32::from(honest);
-                trace.note(now, EventKind::DECIDE, world_id, (value, round), cause);
+                let honest = self.faults.is_correct(id);
+                self.decided += u32::from(honest);
+                trace.note(now, EventKind::DECIDE, id, (value, round), cause);
             }
-            Effect::Report(event) => trace.report(now, world_id, &event, cause),
+            Effect::Report(event) => trace.report(now, id, &event, cause),
             Effect::Attach(data) => trace.attach(now, data),
         }
         cause
     }
 
     /// Sends a message, or discards it.
-    fn send(&mut self, it: usize, between: (NodeId, NodeId), slot: u32, cause: u32) {
-        if !(self.may_send(it, between.0) && self.dispatch(it, between, slot, cause)) {
+    fn send(&mut self, between: (NodeId, NodeId), slot: u32, cause: u32) {
+        if !(self.may_send(between.0) && self.dispatch(between, slot, cause)) {
             self.nodes.discard(slot);
         }
     }
 
-    /// Whether a node may send. It may not if the trace is full, if it is offline, or if its
-    /// instance has ended.
-    pub(super) fn may_send(&mut self, it: usize, from: NodeId) -> bool {
-        self.open &= self.world.trace.sent() < self.world.limit;
-        let instance = &self.instances[it];
-        self.open && instance.open && self.world.online(instance.world_id(from))
+    /// Whether a node may send. It may not if the trace is full, if it is offline, or if the
+    /// run has ended.
+    pub(super) fn may_send(&mut self, from: NodeId) -> bool {
+        self.open &= self.trace.sent() < self.limit;
+        self.open && self.online(from)
     }
 
     /// Applies all faults to a message: those of the adversary, of the network and of the schedule.
     /// Says whether it is on its way.
-    fn dispatch(&mut self, it: usize, (id, to): (NodeId, NodeId), slot: u32, cause: u32) -> bool {
-        let now = self.world.now;
+    fn dispatch(&mut self, (from, to): (NodeId, NodeId), slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
-        let MessageView { key, value: held, .. } = &view;
-        if to == id {
-            let comes = !self.world.faults.omissions.misses(key, to);
+        if to == from {
+            let comes = !self.faults.omissions.misses(&view.key, to);
             if comes {
-                self.push(now, it, Event::Own(id, slot, cause));
+                self.queue.push(self.now, Event::Own(from, slot, cause));
             }
             return comes;
         }
-        let from = self.instances[it].world_id(id);
-        let receiver = self.instances[it].world_id(to);
-        let entries = self.world.faults.count(from, receiver);
-        let Some(value) = self.value_sent(it, from, to, &view) else {
-            self.record_send((from, receiver), (slot, &view), None, cause);
-            return false;
-        };
-        let mut route = self.route(it, (from, receiver), to, &view);
-        let mut delivery =
-            self.record_send((from, receiver), (slot, &view), Some((value, route)), cause);
-        if value != *held {
+        let mut entries = self.faults.count(from, to, &view.key, self.now);
+        let (value, lie) = self.value_sent((from, to), &view, &mut entries);
+        let way = value.map(|value| (value, self.route((from, to), &view)));
+        let mut delivery = self.record_send((from, to), (slot, &view), way, cause);
+        if let Some(index) = lie {
+            self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
+        }
+        let Some((value, mut route)) = way else { return false };
+        if value != view.value {
             self.nodes.alter(slot, value);
             if view.meta.value_in_fields {
                 self.describe_again(delivery);
             }
         }
         for index in entries {
-            self.change_message(it, index, &mut delivery, &mut route);
+            self.change_message(index, &mut delivery, &mut route);
         }
-        self.launch(it, delivery, route);
+        self.launch(delivery, route);
         true
     }
 
     /// Records the fields of a message that a fault has changed.
     pub(super) fn describe_again(&mut self, Delivery { sequence, slot, .. }: Delivery) {
-        if self.world.trace.observes() {
-            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        if self.trace.observes() {
+            self.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
     }
 
-    /// The way of a message through the network. `local` is its receiver's id in the instance.
+    /// The way of a message through the network.
     #[inline]
-    pub(super) fn route(
-        &mut self,
-        it: usize,
-        (from, to): (NodeId, NodeId),
-        local: NodeId,
-        view: &MessageView,
-    ) -> Route {
-        let instance = if self.instances.len() > 1 { it as u64 + 1 } else { 0 };
-        let transfer = Transfer { from, to, bytes: view.meta.bytes, instance };
-        let route = self.world.network.route_message(self.world.now, &view.key, local, &transfer);
-        let faults = &self.world.faults;
-        let lost = faults.is_cut(from, to)
-            || faults.omissions.drops(self.world.now, &view.key, local, &transfer);
+    pub(super) fn route(&mut self, (from, to): (NodeId, NodeId), view: &MessageView) -> Route {
+        let route = self.network.route_message(self.now, &view.key, to);
+        let lost = self.faults.is_cut(from, to) || self.faults.omissions.drops(&view.key, to);
         Route { lost, ..route }
     }
 
@@ -256,8 +235,8 @@ impl Engine {
         way: Option<(Value, Route)>,
         cause: u32,
     ) -> Delivery {
-        let (now, value) = (self.world.now, way.map(|(value, _)| value));
-        let trace = &mut self.world.trace;
+        let (now, value) = (self.now, way.map(|(value, _)| value));
+        let trace = &mut self.trace;
 
         let lists =
             trace.keeps_all().then(|| (self.nodes.contents(slot), self.nodes.signers(slot)));
@@ -276,36 +255,42 @@ impl Engine {
 
     /// Puts the first step of a message into the queue.
     #[inline]
-    pub(super) fn launch(&mut self, it: usize, delivery: Delivery, route: Route) {
-        if self.world.network.has_inboxes() {
-            self.schedule_arrival(it, delivery.number(&self.world.trace), delivery);
+    pub(super) fn launch(&mut self, delivery: Delivery, route: Route) {
+        if self.network.has_inboxes() {
+            self.schedule_arrival(delivery.number(&self.trace), delivery);
         } else {
-            self.push(route.departs, it, Event::Message(delivery));
+            self.queue.push(route.departs, Event::Message(delivery));
         }
     }
 
-    /// The value that a node really sends; `None` stands for silence.
-    fn value_sent(&self, it: usize, from: NodeId, to: NodeId, view: &MessageView) -> Option<Value> {
-        let adversary = &self.instances[it].adversary;
-        if self.is_faulty(it, from, view.key.sender()) {
-            let value = adversary.faulty_value(&view.key, to, view.value)?;
-            Some(if view.meta.fixed_value { view.value } else { value })
-        } else {
-            Some(view.value)
-        }
-    }
-
-    /// Whether the adversary controls a node now. `id` is its id in the instance.
+    /// The value that a node really sends; `None` stands for silence. If the node is Byzantine, the
+    /// lies among `entries` are taken out. The last one is returned, and replaces the strategy.
     #[inline]
-    pub(super) fn is_faulty(&self, it: usize, node: NodeId, id: NodeId) -> bool {
-        let changed = self.world.faults.is_byzantine_now(node);
-        changed.unwrap_or_else(|| !self.instances[it].adversary.is_honest(id))
+    fn value_sent(
+        &self,
+        (from, to): (NodeId, NodeId),
+        view: &MessageView,
+        entries: &mut Vec<usize>,
+    ) -> (Option<Value>, Option<usize>) {
+        if !self.is_byzantine(from) {
+            return (Some(view.value), None);
+        }
+        let lie = entries.extract_if(.., |index| self.faults.entry(*index).is_lie()).last();
+        let value = match lie.map(|index| self.faults.entry(index)) {
+            Some(ScheduleEntry::On(_, MessageFault::Alter(value, _))) => *value,
+            Some(_) => None,
+            None => self.adversary.strategy_value(&view.key, to, view.value),
+        };
+        (value.map(|value| if view.meta.fixed_value { view.value } else { value }), lie)
     }
 
-    /// The receiver of a message, by its id in the instance.
-    fn receiver(&self, it: usize, number: u32) -> NodeId {
-        let to = self.world.trace.messages().to[number as usize];
-        let ids = &self.instances[it].world_ids;
-        ids.iter().position(|&id| id == to).map_or(to, |index| index as NodeId)
+    /// Whether the adversary controls a node now.
+    #[inline]
+    pub(super) fn is_byzantine(&self, node: NodeId) -> bool {
+        self.faults.is_byzantine_now(node).unwrap_or_else(|| !self.adversary.is_honest(node))
+    }
+
+    fn receiver(&self, number: u32) -> NodeId {
+        self.trace.messages().to[number as usize]
     }
 }

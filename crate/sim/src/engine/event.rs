@@ -13,12 +13,6 @@ pub(super) enum Event {
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
-    /// A node goes offline, or comes back.
-    Online(NodeId, bool),
-    /// A partition begins or ends.
-    Partition(bool),
-    /// The run ends.
-    Until,
 }
 
 /// The steps of a message on its way.
@@ -59,11 +53,6 @@ impl Event {
     /// Its message, if it is about one.
     pub(super) fn delivery(&self) -> Option<&Delivery> {
         if let Self::Message(delivery) = self { Some(delivery) } else { None }
-    }
-
-    /// Whether its instance waits for it. The other events come from the network.
-    pub(super) fn counts(&self) -> bool {
-        !matches!(self, Self::Online(..) | Self::Partition(_) | Self::Until)
     }
 }
 

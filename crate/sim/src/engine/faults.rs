@@ -3,16 +3,15 @@
 //! Each entry adds a row to the trace, or has a reason why it changed nothing.
 
 use super::event::{Delivery, Event};
-use super::{Engine, Input, Instance};
+use super::{Engine, Input};
 use crate::message_key::MessageKey;
 use crate::network::Route;
-use crate::node::{Effect, Timer};
+use crate::node::Effect;
 use crate::omissions::Omissions;
-use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry, Selector};
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Tick, Value};
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 /// The effect of a fault: its row and tick, or why it did nothing.
 pub(super) type Outcome = Result<(u32, Tick), Missed>;
@@ -31,8 +30,8 @@ pub struct Faults {
     counts: BTreeMap<(NodeId, NodeId), u32>,
     /// Delayed messages that have not arrived yet.
     delayed: Vec<u32>,
-    /// The Byzantine nodes at the start, and the nodes that changed sides, with whether they are Byzantine nodes
-    /// now.
+    /// The Byzantine nodes at the start, and the nodes that changed sides, with whether they are
+    /// Byzantine now.
     initially_byzantine: Vec<NodeId>,
     toggled: BTreeMap<NodeId, bool>,
     crashed: BTreeMap<NodeId, Crash>,
@@ -164,23 +163,44 @@ impl Faults {
         Some((*tick, action))
     }
 
-    /// The indices of the entries on the next message from one node to another.
+    /// The indices of the entries on a message that would be the next one from one node to another.
     #[inline]
-    fn on_next(&self, from: NodeId, to: NodeId) -> Range<usize> {
-        let Some(sent) = self.counts.get(&(from, to)) else { return 0..0 };
-        let message = Some(MessageId { from, to, count: sent + 1 });
-        let start = self.all.partition_point(|entry| entry.order().0 < message);
-        start..self.all.partition_point(|entry| entry.order().0 <= message)
+    fn on_next(&self, from: NodeId, to: NodeId, key: &MessageKey, now: Tick) -> Vec<usize> {
+        let Some(sent) = self.counts.get(&(from, to)) else { return Vec::new() };
+        let link = |entry: &ScheduleEntry| entry.order().0.map(|it| (it.from, it.to));
+        let start = self.all.partition_point(|entry| link(entry) < Some((from, to)));
+        let end = self.all.partition_point(|entry| link(entry) <= Some((from, to)));
+        let selects = |it: Selector| it.which.includes(sent + 1, key, now);
+        (start..end).filter(|&index| self.all[index].order().0.is_some_and(selects)).collect()
     }
 
     /// Counts a message. Returns the indices of the entries on it.
     #[inline]
-    pub(super) fn count(&mut self, from: NodeId, to: NodeId) -> Range<usize> {
-        let entries = self.on_next(from, to);
+    pub(super) fn count(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        key: &MessageKey,
+        now: Tick,
+    ) -> Vec<usize> {
+        let entries = self.on_next(from, to, key, now);
         if let Some(sent) = self.counts.get_mut(&(from, to)) {
             *sent += 1;
         }
         entries
+    }
+
+    pub(super) fn entry(&self, index: usize) -> &ScheduleEntry {
+        &self.all[index]
+    }
+
+    /// Keeps the first effect of an entry. Says whether it has had none before.
+    pub(super) fn note_outcome(&mut self, index: usize, outcome: Outcome) -> bool {
+        let is_first = self.outcomes[index].is_err();
+        if is_first {
+            self.outcomes[index] = outcome;
+        }
+        is_first
     }
 
     /// Whether a node has crashed and not restarted.
@@ -254,13 +274,8 @@ impl Faults {
 impl Engine {
     /// Applies the entries that come before the nodes start.
     pub(super) fn apply_before_start(&mut self) {
-        for node in in_order(self.world.faults.crashed.keys().copied()) {
-            for (it, id) in self.copies_of(node) {
-                self.stop(it, id, Vec::new());
-            }
-        }
         let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
-        while self.world.faults.next_action().is_some_and(early) {
+        while self.faults.next_action().is_some_and(early) {
             self.apply_next_action();
         }
     }
@@ -268,70 +283,57 @@ impl Engine {
     /// Whether an entry comes before the next event.
     #[inline]
     pub(super) fn action_is_due(&self) -> bool {
-        let Some((tick, _)) = self.world.faults.next_action() else { return false };
+        let Some((tick, _)) = self.faults.next_action() else { return false };
         let first = match self.queue.earliest() {
             Some(next) => tick < next,
-            None => {
-                tick <= self.world.now
-                    || self.rounds_wait()
-                    || self.instances.iter().all(Instance::rounds_are_over)
-            }
+            None => tick <= self.now || self.rounds_wait() || self.rounds_are_over(),
         };
-        first && self.open && self.timeout.is_none_or(|timeout| tick < timeout)
+        first && self.open && self.until.is_none_or(|until| tick < until)
     }
 
     #[cold]
     pub(super) fn apply_next_action(&mut self) {
-        let schedule = &mut self.world.faults;
+        let schedule = &mut self.faults;
         let index = schedule.next;
         let ScheduleEntry::At(tick, action) = schedule.all[index].clone() else { return };
         schedule.next += 1;
-        let before = self.world.now;
-        self.world.now = tick.max(before);
+        let before = self.now;
+        self.now = tick.max(before);
         let row = match action {
             Action::Crash(node) => self.crash(node, None),
             Action::Restart(node) => self.restart(node),
-            Action::ToggleFaulty(node) => self.toggle_faulty(node),
-            Action::Partition(side) => self.partition(side),
+            Action::Corrupt(node) => self.set_byzantine(node, true),
+            Action::Restore(node) => self.set_byzantine(node, false),
+            Action::Isolate(side) => self.partition(side),
             Action::Cut(one, two) => self.cut_link(one, two),
             Action::Heal => self.heal(),
             Action::Inject(key, to, value, fields) => self.inject(key, to, value, &fields),
-            Action::Fire(node, name) => self.fire(node, &name),
+            Action::Timeout(node, name) => self.fire(node, &name),
             Action::Request(node, command) => self.request(node, &command),
         };
         self.record_outcome(index, row);
         if row.is_err() {
-            self.world.now = before;
+            self.now = before;
         }
     }
 
+    /// A fault without an end disturbs the network only when it begins.
     fn record_outcome(&mut self, index: usize, row: Result<u32, Missed>) {
-        self.world.faults.outcomes[index] = row.map(|row| (row, self.world.now));
-        if row.is_ok() {
-            let faults = &mut self.world.faults;
-            faults.stable =
-                faults.stable.max(faults.disturbs_until(&faults.all[index], self.world.now));
-            self.instances.iter_mut().for_each(Instance::forget_history);
+        let faults = &mut self.faults;
+        let is_first = faults.note_outcome(index, row.map(|row| (row, self.now)));
+        if row.is_ok() && (is_first || !faults.all[index].is_endless()) {
+            faults.stable = faults.stable.max(faults.disturbs_until(&faults.all[index], self.now));
+            self.forget_history();
         }
     }
 
     fn node_row(&mut self, kind: EventKind, node: NodeId) -> u32 {
-        self.world.trace.fault_on_node(self.world.now, kind, node, NONE)
+        self.trace.fault_on_node(self.now, kind, node, NONE)
     }
 
-    /// The instances in which a node takes part, with its id there.
-    fn copies_of(&self, node: NodeId) -> Vec<(usize, NodeId)> {
-        let instances = self.instances.iter().enumerate();
-        instances.filter_map(|(it, instance)| Some((it, instance.local_id(node)?))).collect()
-    }
-
-    /// `unfinished` is an instance, and the rest of the handler that the node runs there.
-    fn crash(
-        &mut self,
-        node: NodeId,
-        mut unfinished: Option<(usize, Vec<Effect>)>,
-    ) -> Result<u32, Missed> {
-        let schedule = &mut self.world.faults;
+    /// `unfinished` is the rest of the handler that the node runs.
+    fn crash(&mut self, node: NodeId, unfinished: Option<Vec<Effect>>) -> Result<u32, Missed> {
+        let schedule = &mut self.faults;
         require(!schedule.crashed(node), Missed::Already)?;
         let counted = schedule.is_correct(node);
         let restarts = |entry: &ScheduleEntry| match entry {
@@ -343,119 +345,96 @@ impl Engine {
         schedule.stable = schedule.stable.max(restart.map_or(0, |entry| entry.order().1));
         schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
         let row = self.node_row(EventKind::CRASH, node);
-        for (it, id) in self.copies_of(node) {
-            let rest = unfinished.take_if(|(running, _)| *running == it);
-            self.stop(it, id, rest.unwrap_or_default().1);
-            if permanent {
-                self.mark_faulty(it, (node, id), counted);
-            }
+        self.stop(node, unfinished.unwrap_or_default());
+        if permanent {
+            self.mark_faulty(node, counted);
         }
         Ok(row)
     }
 
     /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
-    fn stop(&mut self, it: usize, id: NodeId, unfinished: Vec<Effect>) {
-        if self.nodes.crash((it, id), self.world.now, &unfinished) {
-            self.cancel_timers((it, id), |nodes, timer| nodes.has_timer((it, id), timer, ""));
+    fn stop(&mut self, id: NodeId, unfinished: Vec<Effect>) {
+        if self.nodes.crash(id, self.now, &unfinished) {
+            self.cancel_timers(id, |nodes, timer| nodes.has_timer(id, timer, ""));
         } else {
-            let deferred = self.instances[it].deferred.entry(id).or_default();
+            let deferred = self.deferred.entry(id).or_default();
             deferred.extend(unfinished.into_iter().map(Deferred::Effect));
         }
     }
 
     /// A crashed node gets an event. It misses messages, and catches up on the rest at a restart.
     #[cold]
-    pub(super) fn defer(&mut self, it: usize, id: NodeId, input: Input) {
-        let node = self.instances[it].world_id(id);
+    pub(super) fn defer(&mut self, id: NodeId, input: Input) {
         if let Input::Receive(slot) = input {
             self.nodes.discard(slot);
-        } else if !self.world.faults.crashed[&node].permanent {
-            self.instances[it].deferred.entry(id).or_default().push(Deferred::Input(input));
+        } else if !self.faults.crashed[&id].permanent {
+            self.deferred.entry(id).or_default().push(Deferred::Input(input));
         }
     }
 
     fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
-        self.world.faults.crashed.remove(&node).ok_or(Missed::Running)?;
+        self.faults.crashed.remove(&node).ok_or(Missed::Running)?;
         let row = self.node_row(EventKind::RESTART, node);
-        if !self.world.online(node) {
-            self.world.trace.add_event(self.world.now, EventKind::OFFLINE, node);
+        if !self.online(node) {
+            self.trace.add_event(self.now, EventKind::OFFLINE, node);
         }
-        for (it, id) in self.copies_of(node) {
-            self.enter(it);
-            for deferred in self.instances[it].deferred.remove(&id).unwrap_or_default() {
-                match deferred {
-                    Deferred::Input(input) => self.run_node(it, id, row, input),
-                    Deferred::Effect(effect) => _ = self.apply_effect(it, id, effect, row),
-                }
+        for deferred in self.deferred.remove(&node).unwrap_or_default() {
+            match deferred {
+                Deferred::Input(input) => self.run_node(node, row, input),
+                Deferred::Effect(effect) => _ = self.apply_effect(node, effect, row),
             }
-            self.run_node(it, id, row, Input::Recover);
         }
+        self.run_node(node, row, Input::Recover);
         Ok(row)
     }
 
-    fn toggle_faulty(&mut self, node: NodeId) -> Result<u32, Missed> {
-        let faults = &mut self.world.faults;
-        require(!faults.crashed(node), Missed::Crashed)?;
-        let byzantine = !faults
-            .is_byzantine_now(node)
-            .unwrap_or(faults.initially_byzantine.binary_search(&node).is_ok());
-        let counted = faults.is_correct(node);
-        faults.toggled.insert(node, byzantine);
+    fn set_byzantine(&mut self, node: NodeId, byzantine: bool) -> Result<u32, Missed> {
+        require(!self.faults.crashed(node), Missed::Crashed)?;
+        require(self.is_byzantine(node) != byzantine, Missed::Already)?;
+        let counted = self.faults.is_correct(node);
+        self.faults.toggled.insert(node, byzantine);
         let row =
             self.node_row(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
-        for (it, id) in self.copies_of(node) {
-            self.nodes.set_byzantine((it, id), byzantine);
-            self.mark_faulty(it, (node, id), counted);
-        }
+        self.nodes.set_byzantine(node, byzantine);
+        self.mark_faulty(node, counted);
         Ok(row)
     }
 
     /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
-    fn mark_faulty(&mut self, it: usize, (node, local): (NodeId, NodeId), counted: bool) {
-        let tally = if self.stands_apart(it) { it + 1 } else { 0 };
-        let tally = self.world.trace.tallies().get(tally);
-        let decided = tally.is_some_and(|tally| tally.decided[node as usize].is_some());
-        let instance = &mut self.instances[it];
-        if let Some(observer) = &mut instance.observer {
-            observer.honest.retain(|&id| id != local);
+    fn mark_faulty(&mut self, node: NodeId, counted: bool) {
+        if let Some(observer) = &mut self.observer {
+            observer.honest.retain(|&id| id != node);
             observer.repeats &=
-                observer.constant_lies || self.world.faults.is_byzantine_now(node) != Some(true);
+                observer.constant_lies || self.faults.is_byzantine_now(node) != Some(true);
         }
         if counted {
-            instance.decided -= u32::from(decided);
-            instance.stop_waiting_for(local);
+            self.decided -= u32::from(self.trace.tally().decided[node as usize].is_some());
+            self.awaited.iter_mut().for_each(|awaited| awaited.retain(|&id| id != node));
         }
     }
 
     fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
-        require(!self.world.faults.partitions.contains(&side), Missed::Already)?;
+        require(!self.faults.partitions.contains(&side), Missed::Already)?;
         let row = self.node_row(EventKind::PARTITION, side[0]);
-        self.world.trace.detail(row, &side, "");
-        self.world.faults.partitions.push(side);
+        self.trace.detail(row, &side, "");
+        self.faults.partitions.push(side);
         Ok(row)
     }
 
     fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<u32, Missed> {
-        require(!self.world.faults.is_cut(one, two), Missed::Already)?;
-        self.world.faults.cut_links.push((one, two));
-        Ok(self.world.trace.fault_on_node(self.world.now, EventKind::CUT_LINK, one, two))
+        require(!self.faults.is_cut(one, two), Missed::Already)?;
+        self.faults.cut_links.push((one, two));
+        Ok(self.trace.fault_on_node(self.now, EventKind::CUT_LINK, one, two))
     }
 
     fn heal(&mut self) -> Result<u32, Missed> {
-        let now = self.world.now;
-        let timed = &mut self.world.faults.omissions.partition;
-        if timed.take_if(|it| (it.from..it.to).contains(&now)).is_some() {
-            self.queue.remove(|_, (_, event)| matches!(event, Event::Partition(_)));
-            self.world.trace.add_event(now, EventKind::PARTITION_END, NONE);
-        } else {
-            require(self.world.faults.is_partitioned(), Missed::Already)?;
-        }
-        self.world.faults.partitions.clear();
-        self.world.faults.cut_links.clear();
+        require(self.faults.is_partitioned(), Missed::Already)?;
+        self.faults.partitions.clear();
+        self.faults.cut_links.clear();
         Ok(self.node_row(EventKind::HEAL, NONE))
     }
 
-    /// The message bypasses the adversary. It cannot say to which of several instances it belongs.
+    /// The message bypasses the adversary.
     fn inject(
         &mut self,
         key: MessageKey,
@@ -464,54 +443,67 @@ impl Engine {
         fields: &str,
     ) -> Result<u32, Missed> {
         let from = key.sender();
-        require(self.instances.len() == 1 && !self.stands_apart(0), Missed::NotInjectable)?;
-        require(self.world.online(from), Missed::Crashed)?;
-        require(self.may_send(0, from), Missed::Unreached)?;
-        let slot = self.nodes.forge((0, from), key, value, fields).ok_or(Missed::NotInjectable)?;
+        require(self.online(from), Missed::Crashed)?;
+        require(self.may_send(from), Missed::Unreached)?;
+        let slot = self.nodes.forge(from, key, value, fields).ok_or(Missed::NotInjectable)?;
         let view = self.nodes.view(slot);
-        let route = self.route(0, (from, to), to, &view);
+        let route = self.route((from, to), &view);
         let delivery = self.record_send((from, to), (slot, &view), Some((view.value, route)), NONE);
-        self.launch(0, delivery, route);
+        self.launch(delivery, route);
         Ok(self.message_row(EventKind::INJECT, delivery, fields))
     }
 
     fn fire(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
-        require(!self.world.faults.crashed(node), Missed::Crashed)?;
-        let (nodes, instances) = (&self.nodes, &self.instances);
-        let timer_of =
-            |tick, &(it, event): &(u32, Event)| -> Option<(Tick, usize, NodeId, Timer)> {
-                let (it, Event::Wake(id, timer)) = (it as usize, event) else { return None };
-                let named =
-                    instances[it].world_id(id) == node && nodes.has_timer((it, id), timer, name);
-                named.then_some((tick, it, id, timer))
-            };
+        require(!self.faults.crashed(node), Missed::Crashed)?;
+        let timer_of = |tick: Tick, event: &Event| match *event {
+            Event::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
+                Some((tick, timer))
+            }
+            _ => None,
+        };
         let mut next = self.queue.all().filter_map(|(tick, event)| timer_of(tick, event)).min();
-        let (_, it, id, timer) = next.ok_or(Missed::NoTimer)?;
+        let (_, timer) = next.ok_or(Missed::NoTimer)?;
         self.queue.remove(|tick, event| {
             next.take_if(|next| Some(*next) == timer_of(tick, event)).is_some()
         });
-        self.instances[it].pending -= 1;
         let row = self.node_row(EventKind::FIRE_EARLY, node);
-        self.world.trace.detail(row, &[], name);
-        self.enter(it);
-        self.run_node(it, id, row, Input::Wake(timer));
+        self.trace.detail(row, &[], name);
+        self.run_node(node, row, Input::Wake(timer));
         Ok(row)
     }
 
     fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
-        require(self.world.online(node), Missed::Crashed)?;
-        let mut copies = self.copies_of(node);
-        copies.retain(|&address| self.nodes.takes_requests(address));
-        require(!copies.is_empty(), Missed::NoRequests)?;
+        require(self.online(node), Missed::Crashed)?;
+        require(self.nodes.takes_requests(node), Missed::NoRequests)?;
         let row = self.node_row(EventKind::REQUEST, node);
-        self.world.trace.detail(row, &[], command);
-        for (it, id) in copies {
-            if !self.world.faults.crashed(node) {
-                self.enter(it);
-                self.run_node(it, id, row, Input::Request(command.into()));
-            }
-        }
+        self.trace.detail(row, &[], command);
+        self.run_node(node, row, Input::Request(command.into()));
         Ok(row)
+    }
+}
+
+/// Churn. Its changes are not in the queue, where they would keep the run from ending.
+impl Engine {
+    /// Whether a node goes offline or comes back before anything else happens.
+    #[inline]
+    pub(super) fn churn_is_due(&self) -> bool {
+        let Some(tick) = self.faults.omissions.next_change() else { return false };
+        let action = self.faults.next_action().filter(|_| self.action_is_due());
+        let next = action.map(|(tick, _)| tick).or_else(|| self.queue.earliest());
+        self.open && next.is_some_and(|it| tick <= it) && self.until.is_none_or(|it| tick < it)
+    }
+
+    /// A crashed node changes its state, too, but nobody sees that.
+    #[cold]
+    pub(super) fn apply_churn(&mut self) {
+        let Some((tick, node)) = self.faults.omissions.change() else { return self.halt() };
+        self.now = self.now.max(tick);
+        if self.online(node) {
+            self.trace.add_event(self.now, EventKind::ONLINE, node);
+            self.run_node(node, NONE, Input::Reconnect);
+        } else if !self.faults.crashed(node) {
+            self.trace.add_event(self.now, EventKind::OFFLINE, node);
+        }
     }
 }
 
@@ -519,25 +511,25 @@ impl Engine {
 impl Engine {
     /// What makes a node crash when it asks for this effect, if anything.
     #[inline]
-    pub(super) fn crash_at(&self, it: usize, id: NodeId, effect: &Effect) -> Option<CrashSource> {
-        let (schedule, instance) = (&self.world.faults, &self.instances[it]);
-        let possible = !schedule.counts.is_empty() || instance.adversary.crashes();
+    pub(super) fn crash_at(&self, from: NodeId, effect: &Effect) -> Option<CrashSource> {
+        let (schedule, adversary) = (&self.faults, &self.adversary);
+        let possible = !schedule.counts.is_empty() || adversary.crashes();
         let (&Effect::Send(to, slot), true) = (effect, possible) else { return None };
-        let from = instance.world_id(id);
-        if to == id || !(self.open && instance.open && self.world.online(from)) {
+        if to == from || !(self.open && self.online(from)) {
             return None;
         }
+        let key = self.nodes.view(slot).key;
         // A message that was not sent does not count, so after a restart another one has its name.
         let crashes = |&index: &usize| {
             matches!(schedule.all[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
                 && schedule.outcomes[index].is_err()
         };
-        if let Some(index) = schedule.on_next(from, instance.world_id(to)).find(crashes) {
+        if let Some(index) = schedule.on_next(from, to, &key, self.now).into_iter().find(crashes) {
             return Some(CrashSource::Entry(index));
         }
-        let crashes = instance.adversary.crashes()
-            && self.is_faulty(it, from, id)
-            && instance.adversary.has_crashed(&self.nodes.view(slot).key, to)
+        let crashes = adversary.crashes()
+            && self.is_byzantine(from)
+            && adversary.has_crashed(&key, to)
             && !schedule.crashed_by_adversary.contains(&from);
         crashes.then_some(CrashSource::Adversary)
     }
@@ -546,14 +538,14 @@ impl Engine {
     #[cold]
     pub(super) fn crash_while_sending(
         &mut self,
-        (it, id): (usize, NodeId),
+        id: NodeId,
         source: CrashSource,
         effects: Vec<Effect>,
         cause: u32,
     ) {
         let mut reached = Vec::new();
         if let CrashSource::Entry(index) = source
-            && let ScheduleEntry::On(_, MessageFault::Crash(ids)) = &self.world.faults.all[index]
+            && let ScheduleEntry::On(_, MessageFault::Crash(ids)) = &self.faults.all[index]
         {
             reached.clone_from(ids);
         }
@@ -563,19 +555,17 @@ impl Engine {
                 unfinished.push(effect);
                 continue;
             };
-            let to = self.instances[it].world_id(to);
             if unfinished.is_empty() && reached.contains(&to) {
                 reached.retain(|&other| other != to);
-                self.apply_effect(it, id, effect, cause);
+                self.apply_effect(id, effect, cause);
             } else {
                 self.nodes.discard(slot);
             }
         }
-        let node = self.instances[it].world_id(id);
-        let row = self.crash(node, Some((it, unfinished)));
+        let row = self.crash(id, Some(unfinished));
         match source {
             CrashSource::Entry(index) => self.record_outcome(index, row),
-            CrashSource::Adversary => self.world.faults.crashed_by_adversary.push(node),
+            CrashSource::Adversary => self.faults.crashed_by_adversary.push(id),
         }
     }
 
@@ -583,35 +573,32 @@ impl Engine {
     #[cold]
     pub(super) fn change_message(
         &mut self,
-        it: usize,
         index: usize,
         delivery: &mut Delivery,
         route: &mut Route,
     ) {
-        let ScheduleEntry::On(id, fault) = self.world.faults.all[index].clone() else {
+        let ScheduleEntry::On(id, fault) = self.faults.all[index].clone() else {
             return;
         };
         let row = match fault {
             MessageFault::Crash(_) => return,
             MessageFault::Alter(value, fields) => self.alter(*delivery, value, &fields),
-            MessageFault::Duplicate(_) if self.world.trace.sent() >= self.world.limit => {
-                Err(Missed::Unreached)
-            }
+            MessageFault::Duplicate(_) if self.trace.sent() >= self.limit => Err(Missed::Unreached),
             MessageFault::Duplicate(ticks) => {
                 let slot = self.nodes.duplicate(delivery.slot);
                 let (view, route) =
                     (self.nodes.view(slot), Route { arrives: route.arrives + ticks, ..*route });
                 let sent = Some((view.value, route));
                 let copy = self.record_send((id.from, id.to), (slot, &view), sent, delivery.cause);
-                self.world.faults.delayed.push(copy.number(&self.world.trace));
-                self.launch(it, copy, route);
+                self.faults.delayed.push(copy.number(&self.trace));
+                self.launch(copy, route);
                 Ok(self.message_row(EventKind::DUPLICATE, copy, ""))
             }
             MessageFault::Delay(ticks) => {
-                let number = delivery.number(&self.world.trace);
+                let number = delivery.number(&self.trace);
                 route.arrives += ticks;
-                self.world.trace.delay(number, ticks);
-                self.world.faults.delayed.push(number);
+                self.trace.delay(number, ticks);
+                self.faults.delayed.push(number);
                 Ok(self.message_row(EventKind::DELAY, *delivery, ""))
             }
             MessageFault::Drop if delivery.lost => Err(Missed::Already),
@@ -641,7 +628,7 @@ impl Engine {
         }
         let after = self.nodes.view(delivery.slot).value;
         if after != before {
-            self.world.trace.say(delivery.number(&self.world.trace), after);
+            self.trace.say(delivery.number(&self.trace), after);
         }
         if changed || view.meta.value_in_fields {
             self.describe_again(delivery);
@@ -650,7 +637,7 @@ impl Engine {
     }
 
     fn message_row(&mut self, kind: EventKind, delivery: Delivery, fields: &str) -> u32 {
-        let trace = &mut self.world.trace;
+        let trace = &mut self.trace;
         let row = trace.fault_on_message(kind, delivery.number(trace), delivery.cause);
         trace.detail(row, &[], fields);
         row
@@ -659,14 +646,14 @@ impl Engine {
     /// A message has arrived. If it was delayed, the next rounds may still differ from the past.
     pub(super) fn settle_delay(&mut self, message: u32) {
         if self.forget_delay(message) {
-            self.instances.iter_mut().for_each(Instance::forget_history);
+            self.forget_history();
         }
     }
 
     /// Removes a message from the delayed ones, and says whether it was one. Without a trace, a
     /// later message may get its number.
     pub(super) fn forget_delay(&mut self, message: u32) -> bool {
-        let delayed = &mut self.world.faults.delayed;
+        let delayed = &mut self.faults.delayed;
         let before = delayed.len();
         delayed.retain(|&other| other != message);
         delayed.len() < before

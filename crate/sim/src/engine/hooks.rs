@@ -77,18 +77,14 @@ struct RunningTwin {
     timers: Vec<(Tick, Timer)>,
 }
 
-impl super::World {
-    /// The same with a source of faults, a supervisor, both or none.
-    #[must_use]
-    pub fn with_hooks(
-        mut self,
+impl Hooks {
+    /// `None` if there is neither.
+    pub(super) fn new(
         source: Option<Box<dyn FaultSource>>,
         supervisor: Option<Box<dyn Supervisor>>,
-    ) -> Self {
-        if source.is_some() || supervisor.is_some() {
-            self.hooks = Some(Box::new(Hooks { source, supervisor, ..Hooks::default() }));
-        }
-        self
+    ) -> Option<Box<Self>> {
+        (source.is_some() || supervisor.is_some())
+            .then(|| Box::new(Self { source, supervisor, ..Self::default() }))
     }
 }
 
@@ -96,7 +92,7 @@ impl super::World {
 impl Engine {
     /// The longest time for which a node has set a timer, in a run with hooks.
     pub fn longest_timer(&self) -> Tick {
-        self.world.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
+        self.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
     }
 
     /// Whether nodes may still send.
@@ -106,12 +102,12 @@ impl Engine {
 
     /// Whether nodes are told when no message of a round can arrive any more.
     pub fn announces_rounds(&self) -> bool {
-        self.instances.iter().any(|instance| instance.rounds > 0)
+        self.rounds > 0
     }
 
     /// How many rounds have ended.
     pub fn rounds_ended(&self) -> Round {
-        self.instances.iter().map(|instance| instance.ended).max().unwrap_or(0)
+        self.ended
     }
 
     /// Ends the run now.
@@ -120,27 +116,25 @@ impl Engine {
         self.cut();
     }
 
-    /// Ends the run before this tick, in place of any earlier time-out. No round ends after it.
+    /// Ends the run before this tick, in place of any earlier time limit. No round ends after it.
     pub fn end_before(&mut self, tick: Tick) {
-        (self.timeout, self.timeout_ends_rounds) = (Some(tick), true);
+        (self.until, self.until_ends_rounds) = (Some(tick), true);
     }
 
     /// Nodes are told the end of at most so many further rounds.
     pub fn limit_rounds(&mut self, further: Round) {
-        for instance in &mut self.instances {
-            instance.rounds = instance.rounds.min(instance.ended.saturating_add(further));
-        }
+        self.rounds = self.rounds.min(self.ended.saturating_add(further));
     }
 
     /// Adds an entry for a later tick to the schedule.
     pub fn schedule(&mut self, entry: ScheduleEntry) {
-        self.world.faults.insert(vec![entry]);
+        self.faults.insert(vec![entry]);
     }
 }
 
 impl Engine {
     pub(super) fn add_twins(&mut self) {
-        let Some(hooks) = &mut self.world.hooks else { return };
+        let Some(hooks) = &mut self.hooks else { return };
         for twin in hooks.source.iter_mut().flat_map(|source| source.twins()) {
             if let Some(index) = self.nodes.add_twin(twin) {
                 hooks.twins.push(RunningTwin { node: twin.node, index, timers: Vec::new() });
@@ -151,9 +145,9 @@ impl Engine {
     /// Lets twins handle their timers that are due, and the input of their node.
     #[cold]
     pub(super) fn before_handler(&mut self, id: NodeId, input: &Input) {
-        let Some(mut hooks) = self.world.hooks.take() else { return };
+        let Some(mut hooks) = self.hooks.take() else { return };
         for twin in &mut hooks.twins {
-            let due = twin.timers.extract_if(.., |(tick, _)| *tick <= self.world.now);
+            let due = twin.timers.extract_if(.., |(tick, _)| *tick <= self.now);
             let mut inputs: VecDeque<_> = due.map(|(_, timer)| Input::Wake(timer)).collect();
             match *input {
                 _ if twin.node != id => {}
@@ -168,7 +162,7 @@ impl Engine {
                 self.run_twin(twin, inputs, &mut **source);
             }
         }
-        self.world.hooks = Some(hooks);
+        self.hooks = Some(hooks);
     }
 
     fn run_twin(
@@ -177,21 +171,21 @@ impl Engine {
         mut inputs: VecDeque<Input>,
         source: &mut dyn FaultSource,
     ) {
-        let (now, randomness) = (self.world.now, Randomness::Seed(!self.instances[0].seed));
+        let (now, randomness) = (self.now, Randomness::Seed(!self.seed));
         for _ in 0..TWIN_HANDLERS_MAX {
             let Some(input) = inputs.pop_front() else { return };
             let mut effects = Vec::new();
-            self.nodes.handle((0, twin.index), input, (now, randomness), &mut effects);
+            self.nodes.handle(twin.index, input, (now, randomness), &mut effects);
             for effect in effects {
                 match effect {
                     Effect::Send(to, slot) if to == twin.node => {
                         inputs.push_back(Input::Receive(slot));
                     }
                     Effect::Send(to, slot) => {
-                        let id = self.world.faults.next_message(twin.node, to);
+                        let id = self.faults.next_message(twin.node, to);
                         let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
                         let entries = source.on_twin_send(&Outgoing { now, id, view, message });
-                        self.world.faults.insert(entries);
+                        self.faults.insert(entries);
                         self.nodes.discard(slot);
                     }
                     Effect::Wake(ticks, timer) => twin.timers.push((now + ticks, timer)),
@@ -203,16 +197,16 @@ impl Engine {
     }
 
     #[cold]
-    pub(super) fn before_effect(&mut self, it: usize, id: NodeId, effect: &Effect) {
-        let (Some(hooks), instance) = (&mut self.world.hooks, &self.instances[it]) else { return };
+    pub(super) fn before_effect(&mut self, id: NodeId, effect: &Effect) {
+        let Some(hooks) = &mut self.hooks else { return };
         match (effect, &mut hooks.source) {
             (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
             (Effect::Decide(..), Some(source)) => {
-                source.on_decide(self.world.now, instance.world_id(id));
+                source.on_decide(self.now, id);
             }
-            (&Effect::Send(to, slot), Some(source)) if to != id && self.open && instance.open => {
-                let (now, faults) = (self.world.now, &mut self.world.faults);
-                let id = faults.next_message(instance.world_id(id), instance.world_id(to));
+            (&Effect::Send(to, slot), Some(source)) if to != id && self.open => {
+                let (now, faults) = (self.now, &mut self.faults);
+                let id = faults.next_message(id, to);
                 let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
                 faults.insert(source.on_send(&Outgoing { now, id, view, message }));
             }
@@ -223,21 +217,21 @@ impl Engine {
     /// After a handler of a node, or after an entry of the schedule.
     #[cold]
     pub(super) fn after_step(&mut self, node: Option<NodeId>) {
-        let Some(mut hooks) = self.world.hooks.take() else { return };
+        let Some(mut hooks) = self.hooks.take() else { return };
         if let Some((source, node)) = hooks.source.as_mut().zip(node) {
-            self.world.faults.insert(source.on_handler(self.world.now, node));
+            self.faults.insert(source.on_handler(self.now, node));
         }
         if let Some(supervisor) = &mut hooks.supervisor {
             supervisor.observe(self, node);
         }
-        self.world.hooks = Some(hooks);
+        self.hooks = Some(hooks);
     }
 
     /// Rounds without messages take no time. In a supervised run they wait for a restart or a
     /// request, which would otherwise come after the last round.
     pub(super) fn rounds_wait(&self) -> bool {
-        self.world.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
-            && self.last_round_end == Some(self.world.now)
-            && (self.world.faults.awaits_recovery() || self.world.faults.awaits_request())
+        self.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
+            && self.last_round_end == Some(self.now)
+            && (self.faults.awaits_recovery() || self.faults.awaits_request())
     }
 }

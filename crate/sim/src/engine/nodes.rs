@@ -20,16 +20,15 @@ pub enum Input {
     Receive(u32),
     /// One of its timers has expired.
     Wake(Timer),
-    /// It has restarted, or is back online.
+    /// It has restarted.
     Recover,
+    /// It is back online.
+    Reconnect,
     /// A client gives it this command.
     Request(Box<str>),
     /// No message of this round or an earlier one can arrive any more.
     RoundEnded(Round),
 }
-
-/// A node: its instance, and its id there.
-pub(super) type NodeAddress = (usize, NodeId);
 
 /// Nodes of any protocol, and the messages that nobody has read yet. Each message has an index.
 pub trait AnyNodes: Any {
@@ -37,21 +36,21 @@ pub trait AnyNodes: Any {
     /// `effects`, which must be empty.
     fn handle(
         &mut self,
-        address: NodeAddress,
+        id: NodeId,
         input: Input,
         at: (Tick, Randomness),
         effects: &mut Vec<Effect>,
     );
     /// A node becomes a Byzantine node, or honest.
-    fn set_byzantine(&mut self, address: NodeAddress, byzantine: bool);
+    fn set_byzantine(&mut self, id: NodeId, byzantine: bool);
     /// Whether a node accepts messages from another one.
-    fn listens(&self, address: NodeAddress, from: NodeId) -> bool;
-    /// The values that the nodes of an instance hold.
-    fn held(&self, instance: usize) -> Vec<Option<Value>>;
+    fn listens(&self, id: NodeId, from: NodeId) -> bool;
+    /// The values that the nodes hold.
+    fn held(&self) -> Vec<Option<Value>>;
     /// The fields of a node's state that readers see.
-    fn state(&self, address: NodeAddress) -> Option<Fields>;
+    fn state(&self, id: NodeId) -> Option<Fields>;
     /// The name of a node's timer, if readers see it.
-    fn timer_name(&self, address: NodeAddress, timer: Timer) -> Option<String>;
+    fn timer_name(&self, id: NodeId, timer: Timer) -> Option<String>;
     /// What the engine and the adversary may see of a message.
     fn view(&self, slot: u32) -> MessageView;
     /// The subjects and values in a message.
@@ -69,22 +68,16 @@ pub trait AnyNodes: Any {
     /// Copies a message, and returns the slot of the copy.
     fn duplicate(&mut self, slot: u32) -> u32;
     /// See [`Node::forge`]. Returns the slot of the message.
-    fn forge(
-        &mut self,
-        address: NodeAddress,
-        key: MessageKey,
-        value: Value,
-        fields: &str,
-    ) -> Option<u32>;
+    fn forge(&mut self, id: NodeId, key: MessageKey, value: Value, fields: &str) -> Option<u32>;
     /// See [`Node::crash`].
-    fn crash(&mut self, address: NodeAddress, now: Tick, unfinished: &[Effect]) -> bool;
+    fn crash(&mut self, id: NodeId, now: Tick, unfinished: &[Effect]) -> bool;
     /// See [`Node::has_timer`].
-    fn has_timer(&self, address: NodeAddress, timer: Timer, name: &str) -> bool;
+    fn has_timer(&self, id: NodeId, timer: Timer, name: &str) -> bool;
     /// See [`Node::takes_requests`].
-    fn takes_requests(&self, address: NodeAddress) -> bool;
+    fn takes_requests(&self, id: NodeId) -> bool;
     /// A message, with the type that its protocol gives it.
     fn message(&self, slot: u32) -> &dyn Any;
-    /// Adds a twin to the first instance, and returns its index; see [`Node::twin`].
+    /// Adds a twin, and returns its index; see [`Node::twin`].
     fn add_twin(&mut self, twin: Twin) -> Option<NodeId>;
     /// Removes a message that nobody will read.
     fn discard(&mut self, slot: u32);
@@ -99,14 +92,14 @@ impl fmt::Debug for dyn AnyNodes {
 /// The nodes of one protocol.
 #[derive(Debug)]
 pub struct Nodes<N: Node> {
-    /// By instance and id.
-    pub(super) nodes: Vec<Vec<N>>,
+    /// By id.
+    pub(super) nodes: Vec<N>,
     /// It is kept between events, because it has the messages.
     context: Context<N::Message>,
 }
 
 impl<N: Node> Nodes<N> {
-    pub(super) fn new(nodes: Vec<Vec<N>>) -> Self {
+    pub(super) fn new(nodes: Vec<N>) -> Self {
         Self { nodes, context: Context::new(Randomness::Seed(0)) }
     }
 
@@ -121,12 +114,12 @@ impl<N: Node> Nodes<N> {
 impl<N: Node + 'static> AnyNodes for Nodes<N> {
     fn handle(
         &mut self,
-        (it, id): NodeAddress,
+        id: NodeId,
         input: Input,
         at: (Tick, Randomness),
         effects: &mut Vec<Effect>,
     ) {
-        let (node, cx) = (&mut self.nodes[it][id as usize], &mut self.context);
+        let (node, cx) = (&mut self.nodes[id as usize], &mut self.context);
         cx.set(at);
         std::mem::swap(&mut cx.effects, effects);
         match input {
@@ -139,29 +132,30 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
             Input::Wake(timer) => node.wake(timer, cx),
             Input::Request(command) => node.request(&command, cx),
             Input::Recover => node.recover(cx),
+            Input::Reconnect => node.reconnect(cx),
             Input::RoundEnded(round) => node.round_ended(round, cx),
         }
         std::mem::swap(&mut cx.effects, effects);
     }
 
-    fn set_byzantine(&mut self, (it, id): NodeAddress, byzantine: bool) {
-        self.nodes[it][id as usize].set_byzantine(byzantine);
+    fn set_byzantine(&mut self, id: NodeId, byzantine: bool) {
+        self.nodes[id as usize].set_byzantine(byzantine);
     }
 
-    fn listens(&self, (it, id): NodeAddress, from: NodeId) -> bool {
-        self.nodes[it][id as usize].listens(from)
+    fn listens(&self, id: NodeId, from: NodeId) -> bool {
+        self.nodes[id as usize].listens(from)
     }
 
-    fn held(&self, instance: usize) -> Vec<Option<Value>> {
-        self.nodes[instance].iter().map(Node::held).collect()
+    fn held(&self) -> Vec<Option<Value>> {
+        self.nodes.iter().map(Node::held).collect()
     }
 
-    fn state(&self, (it, id): NodeAddress) -> Option<Fields> {
-        self.nodes[it][id as usize].state()
+    fn state(&self, id: NodeId) -> Option<Fields> {
+        self.nodes[id as usize].state()
     }
 
-    fn timer_name(&self, (it, id): NodeAddress, timer: Timer) -> Option<String> {
-        self.nodes[it][id as usize].timer_name(timer)
+    fn timer_name(&self, id: NodeId, timer: Timer) -> Option<String> {
+        self.nodes[id as usize].timer_name(timer)
     }
 
     fn view(&self, slot: u32) -> MessageView {
@@ -199,27 +193,21 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
         self.context.messages.insert(self.slot(slot).clone()) as u32
     }
 
-    fn forge(
-        &mut self,
-        (it, id): NodeAddress,
-        key: MessageKey,
-        value: Value,
-        fields: &str,
-    ) -> Option<u32> {
-        let message = self.nodes[it][id as usize].forge(key, value, fields)?;
+    fn forge(&mut self, id: NodeId, key: MessageKey, value: Value, fields: &str) -> Option<u32> {
+        let message = self.nodes[id as usize].forge(key, value, fields)?;
         Some(self.context.messages.insert(message) as u32)
     }
 
-    fn crash(&mut self, (it, id): NodeAddress, now: Tick, unfinished: &[Effect]) -> bool {
-        self.nodes[it][id as usize].crash(now, unfinished)
+    fn crash(&mut self, id: NodeId, now: Tick, unfinished: &[Effect]) -> bool {
+        self.nodes[id as usize].crash(now, unfinished)
     }
 
-    fn has_timer(&self, (it, id): NodeAddress, timer: Timer, name: &str) -> bool {
-        self.nodes[it][id as usize].has_timer(timer, name)
+    fn has_timer(&self, id: NodeId, timer: Timer, name: &str) -> bool {
+        self.nodes[id as usize].has_timer(timer, name)
     }
 
-    fn takes_requests(&self, (it, id): NodeAddress) -> bool {
-        self.nodes[it][id as usize].takes_requests()
+    fn takes_requests(&self, id: NodeId) -> bool {
+        self.nodes[id as usize].takes_requests()
     }
 
     fn message(&self, slot: u32) -> &dyn Any {
@@ -227,7 +215,7 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
     }
 
     fn add_twin(&mut self, twin: Twin) -> Option<NodeId> {
-        let nodes = &mut self.nodes[0];
+        let nodes = &mut self.nodes;
         nodes.push(nodes[twin.node as usize].twin(twin.role, twin.input)?);
         Some(nodes.len() as NodeId - 1)
     }

@@ -3,8 +3,8 @@
 //! Random graphs have a seed of their own, so that a graph can stay the same while the rest
 //! changes. Neighbours are in ascending order.
 
-use crate::NodeId;
 use crate::rng::{Draws, Purpose, Stream, below, draw};
+use crate::{MILLION, NodeId};
 
 /// The neighbours of every node, ascending.
 pub type Neighbours = Vec<Vec<NodeId>>;
@@ -18,13 +18,12 @@ type Pair = (NodeId, NodeId);
 /// A graph that is being built.
 struct GraphBuilder {
     neighbours: Neighbours,
-    edges: u64,
 }
 
 impl GraphBuilder {
     /// A graph without edges.
     fn none(n: u32) -> Self {
-        Self { neighbours: vec![Vec::new(); n as usize], edges: 0 }
+        Self { neighbours: vec![Vec::new(); n as usize] }
     }
 
     /// A graph with these edges.
@@ -51,44 +50,39 @@ impl GraphBuilder {
         };
         self.neighbours[one as usize].insert(in_one, two);
         self.neighbours[two as usize].insert(in_two, one);
-        self.edges += 1;
         true
-    }
-
-    fn disconnect(&mut self, (one, two): Pair) {
-        if let (Ok(in_one), Ok(in_two)) = (self.index(one, two), self.index(two, one)) {
-            self.neighbours[one as usize].remove(in_one);
-            self.neighbours[two as usize].remove(in_two);
-            self.edges -= 1;
-        }
     }
 }
 
-/// The graph of `n` peers. Clients come after them, each with edges to at most `links` random peers.
-pub fn neighbours(kind: &Graph, n: u32, (clients, links): (u32, u32), seed: u64) -> Neighbours {
+/// The graph of `n` nodes. If `client_links` is not 0, a client comes after them, with edges to at
+/// most so many random nodes. With more than one it has at least two, if there are two nodes.
+pub fn neighbours(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbours {
     let mut graph = build(kind, n, seed);
-    graph.neighbours.resize((n + clients) as usize, Vec::new());
-    for client in n..n + clients {
-        let bits = draw(seed, Purpose::CLIENT_LINKS, &[u64::from(client)]);
-        graph.connect((below(u64::from(n), bits) as NodeId, client));
-        for peer in sample(n, links - 1, seed, client) {
-            graph.connect((peer, client));
+    if client_links > 0 {
+        graph.neighbours.push(Vec::new());
+        let drawn = client_draws(n, client_links, seed);
+        let next = (client_links > 1 && drawn.len() == 1).then(|| (drawn[0] + 1) % n);
+        for node in drawn.into_iter().chain(next) {
+            graph.connect((node, n));
         }
     }
     graph.neighbours
 }
 
-/// A number of different random peers for a client.
-fn sample(n: u32, count: u32, seed: u64, client: NodeId) -> Vec<NodeId> {
-    let mut peers: Vec<NodeId> = (0..n).collect();
-    let count = peers.len().min(count as usize);
-    let mut draws = Draws::new(seed, Purpose::CLIENT_LINKS, &[u64::from(client), 1]);
-    for index in 0..count {
-        let left = (peers.len() - index) as u64;
-        peers.swap(index, index + below(left, draws.next_u64()) as usize);
+/// The different nodes that a client draws, ascending: any one, and `count - 1` different ones.
+pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
+    let mut nodes: Vec<NodeId> = (0..n).collect();
+    let further = nodes.len().min(count as usize - 1);
+    let mut draws = Draws::new(seed, Purpose::CLIENT_LINKS, &[u64::from(n), 1]);
+    for index in 0..further {
+        let left = (nodes.len() - index) as u64;
+        nodes.swap(index, index + below(left, draws.next_u64()) as usize);
     }
-    peers.truncate(count);
-    peers
+    nodes.truncate(further);
+    nodes.push(below(n.into(), draw(seed, Purpose::CLIENT_LINKS, &[u64::from(n)])) as NodeId);
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
 }
 
 /// Every pair of `n` nodes.
@@ -96,33 +90,23 @@ fn pairs(n: u32) -> impl Iterator<Item = Pair> {
     (0..n).flat_map(move |one| (one + 1..n).map(move |two| (one, two)))
 }
 
-/// The graph of `n` peers.
+/// The graph of `n` nodes.
 fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
-    let mut stream = Stream::new(seed, Purpose::TOPOLOGY);
     match kind {
         Graph::Complete => GraphBuilder::of(n, &mut pairs(n)),
-        Graph::Ring => lattice(n, 2),
-        Graph::Star => GraphBuilder::of(n, &mut (1..n).map(|leaf| (0, leaf))),
+        Graph::Ring => {
+            let pairs = (0..n).map(|node| (node, (node + 1) % n));
+            GraphBuilder::of(n, &mut pairs.filter(|(one, two)| one != two))
+        }
         Graph::Grid => grid(n),
-        Graph::ErdosRenyi { p_ppm } => {
+        Graph::Random { p } => {
             let edge = |one, two| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(two)]);
-            let chosen = |&(one, two): &Pair| below(1_000_000, edge(one, two)) < *p_ppm;
+            let chosen = |&(one, two): &Pair| below(MILLION, edge(one, two)) < *p;
             GraphBuilder::of(n, &mut pairs(n).filter(chosen))
         }
-        Graph::RandomEdges { links } => random_edges(n, *links, &mut stream),
-        Graph::WattsStrogatz { degree, rewire_pm } => {
-            watts_strogatz(n, *degree, *rewire_pm, &mut stream)
-        }
-        Graph::BarabasiAlbert { attach } => barabasi_albert(n, *attach, &mut stream),
-        Graph::Regular { degree } => regular(n, *degree, &mut stream),
+        Graph::Regular { degree } => regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY)),
         Graph::Listed(edges) => GraphBuilder::of(n, &mut edges.iter().copied()),
     }
-}
-
-/// A ring in which every node has edges to its `degree` nearest nodes.
-fn lattice(n: u32, degree: u32) -> GraphBuilder {
-    let near = |node: u32| (1..=degree / 2).map(move |step| (node, (node + step) % n));
-    GraphBuilder::of(n, &mut (0..n).flat_map(near).filter(|(one, two)| one != two))
 }
 
 /// Rows and columns, as close to a square as `n` allows. The last row may be short.
@@ -132,62 +116,6 @@ fn grid(n: u32) -> GraphBuilder {
     let below = (0..n).filter(|node| node + width < n);
     let right = right.map(|node| (node, node + 1));
     GraphBuilder::of(n, &mut right.chain(below.map(|node| (node, node + width))))
-}
-
-/// A number of different random edges (the model G(n, M)).
-fn random_edges(n: u32, links: u64, stream: &mut Stream) -> GraphBuilder {
-    let mut graph = GraphBuilder::none(n);
-    while graph.edges < links {
-        let (one, two) = (stream.below(u64::from(n)), stream.below(u64::from(n)));
-        if one != two {
-            graph.connect((one as NodeId, two as NodeId));
-        }
-    }
-    graph
-}
-
-/// A ring in which each edge is moved to a random node with the given probability (Watts and
-/// Strogatz 1998).
-fn watts_strogatz(n: u32, degree: u32, rewire_pm: u64, stream: &mut Stream) -> GraphBuilder {
-    let mut graph = lattice(n, degree);
-    for step in 1..=degree / 2 {
-        for node in 0..n {
-            let edge = (node, (node + step) % n);
-            if stream.below(1_000) >= rewire_pm || !graph.has(edge) {
-                continue;
-            }
-            let free = |other: u32| other != node && !graph.has((node, other));
-            let choices: Vec<NodeId> = (0..n).filter(|&other| free(other)).collect();
-            if !choices.is_empty() {
-                let other = choices[stream.below(choices.len() as u64) as usize];
-                graph.disconnect(edge);
-                graph.connect((node, other));
-            }
-        }
-    }
-    graph
-}
-
-/// Each new node gets edges to `attach` nodes, and prefers nodes with many edges (Barabási and
-/// Albert 1999). The first `attach` nodes are linked to the next one.
-fn barabasi_albert(n: u32, attach: u32, stream: &mut Stream) -> GraphBuilder {
-    let mut graph = GraphBuilder::none(n);
-    let mut ends: Vec<NodeId> = Vec::new();
-    for newcomer in attach..n {
-        let mut chosen = 0;
-        while chosen < attach {
-            let node = if newcomer == attach {
-                chosen
-            } else {
-                ends[stream.below(ends.len() as u64) as usize]
-            };
-            chosen += u32::from(graph.connect((node, newcomer)));
-        }
-        for &node in &graph.neighbours[newcomer as usize] {
-            ends.extend([node, newcomer]);
-        }
-    }
-    graph
 }
 
 /// A random graph in which every node has the same degree. The ends of edges are paired at random;
@@ -233,29 +161,10 @@ pub enum Graph {
     Ring,
     /// Rows and columns.
     Grid,
-    /// Node 0 in the middle.
-    Star,
-    /// Each pair with the same probability.
-    ErdosRenyi {
-        /// The probability, per million.
-        p_ppm: u64,
-    },
-    /// A number of random pairs.
-    RandomEdges {
-        /// How many.
-        links: u64,
-    },
-    /// A circle with shortcuts.
-    WattsStrogatz {
-        /// How many neighbours.
-        degree: u32,
-        /// The probability that an edge becomes a shortcut, per mille.
-        rewire_pm: u64,
-    },
-    /// New nodes prefer those with many links.
-    BarabasiAlbert {
-        /// How many links a new node makes.
-        attach: u32,
+    /// Each pair with the same probability (Erdős and Rényi).
+    Random {
+        /// The probability, in millionths.
+        p: u64,
     },
     /// The same number of random neighbours for all.
     Regular {
@@ -273,20 +182,16 @@ impl Graph {
         let pairs = n * (n - 1) / 2;
         match self {
             Self::Complete => pairs,
-            Self::Ring | Self::Star => n,
+            Self::Ring => n,
             Self::Grid => 2 * n,
-            Self::ErdosRenyi { p_ppm } => pairs * u128::from(*p_ppm) / 1_000_000,
-            Self::RandomEdges { links } => u128::from(*links),
-            Self::WattsStrogatz { degree, .. } | Self::Regular { degree } => {
-                n * u128::from(*degree) / 2
-            }
-            Self::BarabasiAlbert { attach } => n * u128::from(*attach),
+            Self::Random { p } => pairs * u128::from(*p) / u128::from(MILLION),
+            Self::Regular { degree } => n * u128::from(*degree) / 2,
             Self::Listed(edges) => edges.len() as u128,
         }
     }
 }
 
-/// The peers in groups, each in ascending order. Those of one group can reach one another and
+/// The nodes in groups, each in ascending order. Those of one group can reach one another and
 /// nobody else.
 pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     let mut seen = vec![false; neighbours.len()];
@@ -309,14 +214,11 @@ pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
 }
 
 /// About how many random draws the graph takes.
-pub fn draws(graph: &Graph, n: u32, clients: u32) -> u64 {
+pub fn draws(graph: &Graph, n: u32) -> u64 {
     let n = u64::from(n);
-    let among_peers = match *graph {
-        Graph::Complete | Graph::ErdosRenyi { .. } => n * (n - 1) / 2,
-        Graph::RandomEdges { links } => links,
-        Graph::WattsStrogatz { degree, .. } | Graph::Regular { degree } => n * u64::from(degree),
-        Graph::BarabasiAlbert { attach } => n * u64::from(attach),
-        Graph::Ring | Graph::Grid | Graph::Star | Graph::Listed(_) => n,
-    };
-    among_peers + u64::from(clients) * n
+    match *graph {
+        Graph::Complete | Graph::Random { .. } => n * (n - 1) / 2,
+        Graph::Regular { degree } => n * u64::from(degree),
+        Graph::Ring | Graph::Grid | Graph::Listed(_) => n,
+    }
 }

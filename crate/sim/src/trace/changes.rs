@@ -4,7 +4,7 @@
 use super::columns::{Texts, append};
 use super::{Ticks, Trace};
 use crate::fields::Fields;
-use crate::{NodeId, SubjectId, Tick};
+use crate::{NodeId, Tick};
 use std::collections::BTreeMap;
 
 /// The most bytes of all changes, and the bytes of one without its texts.
@@ -27,14 +27,6 @@ pub(crate) enum Change {
 /// The names of the kinds of change, by number.
 pub const CHANGE_NAMES: [&str; 4] = ["field", "timer_set", "timer_cancelled", "timer_fired"];
 
-/// Whose state or timer changes: a node in one instance.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Owner {
-    pub node: NodeId,
-    pub instance: u32,
-    pub subject_id: SubjectId,
-}
-
 /// The changes in the order of the run, column by column.
 #[derive(Debug, Default)]
 pub struct Changes {
@@ -42,10 +34,6 @@ pub struct Changes {
     pub time: Ticks,
     /// The node.
     pub node: Vec<NodeId>,
-    /// The instance, if the node takes part in several; else 0.
-    pub instance: Vec<u32>,
-    /// What the instance is about, or [`super::NONE`].
-    pub subject_id: Vec<SubjectId>,
     /// See [`CHANGE_NAMES`].
     pub kind: Vec<u8>,
     /// The name of the field or timer.
@@ -54,8 +42,8 @@ pub struct Changes {
     pub value: Texts,
     /// The tick at which a limit ended the recording.
     pub truncated: Option<Tick>,
-    /// By instance and node, the last change of each field that it has.
-    latest: BTreeMap<Owner, BTreeMap<String, usize>>,
+    /// By node, the last change of each field that it has.
+    latest: BTreeMap<NodeId, BTreeMap<String, usize>>,
     bytes: usize,
     cost: usize,
 }
@@ -73,29 +61,29 @@ impl Trace {
     }
 
     /// Records the fields in which the state of a node differs from its last one.
-    pub(crate) fn state(&mut self, now: Tick, owner: Owner, state: Fields) {
+    pub(crate) fn state(&mut self, now: Tick, node: NodeId, state: Fields) {
         self.changes.cost += STATE_COST + state.cost;
-        let mut before = self.changes.latest.remove(&owner).unwrap_or_default();
+        let mut before = self.changes.latest.remove(&node).unwrap_or_default();
         let mut after = BTreeMap::new();
         for (name, value) in state.named {
             let same = before.remove(&*name).filter(|&last| self.changes.value.at(last) == value);
             let index = same.unwrap_or(self.changes.kind.len());
             if same.is_none() {
-                self.change(now, owner, Change::Field, &name, &value);
+                self.change(now, node, Change::Field, &name, &value);
             }
             after.insert(name.into_owned(), index);
         }
         for name in before.keys() {
-            self.change(now, owner, Change::Field, name, "");
+            self.change(now, node, Change::Field, name, "");
         }
-        self.changes.latest.insert(owner, after);
+        self.changes.latest.insert(node, after);
         if self.changes.cost > COST_MAX {
             self.changes.truncated = Some(now);
         }
     }
 
     /// Records one change, unless there are too many.
-    pub(crate) fn change(&mut self, now: Tick, owner: Owner, kind: Change, name: &str, to: &str) {
+    pub(crate) fn change(&mut self, now: Tick, node: NodeId, kind: Change, name: &str, to: &str) {
         let changes = &mut self.changes;
         changes.bytes += CHANGE_BYTES + name.len() + to.len();
         if changes.bytes > BYTES_MAX {
@@ -105,9 +93,7 @@ impl Trace {
         changes.name.set(changes.kind.len(), name);
         changes.value.set(changes.kind.len(), to);
         changes.time.push(now);
-        append(&mut changes.node, owner.node);
-        append(&mut changes.instance, owner.instance);
-        append(&mut changes.subject_id, owner.subject_id);
+        append(&mut changes.node, node);
         append(&mut changes.kind, kind as u8);
     }
 }

@@ -54,11 +54,11 @@ pub struct Messages {
     /// Where its path starts in [`super::Trace::hops`]. The path has as many nodes as the round
     /// says.
     pub path: Vec<u32>,
-    /// Details that only networks between peers have; empty in other runs.
+    /// Details that only networks between nodes have; empty in other runs.
     pub details: MessageDetails,
 }
 
-/// Details of the messages of a network between peers, column by column.
+/// Details of the messages of a network between nodes, column by column.
 #[derive(Debug, Default)]
 pub struct MessageDetails {
     /// The subject that it is about, or [`NONE`].

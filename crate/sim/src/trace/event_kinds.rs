@@ -7,7 +7,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventKind(pub u8);
 
-/// Declares a constant for each kind of event, and `EVENT_KINDS`, which lists them with their names.
+/// Declares a constant for each kind of event, and `EVENT_KINDS`, which lists them with their
+/// names.
 #[macro_export]
 macro_rules! event_kinds {
     ($($(#[$doc:meta])* $kind:ident = $number:literal, $name:literal;)+) => {
@@ -53,10 +54,6 @@ impl EventKind {
         OFFLINE = 15, "offline";
         /// It is back online.
         ONLINE = 16, "online";
-        /// A partition begins.
-        PARTITION_START = 29, "partition_start";
-        /// A partition ends.
-        PARTITION_END = 30, "partition_end";
         /// A node becomes a Byzantine node.
         CORRUPT = 31, "corrupt";
         /// A Byzantine node becomes honest.
@@ -75,7 +72,7 @@ impl EventKind {
         RESTART = 38, "restart";
         /// A fault separates some nodes from all others.
         PARTITION = 39, "partition";
-        /// All such partitions and cut links end.
+        /// All partitions and cut links end.
         HEAL = 40, "heal";
         /// This message is a copy of another one.
         DUPLICATE = 41, "duplicate";

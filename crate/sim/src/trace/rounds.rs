@@ -26,7 +26,7 @@ pub struct RoundSpan {
 impl Trace {
     /// The engine tells the nodes that their next round is over.
     pub(crate) fn announce_round_end(&mut self, now: Tick) {
-        if self.keeps_all() && self.at == 0 {
+        if self.keeps_all() {
             self.announced_ends.push(now);
         }
     }

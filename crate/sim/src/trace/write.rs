@@ -45,9 +45,8 @@ impl Trace {
     /// A message enters its sender's queue. Returns its row.
     pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
         let message = self.message(sent, route, Outcome::Pending);
-        let tally = &mut self.tallies[self.at];
+        let tally = &mut self.tally;
         tally.sent += 1;
-        self.sent += 1;
         tally.rounds = tally.rounds.max(sent.view.key.round());
         self.message_row(sent.now, EventKind::SEND, message, sent.cause)
     }
@@ -96,7 +95,7 @@ impl Trace {
 
     fn conclude(&mut self, now: Tick, message: u32, outcome: Outcome) {
         let index = message as usize;
-        let tally = &mut self.tallies[self.at];
+        let tally = &mut self.tally;
         if outcome == Outcome::Delivered {
             let bytes = self.messages.details.bytes.get(index).copied().unwrap_or(0);
             tally.count_delivery(self.messages.to[index], Value(self.messages.value[index]), bytes);
@@ -114,7 +113,7 @@ impl Trace {
     /// A node notices that the report of a path is missing.
     pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
         let (round, from) = (path.round(), path.sender());
-        let (kind, subject_id) = (EventKind::SILENCE, self.subject_id);
+        let (kind, subject_id) = (EventKind::SILENCE, NONE);
         let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
         let row = self.row(&event, node, from, NONE, NONE);
         if self.keeps_all() {
@@ -132,13 +131,13 @@ impl Trace {
         (value, round): (Value, Round),
         cause: u32,
     ) {
-        let tally = &mut self.tallies[self.at];
+        let tally = &mut self.tally;
         match kind {
             EventKind::DECIDE => tally.decided[node as usize] = Some((value, round)),
             EventKind::TOSS => tally.tosses[node as usize] += 1,
             _ => {}
         }
-        let (value, subject_id) = (value.0, self.subject_id);
+        let (value, subject_id) = (value.0, NONE);
         let event = Event { time: now, kind, from: node, to: NONE, value, round, subject_id };
         self.row(&event, node, NONE, NONE, cause);
     }
@@ -158,7 +157,7 @@ impl Trace {
             to,
             value: reported.value.unwrap_or(NOTHING).0,
             round: reported.round,
-            subject_id: reported.subject_id.unwrap_or(self.subject_id),
+            subject_id: reported.subject_id.unwrap_or(NONE),
         };
         self.row(&event, node, to, NONE, cause);
     }
@@ -177,7 +176,7 @@ impl Trace {
         messages.arrived.set(index, route.arrives);
         if self.network_columns {
             let details = &mut messages.details;
-            details.subject_id[index] = sent.view.meta.subject_id.unwrap_or(self.subject_id);
+            details.subject_id[index] = sent.view.meta.subject_id.unwrap_or(NONE);
             details.bytes[index] = sent.view.meta.bytes;
         }
         if self.keeps_all() {
@@ -248,7 +247,7 @@ impl Trace {
         );
         let (node, peer) = if reaches { (to, from) } else { (from, to) };
         let details = self.messages.details.subject_id.get(index);
-        let subject_id = details.copied().unwrap_or(self.subject_id);
+        let subject_id = details.copied().unwrap_or(NONE);
         let event = Event { time, kind, from, to, value, round, subject_id };
         self.row(&event, node, peer, message, cause)
     }

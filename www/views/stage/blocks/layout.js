@@ -50,7 +50,7 @@ function gridOf({ trace, index, isThumbnail }, { open, secret }, { width, height
   const minersWidth = clamp(width * 0.17, 58, 170);
   const pitch = clamp(width / 11.7, 36, 112);
   const hasShop = index.ledger !== null;
-  const hasAttacker = trace.header.bad.length > 0;
+  const hasAttacker = trace.header.faulty.length > 0;
   const hasTally = !isThumbnail && !(hasShop && secret > 0);
   const hasLabels = isRoomy || (!isThumbnail && !hasTally && height >= LABELS_FROM);
   const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;

@@ -45,12 +45,14 @@ function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
 /** A partition explains a fork, also when it is over.
  * @param {Placed} tree @returns {string} empty if there was none */
 function splitText({ scene: { index, names, t: now } }) {
-  const { part = [], partFrom = 0 } = index.network?.info ?? {};
-  if (index.faults.partitioned(now)) return t('stage-partition');
-  if (part.length === 0 || now < (partFrom ?? 0)) return '';
+  const last = index.faults.all.findLast(
+    ({ kind, t: tick }) => kind === 'partition' && tick <= now,
+  );
+  const part = index.faults.detail(last?.row ?? -1)?.side ?? [];
+  if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
   const named = part.slice(0, 4).map((node) => nodeName(names, node));
   const peers = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
-  return t(index.network?.parted(now) ? 'blocks-split' : 'blocks-split.over', { peers });
+  return t(index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over', { peers });
 }
 
 /** @param {Pen} pen @param {Placed} tree */
@@ -77,7 +79,7 @@ function drawHeadings(pen, tree) {
   const y = grid.y(-lanes.secret) + grid.block.height / 2;
   if (grid.isRoomy) {
     pen.text(t(`blocks-${id}`), grid.margin, y + 30, 'lane-attacker');
-    const waits = isSecret && payment && scene.trace.header.settings.adv === 'private';
+    const waits = isSecret && payment && scene.trace.header.settings.strategy === 'private';
     pen.text(t(waits ? 'blocks-secret.waits' : `blocks-${id}.note`), grid.margin, y + 50, 'remark');
   } else pen.text(t(`blocks-${id}`), grid.margin, y + 15, 'remark-attacker', { size: 12 });
 }

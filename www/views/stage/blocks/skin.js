@@ -135,8 +135,8 @@ function subtitleOf({ scene }, block, kind) {
 /** The payment of a double spend says who gets it. Other payments are signs of their versions.
  * @param {Pen} pen @param {Placed} tree @param {Block} block @param {number} top
  * @param {boolean} hasWords */
-function drawPayments(pen, tree, { payments, position }, top, hasWords) {
-  const { payment, lanes, chain } = tree;
+function drawPayments(pen, tree, { payments }, top, hasWords) {
+  const { payment, lanes } = tree;
   const { width, height } = tree.grid.block;
   const box = { x: 3 - width / 2, y: top, width: width - 6, height: height / 2 - 4 - top };
   const middle = top + box.height / 2;
@@ -165,9 +165,6 @@ function drawPayments(pen, tree, { payments, position }, top, hasWords) {
   });
   if (left > 0)
     pen.text(t('blocks-more', { count: left }), x + SIGN * shown.length - 4, middle + 4, 'note');
-  if (!chain.clashes.some(({ block }) => block === position)) return;
-  pen.ellipse(width / 2, height / 2, 7).paint('pays-attacker');
-  pen.text('!', width / 2, height / 2 + 4, 'cell-text');
 }
 
 /** @param {Pen} pen @param {Placed} tree @param {Placed['teams'][number]} team */
@@ -182,7 +179,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
     const size = Math.min(hasWords ? 18 : 13, (1.3 * width) / percent.length);
     if (height >= NUMBER) pen.text(percent, next.x, next.y + 5, `title-${kind}`, { size });
     if (hasWords) {
-      const isChance = scene.trace.header.settings.mine === 'exponential';
+      const isChance = scene.trace.header.settings.draw === 'exponential';
       pen.text(t('blocks-next'), next.x, next.y - 15, 'axis-text', SMALL);
       pen.text(
         t(isChance ? 'blocks-next.chance' : 'blocks-next.power'),

@@ -44,7 +44,7 @@ const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const count = { open: 1, secret: 0 };
   for (const { position, parent, height, miner, tick } of blocks) {
     const continues = lanes[parent] < 0 && blocks[parent].miner === miner;
-    const isPrivate = run.trace.header.settings.adv === 'private';
+    const isPrivate = run.trace.header.settings.strategy === 'private';
     const secret = hides(tick, miner) && (isSecret(tick, position) || (continues && !isPrivate));
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
     const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));

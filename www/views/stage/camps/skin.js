@@ -320,7 +320,7 @@ function legend(frame) {
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
       // Beside the entries for shared messengers, there is no space for this one.
       !hasQueues &&
-        header.bad.some((id) => isTraitor(frame, id)) &&
+        header.faulty.some((id) => isTraitor(frame, id)) &&
         entry(t('stage-byzantine', { generals: true }), traitor, { width: 14, optional: true }),
       isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
     ],

@@ -5,7 +5,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { fieldsOf, shortText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { fieldHistory, itemsOf, mostAtOnce, statesAt } from '../../../trace/node-state.js';
+import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../../trace/node-state.js';
 import { isCustom } from '../../../trace/run.js';
 import { valueName } from '../../../trace/votes.js';
 
@@ -132,7 +132,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     history.get(name)?.every(({ json }) => answersIn(trace, JSON.parse(json))),
   );
   const others = free.filter((name) => !tallies.includes(name));
-  const first = statesAt(trace, 0, 0)[0]?.fields ?? new Map();
+  const first = stateAt(trace, 0, 0)?.fields ?? new Map();
   const starts = (history.get('role') ?? []).slice(0, trace.header.n).map(({ json }) => json);
   const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
   const longestLog = history
@@ -151,7 +151,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** How many tallies a card has space for. */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
     /** The name of a timer that stands in the legend, and not on the cards. */
-    longTimer: Array.from({ length: trace.header.n }, (_, id) => statesAt(trace, 0, id)[0])
+    longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
       .map((state) => state?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_MAX),
     hasRole: history.has('role'),
@@ -167,7 +167,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
 /** @param {Pick<Scene, 'trace' | 'index' | 't'>} scene @param {number} id a node */
 export function cardOf({ trace, index, t }, id) {
   const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
-  const { fields = new Map(), timers = [] } = statesAt(trace, t, id)[0] ?? {};
+  const { fields = new Map(), timers = [] } = stateAt(trace, t, id) ?? {};
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(t, id);
   const value = valueName(trace.header, decision ?? index.valueHeld(t, id));

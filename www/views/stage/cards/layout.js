@@ -200,8 +200,8 @@ function legendRows(trace, { width, height }) {
  * @param {Scene} scene @param {Size} size
  */
 export function layOut({ trace, generals, isThumbnail }, size) {
-  const { n, network, capabilities } = trace.header;
-  if (!capabilities.editable || network || generals || n > NODES_MAX) return null;
+  const { n, capabilities } = trace.header;
+  if (!capabilities.editable || generals || n > NODES_MAX) return null;
   let rows = isThumbnail ? 0 : legendRows(trace, size);
   let arranged = fit(trace, areaOf(size, rows));
   while (rows > 0 && (arranged?.scale ?? 0) < SCALE.legible)

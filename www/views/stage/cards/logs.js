@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../../trace/binary-search.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { fieldHistory, itemsOf, statesAt } from '../../../trace/node-state.js';
+import { fieldHistory, itemsOf, stateAt } from '../../../trace/node-state.js';
 import { entryOf } from './content.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -13,7 +13,7 @@ import { entryOf } from './content.js';
 /** @param {Trace} trace */
 export const isReplicatedLog = (trace) =>
   trace.header.capabilities.editable &&
-  !trace.header.network &&
+  !trace.header.payments &&
   ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
 
 /** The fields of each node that is not Byzantine, after each tick in which one of them changes.
@@ -58,7 +58,7 @@ export function fateOf(run, tick, command) {
   const { commits, appended } = logHistory(run);
   if (commits.some((one) => one.command === command && one.t <= tick)) return 'committed';
   const hasIt = (/** @type {number} */ node) =>
-    itemsOf(statesAt(run.trace, tick, node)[0]?.fields.get('log') ?? []).some(
+    itemsOf(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
       (entry) => entryOf(entry).command === command,
     );
   const wasAppended = (appended.get(command) ?? Infinity) <= tick;

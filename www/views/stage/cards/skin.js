@@ -144,7 +144,7 @@ function legend(frame) {
  * @param {Scene} scene @param {number} id @returns {(string | false)[]} */
 export function describeCard(scene, id) {
   const { trace, index, names } = scene;
-  if (!trace.header.capabilities.editable || trace.header.network) return [];
+  if (!trace.header.capabilities.editable || trace.header.payments) return [];
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   const groups = index.faults.groups(scene.t);
   const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];

@@ -35,7 +35,7 @@ function radiusFor(nodes, most) {
  * @returns {(area: Box) => Arrangement}
  */
 export function byLinks(n, edges, topology) {
-  const isCircle = ['ring', 'ws', 'complete'].includes(topology);
+  const isCircle = ['ring', 'complete'].includes(topology);
   const unit = topology === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
   const [widest, tallest] = isCircle ? [1.5, 1.2] : [1.9, 1.4];
   return (area) => {

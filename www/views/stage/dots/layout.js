@@ -63,7 +63,7 @@ export function layOutBelow(scene, size, top) {
 }
 
 const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
-  byLinks(n, edges, settings.topo ?? 'complete'),
+  byLinks(n, edges, settings.graph ?? 'edges'),
 );
 
 /** @param {Point} baseline its middle @param {number} width @returns {Box} of a line of text */

@@ -110,7 +110,7 @@ function hasDecided({ index, followed, t: now }, id) {
   const { network } = index;
   if (!network) return index.decision(now, id) !== null;
   if (!followed || id >= network.peers) return false;
-  return network.unanimous(now, followed.id) || network.decided(now, id, followed.id) !== null;
+  return network.decided(now, id, followed.id) !== null;
 }
 
 /** @param {Pen} pen @param {number} r @param {string} value */

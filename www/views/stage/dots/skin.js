@@ -38,7 +38,7 @@ export const dots = {
     const { size, tally, nodes, r } = frame.layout;
     return [
       { x: 0, y: tally.top, ...size },
-      ...frame.trace.header.bad.map((id) => boxAround(nodes[id], 1.5 * r)),
+      ...frame.trace.header.faulty.map((id) => boxAround(nodes[id], 1.5 * r)),
       ...paymentsOf(frame).map(({ box }) => box),
     ];
   },
@@ -170,7 +170,7 @@ const SYMBOLS = {
 function legend(frame) {
   const { trace, index, followed, layout } = frame;
   const { network, votes, chain } = index;
-  const faults = trace.header.bad.map((id) => faultOf(frame, id));
+  const faults = trace.header.faulty.map((id) => faultOf(frame, id));
   /** Which symbols occur, the most important first.
    * @type {Record<keyof typeof SYMBOLS, unknown>} */
   const occurs = {
@@ -186,11 +186,11 @@ function legend(frame) {
     'stage-client': trace.header.clients > 0,
     'stage-signatures': trace.signatures.length > 0,
     'stage-decided': network
-      ? followed && (chain || network.info.phase !== null)
+      ? followed && chain
       : votes?.loyal.some((id) => index.decidedAt(id) !== null),
     'stage-request': network && hasControlMessages(trace),
   };
-  const variants = { generals: false, votes: votes !== null, chain: chain !== null };
+  const variants = { generals: false, chain: chain !== null };
   const isComplete = network !== null && trace.header.edges.length === 0 && !layout.nodesOnly;
   return {
     entries: /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))

@@ -6,7 +6,7 @@ import { countedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { VERSIONS } from '../../../trace/items.js';
-import { settlementOf } from '../../../trace/settlement.js';
+import { settlementOf } from '../../../trace/network-counts.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { itemName } from '../../../ui/names.js';
 import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
@@ -53,14 +53,7 @@ export function valueOf({ run, trace: { header }, index, followed, t: now }, id)
  * How many items these nodes hold together, by version.
  * @param {Scene} scene @param {Items} items @param {number[]} ids @returns {[string, number][]}
  */
-export function countVersions({ run, trace: { header }, t: now }, items, ids) {
-  const settlement = now >= (header.network?.phase ?? Infinity) && settlementOf(run);
-  if (settlement) {
-    const held = ids.flatMap((id) =>
-      items.list.map((_, i) => settlement.settled(now, id, i) ?? items.held(now, id, i)),
-    );
-    return countValues(held.map((one) => one && valueName(header, one.value)));
-  }
+export function countVersions({ trace: { header }, t: now }, items, ids) {
   const held = ids.map((id) => items.holds(now, id).values);
   return VERSIONS.flatMap((version) => {
     const count = sum(held.map((counts) => counts.get(version) ?? 0));
@@ -83,7 +76,7 @@ function countValues(values) {
 function tallyOf(scene) {
   const { trace, followed, names } = scene;
   const { chain, items } = scene.index;
-  const faulty = new Set(trace.header.bad);
+  const faulty = new Set(trace.header.faulty);
   const peers = [...Array(trace.header.n - trace.header.clients).keys()].filter(
     (id) => !faulty.has(id),
   );

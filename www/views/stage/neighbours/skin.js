@@ -79,8 +79,8 @@ export const neighbours = {
 
 /** @param {Scene} scene @param {Size} size */
 function layOut(scene, size) {
-  const { bad, clients, interventions, settings } = scene.trace.header;
-  const needsLegend = bad.length + clients + interventions.length > 0 || settings.stop === 'local';
+  const { faulty, schedule, settings } = scene.trace.header;
+  const needsLegend = faulty.length + schedule.length > 0 || settings.stop === 'decided';
   const hasLegend = needsLegend && size.height >= 330 && !scene.isThumbnail;
   const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
   const table = layOutTable(scene, { width: size.width, height });

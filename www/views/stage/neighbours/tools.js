@@ -16,7 +16,7 @@ import { letterLabel } from '../../../ui/values.js';
 
 /** @param {Run} run @param {Target | null} target @returns {number | null} null for a client too */
 const peerIn = ({ trace: { header } }, target) =>
-  target?.kind === 'node' && target.id < header.n - header.clients ? target.id : null;
+  target?.kind === 'node' && target.id < header.n ? target.id : null;
 
 /** @param {Host} host of the toolbar, which is inside the stage
  * @param {Pick<Commands, 'openEdited'>} commands @returns {(run: Run) => unknown} renders them */

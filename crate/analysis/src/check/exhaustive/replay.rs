@@ -15,7 +15,7 @@ use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::message_key::{MessageKey, Step};
-use bivouac_sim::network::{Network, Transfer};
+use bivouac_sim::network::Network;
 use bivouac_sim::node::Timer;
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, VALUES_MAX, Value};
@@ -141,7 +141,7 @@ pub(super) fn confirm(
     let mut attempts = vec![(checker.clone(), false)];
     if asynchronous && events.iter().flat_map(|it| &it.acts).any(|it| matches!(it, Act::Set(..))) {
         let mut fast = checker.clone();
-        let delay = ParamValue::Int(checker.base.network.delay.div_ceil(SPEED_UP));
+        let delay = ParamValue::Time(checker.base.network.delay.div_ceil(SPEED_UP));
         fast.base.settings.put("delay", delay);
         fast.base = scenario(fast.base.settings, &mut Vec::new());
         attempts.extend([(checker.clone(), true), (fast, true)]);
@@ -191,7 +191,9 @@ impl FaultSource for Silence {
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let withholds = self.left > 0 && self.nodes.contains(&message.id.from);
         self.left -= usize::from(withholds);
-        Vec::from_iter(withholds.then_some(ScheduleEntry::On(message.id, MessageFault::Drop)))
+        Vec::from_iter(
+            withholds.then_some(ScheduleEntry::On(message.id.into(), MessageFault::Drop)),
+        )
     }
 
     fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
@@ -240,7 +242,7 @@ impl<'a> Planner<'a> {
     fn new(checker: &'a Checker, steps: &'a Steps, case: Case, hurries: bool) -> Self {
         let base = &checker.base;
         Self {
-            network: Network::new(&base.network, None, (base.n, base.n), case.seed),
+            network: Network::new(&base.network, base.n, case.seed),
             checker,
             steps,
             case,
@@ -287,8 +289,7 @@ impl<'a> Planner<'a> {
     }
 
     fn travel(&mut self, step: Step, to: NodeId) -> Tick {
-        let transfer = Transfer { from: step.from, to, bytes: 0, instance: 0 };
-        self.network.route_message(0, &MessageKey::Step(step), to, &transfer).arrives
+        self.network.route_message(0, &MessageKey::Step(step), to).arrives
     }
 
     fn act(&mut self, event: &Event, now: Tick) {
@@ -322,7 +323,7 @@ impl<'a> Planner<'a> {
         if !self.hurries || due <= earliest {
             return due;
         }
-        let fire = Action::Fire(node, self.steps.timer_name(node, timer));
+        let fire = Action::Timeout(node, self.steps.timer_name(node, timer));
         self.case.schedule.push(ScheduleEntry::At(earliest, fire));
         earliest
     }
@@ -337,10 +338,10 @@ impl<'a> Planner<'a> {
         if std::mem::replace(&mut sent.has_arrived, true) {
             self.case
                 .schedule
-                .push(ScheduleEntry::On(sent.id, MessageFault::Duplicate(late.max(1))));
+                .push(ScheduleEntry::On(sent.id.into(), MessageFault::Duplicate(late.max(1))));
             return sent.arrives + late.max(1);
         } else if late > 0 && self.checker.model().asynchronous {
-            self.case.schedule.push(ScheduleEntry::On(sent.id, MessageFault::Delay(late)));
+            self.case.schedule.push(ScheduleEntry::On(sent.id.into(), MessageFault::Delay(late)));
             sent.arrives = earliest;
         }
         sent.arrives
@@ -376,12 +377,16 @@ impl<'a> Planner<'a> {
                 reached.extend(has_arrived.then_some(id.to));
             } else if has_arrived || self.case.byzantine.contains(&id.to) {
             } else if model.lossy {
-                self.case.schedule.push(ScheduleEntry::On(id, MessageFault::Drop));
+                self.case.schedule.push(ScheduleEntry::On(id.into(), MessageFault::Drop));
             } else if model.asynchronous && arrives < end {
-                self.case.schedule.push(ScheduleEntry::On(id, MessageFault::Delay(end - arrives)));
+                self.case
+                    .schedule
+                    .push(ScheduleEntry::On(id.into(), MessageFault::Delay(end - arrives)));
             }
         }
-        let crash = |(id, to)| ScheduleEntry::On(id, MessageFault::Crash(Vec::from_iter(to)));
+        let crash = |(id, to): (MessageId, _)| {
+            ScheduleEntry::On(id.into(), MessageFault::Crash(Vec::from_iter(to)))
+        };
         self.case.schedule.extend(crashes.into_values().map(crash));
         self.case.schedule.sort_by_key(ScheduleEntry::order);
     }

@@ -1,9 +1,9 @@
 //! Sets of the states that one node may be in.
 //!
 //! A *configuration* is the state of a node together with its inbox: the messages on their way to
-//! it. A step is *silent* if it sends nothing and changes nothing that a property reads. Nobody else
-//! can tell whether it has happened, so the search keeps the set of all configurations that silent
-//! steps lead to. This is the subset construction for automata, applied to each node.
+//! it. A step is *silent* if it sends nothing and changes nothing that a property reads. Nobody
+//! else can tell whether it has happened, so the search keeps the set of all configurations that
+//! silent steps lead to. This is the subset construction for automata, applied to each node.
 
 use super::transitions::{Label, SILENT, Transitions};
 use super::{Halt, SLICE};
@@ -172,7 +172,7 @@ impl Sets {
         self.is_quiet(it).then(|| self.configuration(self.local(it), EMPTY))
     }
 
-    /// The same for all members.
+    /// The same for all nodes.
     pub(super) fn all_emptied(&mut self, set: Set) -> Set {
         if let Some(&known) = self.quiet.get(&set) {
             return known;

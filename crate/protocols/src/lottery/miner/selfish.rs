@@ -6,6 +6,7 @@ use crate::gossip::GossipMessage;
 use crate::ledger::{Block, creator};
 use crate::lottery::chain::Added;
 use crate::protocol::purposes;
+use bivouac_sim::MILLION;
 use bivouac_sim::node::Context;
 use bivouac_sim::rng::below;
 use std::rc::Rc;
@@ -37,7 +38,7 @@ impl Miner {
         self.private.drain(..known).collect()
     }
 
-    /// Adds a block to the chain. Loyal miners go on with the first block that they saw; where two
+    /// Adds a block to the chain. Honest miners go on with the first block that they saw; where two
     /// chains are equally long, some of them change to the block of a faulty miner.
     pub(super) fn add_or_follow(
         &mut self,
@@ -45,13 +46,13 @@ impl Miner {
         cx: &Context<GossipMessage>,
     ) -> Added {
         let added = self.chain.add(block);
-        let follow = u64::from(self.lottery.config.follow_pm);
+        let gamma = self.lottery.config.gamma;
         let ties = added == Added::Grown(None) && block.height == self.chain.height();
-        if follow == 0 || !ties || self.policy != Policy::Publish {
+        if gamma == 0 || !ties || self.policy != Policy::Publish {
             return added;
         }
         let bits = cx.draw(purposes::LOTTERY, &[u64::from(self.me), u64::from(block.id), 1]);
         let faulty = self.lottery.faulty.contains(&creator(block.id));
-        if faulty && below(1_000, bits) < follow { self.chain.change_to(block.id) } else { added }
+        if faulty && below(MILLION, bits) < gamma { self.chain.change_to(block.id) } else { added }
     }
 }

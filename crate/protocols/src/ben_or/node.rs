@@ -1,10 +1,10 @@
-//! A peer of random agreement.
+//! A node of random agreement.
 //!
-//! Messages carry their round and phase, and early ones wait. A peer that has decided goes on for
-//! one more round. After that it is silent, until it receives a message of a peer that still goes
+//! Messages carry their round and phase, and early ones wait. A node that has decided goes on for
+//! one more round. After that it is silent, until it receives a message of a node that still goes
 //! on. So nobody waits in vain, and all are silent when all have decided.
 
-use super::params::{BenOrConfig, Coin, Mode};
+use super::params::{BenOrConfig, Coin, Variant};
 use crate::neighbours::{Vote, VoteCounts};
 use crate::protocol::Scenario;
 use bivouac_scenario::Alphabet;
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 struct Received {
     /// In the order of their arrival.
     values: Vec<Value>,
-    /// By id, whether a message of this peer is among them.
+    /// By id, whether a message of this node is among them.
     senders: Vec<bool>,
 }
 
@@ -27,9 +27,9 @@ struct Received {
 const CELL_ADOPT: u32 = 5;
 const CELL_DECIDE: u32 = 15;
 
-/// A peer.
+/// A node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Peer {
+pub struct BenOrNode {
     me: NodeId,
     n: u32,
     config: BenOrConfig,
@@ -45,14 +45,14 @@ pub struct Peer {
     silent: bool,
 }
 
-/// The peers of a scenario, by id.
-pub fn peers(scenario: &Scenario) -> Vec<Peer> {
+/// The nodes of a scenario, by id.
+pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
     let config: &BenOrConfig = scenario.config();
-    let missing = match config.mode {
-        Mode::Seed => scenario.network.miss,
-        Mode::A | Mode::B => config.f,
+    let missing = match config.variant {
+        Variant::Course => scenario.network.miss,
+        Variant::Crash | Variant::Byzantine => config.f,
     };
-    let peer = |me: NodeId| Peer {
+    let peer = |me: NodeId| BenOrNode {
         me,
         n: scenario.n,
         config: config.clone(),
@@ -67,7 +67,7 @@ pub fn peers(scenario: &Scenario) -> Vec<Peer> {
     (0..scenario.n).map(peer).collect()
 }
 
-impl Node for Peer {
+impl Node for BenOrNode {
     type Message = Vote;
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
@@ -119,7 +119,7 @@ impl Node for Peer {
     }
 }
 
-impl Peer {
+impl BenOrNode {
     /// Sends a value to everybody, itself included.
     fn send(&self, value: Value, cx: &mut Context<Vote>) {
         let step = Step { round: self.round, phase: self.phase, from: self.me };
@@ -136,13 +136,13 @@ impl Peer {
             self.send(proposal, cx);
             return;
         }
-        if self.decided.is_none() || self.config.mode != Mode::Seed {
+        if self.decided.is_none() || self.config.variant != Variant::Course {
             self.conclude(heard, cx);
         }
         let done = self.decided.is_some_and(|decided| self.round > decided);
         (self.round, self.phase) = (self.round + 1, 1);
         let alone = self.heard.is_empty();
-        self.silent = done && alone && self.config.mode != Mode::Seed;
+        self.silent = done && alone && self.config.variant != Variant::Course;
         if !self.silent && self.round <= self.config.rounds {
             self.send(self.value, cx);
         }
@@ -151,9 +151,9 @@ impl Peer {
     /// Phase 1: the value that enough messages have, or no proposal.
     fn proposal(&self, heard: &[Value]) -> Value {
         let counts = votes(heard);
-        let enough = match self.config.mode {
-            Mode::A => self.n,
-            Mode::B | Mode::Seed => self.n + self.config.f,
+        let enough = match self.config.variant {
+            Variant::Crash => self.n,
+            Variant::Byzantine | Variant::Course => self.n + self.config.f,
         };
         let leader = counts.leaders().first().copied();
         leader.filter(|&value| 2 * counts.count(value) > enough).unwrap_or(NO_PROPOSAL)
@@ -166,11 +166,11 @@ impl Peer {
         let leader = counts.leaders().first().copied().unwrap_or(NO_PROPOSAL);
         let votes = if leader == NO_PROPOSAL { 0 } else { counts.count(leader) };
         let f = self.config.f;
-        let (adopts, decides) = match self.config.mode {
-            Mode::B => (votes > f, 2 * votes > self.n + f),
-            Mode::A => (votes > 0, votes > f),
-            Mode::Seed if no_proposal_leads(heard, unsure, votes, leader) => (false, false),
-            Mode::Seed => (votes > CELL_ADOPT, votes > CELL_DECIDE),
+        let (adopts, decides) = match self.config.variant {
+            Variant::Byzantine => (votes > f, 2 * votes > self.n + f),
+            Variant::Crash => (votes > 0, votes > f),
+            Variant::Course if no_proposal_leads(heard, unsure, votes, leader) => (false, false),
+            Variant::Course => (votes > CELL_ADOPT, votes > CELL_DECIDE),
         };
         let before = self.value;
         self.value = if adopts { leader } else { self.toss(cx) };

@@ -1,11 +1,10 @@
-//! The columns that only networks between peers have: details of messages, payments and blocks.
+//! The columns that only gossip and lotteries have: details of messages, payments and blocks.
 
-use super::{Data, Named, Network};
+use super::{Data, Named};
 use crate::ledger::{self, Item, Payment, creator, sequence_of};
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::NodeId;
 use bivouac_sim::rng::{below, draw};
-use bivouac_sim::trace::EventKind;
 use bivouac_sim::trace::{Ticks, Trace};
 
 /// Payments and blocks, column by column.
@@ -119,31 +118,5 @@ fn hash(seed: u64, payment: &Payment) -> [u8; 20] {
     std::array::from_fn(|index| {
         let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];
         b'A' + below(26, draw(seed, purposes::PAYMENT, &counters)) as u8
-    })
-}
-
-/// Facts about the network between peers, if there is one.
-pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
-    let network_config = scenario.network_config.as_ref()?;
-    let terms = crate::payments::terms(scenario);
-    let places = network_config.places.as_ref();
-    let part = network_config.partition.as_ref();
-    let phase = trace.rows().kind.iter().position(|&kind| kind == ledger::PHASE.0);
-    let healed =
-        trace.rows_of(&[EventKind::PARTITION_END]).next().map(|(_, row)| trace.rows().time.at(row));
-    Some(Network {
-        places: places.map(|places| places.names.clone()).unwrap_or_default(),
-        place: places.map(|places| places.of.clone()).unwrap_or_default(),
-        until: network_config.until,
-        phase: phase.map(|row| trace.rows().time.at(row)),
-        then: terms.then,
-        decisions_in_report: terms.decisions_in_report,
-        shop: terms.shop,
-        ship: terms.ship,
-        confirm: terms.confirm,
-        balance: terms.balance,
-        part: part.map(|part| part.peers.clone()).unwrap_or_default(),
-        part_from: part.map_or(0, |part| part.from),
-        part_to: part.map_or(0, |part| healed.unwrap_or(part.to)),
     })
 }

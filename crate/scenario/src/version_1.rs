@@ -1,0 +1,500 @@
+//! Turns a text of version 1 into one of version 2. No other module knows the old keys.
+//!
+//! Version 1 had dots in lists, times in ticks, and shares per mille. What cannot be converted
+//! stays as it is, and so gets the error of version 2.
+
+use crate::param_reader::chosen_ids;
+use crate::schedule::entries;
+use crate::text::{Pair, escape, unescape};
+use crate::units::{millionths_text, time_text};
+use crate::{Allowed, Notice, P2PSIMPY, ParamType, model};
+use bivouac_sim::NodeId;
+use bivouac_sim::network::topology::client_draws;
+
+/// Each old key with the one that has its task now.
+#[rustfmt::skip]
+const RENAMED: &[(&str, &str)] = &[
+    ("bad", "faulty"), ("t_pm", "t"), ("pick", "faulty"), ("adv", "strategy"), ("do", "schedule"),
+    ("say", "schedule"), ("part", "schedule"), ("down_list", "schedule"), ("topo", "graph"),
+    ("p_pm", "p"), ("p_ppm", "p"), ("topo_seed", "graph_seed"), ("jitter_pm", "jitter"),
+    ("loss_pm", "loss"), ("loc", "network"), ("lat", "latency"), ("places", "regions"),
+    ("downtime", "churn"), ("timeout", "until"), ("end", "stop"), ("after", "stable"),
+    ("promise", "problem"), ("sign", "signatures"), ("domain", "values"), ("share_pm", "shares"),
+    ("mode", "variant"), ("pull_every", "interval"), ("produce_count", "payments"),
+    ("clients", "client"), ("mine", "draw"), ("mine_mean", "block_time"), ("ship", "confirmations"),
+    ("confirm", "confirmations"), ("follow_pm", "gamma"), ("follow", "gamma"),
+    ("block_fanout", "fanout"), ("block_ttl", "ttl"), ("hello", "network"), ("validate", "network"),
+];
+
+/// The old keys without a successor.
+#[rustfmt::skip]
+const GONE: &[&str] = &[
+    "then", "then_adv", "then_m", "then_f", "then_rounds", "order_seed", "links", "rewire_pm",
+    "attach", "bandwidth", "bandwidth_sd", "ping_every", "silence", "known", "down_after",
+    "down_after_sd", "up", "up_sd", "down", "down_sd", "part_from", "part_to", "pull_after",
+    "pull_after_sd", "ties", "produce_from", "produce_every", "produce_fanout", "balance",
+    "overdraft", "mine_sd", "valid", "block_max", "shop", "lead", "give_up", "copies", "receipts",
+];
+
+/// Each old key and word with its new word.
+#[rustfmt::skip]
+const WORDS: &[(&str, &str, &str)] = &[
+    ("alg", "benor", "ben-or"), ("adv", "scripted", "honest"), ("adv", "cell", "course"),
+    ("order", "a", "attack"), ("order", "r", "retreat"), ("topo", "er", "random"),
+    ("stop", "oracle", "agreed"), ("stop", "local", "decided"), ("mode", "a", "crash"),
+    ("mode", "b", "byzantine"), ("mode", "seed", "course"), ("client", "plain", "honest"),
+    ("mine", "slot", "slots"), ("promise", "unanimous", "consensus"),
+    ("promise", "sender", "broadcast"), ("promise", "order", "generals"),
+    ("promise", "any", "agreement"), ("loc", "course", P2PSIMPY), ("loc", "none", "ideal"),
+    ("loc", "list", "ideal"), ("downtime", "random", "0.2"), ("downtime", "none", "0"),
+    ("downtime", "list", "0"), ("pick", "last", ""),
+];
+
+/// The algorithms whose programs have changed.
+const REWRITTEN: &[&str] = &["ben-or", "consistency", "missing-line", "raft", "signed-messages"];
+
+/// What is allowed in place of an old key in a new text; `None` if it is no old key.
+pub(crate) fn successor(key: &str) -> Option<Allowed> {
+    let renamed =
+        RENAMED.iter().find(|(old, _)| *old == key).map(|&(_, to)| Allowed::Renamed { to });
+    renamed.or(GONE.contains(&key).then_some(Allowed::Nothing))
+}
+
+/// Whether these pairs are of version 1. Early links have a version of the rules, which goes with
+/// their checksum.
+pub(crate) fn recognise(pairs: &mut Vec<Pair>) -> bool {
+    let is_old = pairs.first() == Some(&("v", "1"));
+    if is_old && pairs.iter().any(|(key, _)| *key == "e") {
+        pairs.retain(|(key, _)| !["e", "c"].contains(key));
+    }
+    is_old
+}
+
+/// The text of version 2. If its run may differ, a notice says why.
+pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
+    let pairs = pairs[1..].iter().filter(|(key, raw)| *key != "c" && !raw.is_empty());
+    let pairs = pairs.map(|&(key, raw)| (key, raw.into())).collect();
+    let mut old = Old { pairs, differences: Vec::new() };
+    let algorithm = old.algorithm();
+    old.graph(&algorithm);
+    if ["gossip", "lottery"].contains(&&*algorithm) {
+        old.payments(algorithm == "lottery");
+    }
+    old.schedule(&algorithm);
+    for key in GONE.iter().chain(&["clients"]) {
+        old.drop_unless(key, "", &[""]);
+    }
+    if !old.differences.is_empty() {
+        notices.push(Notice::Converted { differences: old.differences });
+    }
+    let new = old.pairs.iter().map(|(key, raw)| pair(key, raw)).filter(|it| !it.ends_with('='));
+    new.fold("v=2".into(), |text, pair| format!("{text}&{pair}"))
+}
+
+/// One pair, as far as it does not depend on others.
+fn pair(key: &str, raw: &str) -> String {
+    let share =
+        |factor: u64| raw.parse::<u32>().ok().map(|it| millionths_text(u64::from(it) * factor));
+    let value = match key {
+        "delay" | "timeout" | "until" | "deadline" | "at" | "pull_every" | "mine_mean" => {
+            Some(time(raw))
+        }
+        "t_pm" if raw == "1000" => Some("1.0".into()),
+        "t_pm" | "p_pm" | "jitter_pm" | "loss_pm" | "follow_pm" => share(1_000),
+        "p_ppm" => share(1),
+        "domain" if raw.parse::<i64>().is_ok() => Some(format!("[{raw}]")),
+        "inputs" | "domain" if unescape(raw).is_some_and(|list| list.starts_with('[')) => None,
+        "bad" | "trusted" | "edges" | "inputs" | "domain" | "share_pm" | "power" | "places"
+        | "names" => Some(raw.replace(',', "%2C").replace('.', ",")),
+        "py" => unescape(raw).map(|text| escape(&program(&text))),
+        _ => WORDS.iter().find(|it| (it.0, it.1) == (key, raw)).map(|it| it.2.into()),
+    };
+    let key = RENAMED.iter().find(|(old, _)| *old == key).map_or(key, |(_, new)| new);
+    format!("{key}={}", value.as_deref().unwrap_or(raw))
+}
+
+fn time(ticks: &str) -> String {
+    ticks.parse().map_or_else(|_| ticks.into(), time_text)
+}
+
+/// A program with the settings of its first line converted.
+fn program(text: &str) -> String {
+    let old = model::first_line(text).filter_map(|word| Some((word, word.split_once('=')?)));
+    old.fold(text.into(), |text, (word, (key, raw))| text.replacen(word, &pair(key, raw), 1))
+}
+
+/// Old pairs that are being changed, and the settings among them that version 2 does not have.
+struct Old<'a> {
+    pairs: Vec<(&'a str, String)>,
+    differences: Vec<String>,
+}
+
+impl<'a> Old<'a> {
+    fn get(&self, key: &str) -> Option<&str> {
+        self.pairs.iter().find(|pair| pair.0 == key).map(|pair| &*pair.1)
+    }
+
+    fn number(&self, key: &str) -> Option<u64> {
+        self.get(key)?.parse().ok()
+    }
+
+    fn n(&self) -> u32 {
+        self.number("n").map_or(1, |n| n.clamp(1, crate::params::NODES_MAX) as u32)
+    }
+
+    /// Removes a key, and returns its value or its old default.
+    fn take(&mut self, key: &str, default: &str) -> String {
+        let index = self.pairs.iter().position(|pair| pair.0 == key);
+        index.map_or_else(|| default.into(), |index| self.pairs.remove(index).1)
+    }
+
+    fn set(&mut self, key: &'a str, value: &str) {
+        self.take(key, "");
+        self.pairs.push((key, value.into()));
+    }
+
+    /// Writes out an old default, and returns the value of the key.
+    fn keep(&mut self, key: &'a str, default: &str) -> String {
+        let value = self.take(key, default);
+        self.set(key, &value);
+        value
+    }
+
+    /// Removes a key. It is a difference unless it has one of these values.
+    fn drop_unless(&mut self, key: &str, default: &str, same: &[&str]) {
+        let value = self.take(key, default);
+        if !same.contains(&&*value) {
+            self.differences.push(format!("{key}={}", crate::labels::shown(&value, 20)));
+        }
+    }
+
+    /// Changes a value that is a difference.
+    fn replace(&mut self, key: &'a str, nearest: &str) {
+        self.drop_unless(key, "", &[""]);
+        self.set(key, nearest);
+    }
+
+    /// Returns the old name of the algorithm, and settles keys that have become one.
+    fn algorithm(&mut self) -> String {
+        let name = self.get("alg").unwrap_or_default().to_owned();
+        if let Ok(receipts @ 1..) = self.take("receipts", "0").parse::<u64>() {
+            self.pairs.retain(|(key, _)| {
+                !["m", "order", "rule", "tie", "adv", "messengers"].contains(key)
+            });
+            self.replace("alg", "two-generals");
+            self.set("rounds", &receipts.saturating_add(1).to_string());
+        } else if name == "om" && self.get("adv") == Some("random") {
+            self.set("adv", "equivocate");
+        } else if REWRITTEN.contains(&&*name) {
+            self.replace("alg", &name);
+        }
+        // A message could make several hops in one round.
+        if self.get("py").is_some_and(|program| program.contains("end_round")) {
+            self.differences.push("end_round".into());
+        }
+        // With the first of each two, the second had no effect.
+        for (first, second) in
+            [("problem", "promise"), ("domain", "values"), ("p_ppm", "p_pm"), ("bad", "pick")]
+        {
+            if self.get(first).is_some() {
+                self.take(second, "");
+            }
+        }
+        if self.get("stop") == Some("local") {
+            self.drop_unless("after", "0", &["0"]);
+        } else {
+            self.take("stable", "");
+        }
+        if self.get("then").is_some() {
+            self.take("py", "");
+            self.drop_unless("then", "", &["none"]);
+        }
+        name
+    }
+
+    fn graph(&mut self, algorithm: &str) {
+        let n = u64::from(self.n());
+        let was_random = ["neighbours", "gossip", "lottery"].contains(&algorithm);
+        let kind = self.keep("topo", if was_random { "er" } else { "" });
+        let edges = self.take("edges", "");
+        let star = (1..n).map(|leaf| format!("0-{leaf}")).collect::<Vec<_>>().join(".");
+        let links = match &*kind {
+            "edges" | "star" if n > 1 && (kind == "star" || !edges.is_empty()) => {
+                self.take("topo", "");
+                return self.set("edges", if kind == "star" { &star } else { &edges });
+            }
+            "edges" | "star" => 0,
+            "ws" => return self.replace("topo", "regular"),
+            "gnm" => self.number("links").unwrap_or(2 * n),
+            "ba" => self.number("attach").unwrap_or(2).saturating_mul(n),
+            _ => return,
+        };
+        if links > 0 {
+            self.replace("topo", "er");
+        } else {
+            self.set("topo", "er");
+        }
+        self.take("p_ppm", "");
+        self.set(
+            "p_pm",
+            &(links.saturating_mul(2_000) / (n * n - n).max(1)).min(1_000).to_string(),
+        );
+    }
+
+    /// Gossip and the lottery. Their network and their client have constants now.
+    fn payments(&mut self, is_lottery: bool) {
+        let is_course = self.get("loc") == Some("course");
+        let of_network = |ideal, course| [if is_course { course } else { ideal }];
+        let service = self.keep("gossip", if is_lottery { "push" } else { "pull" });
+        self.keep("until", if is_lottery { "60s" } else { "5.2s" });
+        self.drop_unless("hello", if is_lottery { "off" } else { "on" }, &of_network("off", "on"));
+        self.drop_unless("bandwidth", "50", &["free"]);
+        if service.contains("pull") || service.contains("uniform") || service == "ranged" {
+            self.keep("pull_every", "500ms");
+        }
+        let is_read = ["pull", "push_pull"].contains(&&*service);
+        self.drop_unless(
+            "known",
+            "sent",
+            &of_network("sent", if is_read { "live" } else { "sent" }),
+        );
+        let client = self.client(is_course, is_lottery);
+        let is_signed = self.take("sign", "on") == "on";
+        let rejects = is_signed && self.get("validate").is_none_or(|it| it == "on");
+        let validation = if rejects || is_lottery {
+            "on"
+        } else if client == "plain" {
+            "skip"
+        } else {
+            "off"
+        };
+        self.drop_unless("validate", "on", &of_network("skip", validation));
+        if self.get("downtime") == Some("random") && !is_course {
+            self.replace("downtime", "random");
+        }
+        self.latency();
+        if is_lottery {
+            return self.lottery(&service, client != "none");
+        }
+        self.set("sign", if rejects { "on" } else { "off" });
+        for key in [
+            "mine",
+            "mine_mean",
+            "power",
+            "winners",
+            "leader",
+            "block_fanout",
+            "block_ttl",
+            "confirm",
+            "ship",
+            "blocks",
+        ] {
+            self.take(key, "");
+        }
+    }
+
+    /// Returns the kind of the client.
+    fn client(&mut self, is_course: bool, is_lottery: bool) -> String {
+        if self.get("clients") == Some("0") || self.get("produce_count") == Some("0") {
+            self.pairs.retain(|(key, _)| !key.starts_with("produce_") && *key != "ties");
+            self.drop_unless("clients", "1", &["0", if is_course { "" } else { "1" }]);
+            self.set("client", "none");
+        } else {
+            self.drop_unless("clients", "1", &["1"]);
+            self.keep("produce_count", "65535");
+        }
+        let mut kind = self.keep("client", "conflicting");
+        if is_lottery && self.get("adv") == Some("private") && kind != "plain" {
+            self.replace("client", "plain");
+            kind = "plain".into();
+        }
+        if kind != "none" {
+            let seed = self.number("topo_seed").or(self.number("seed")).unwrap_or(1);
+            let are_two = self.n() == 1 || client_draws(self.n(), 2, seed).len() == 2;
+            let links = if is_course {
+                "6"
+            } else if kind == "plain" {
+                "1"
+            } else if are_two {
+                "2"
+            } else {
+                ""
+            };
+            self.drop_unless("ties", "6", &[links]);
+            self.drop_unless("produce_from", "1000000", &[if is_course { "1000000" } else { "0" }]);
+            let may_overdraw = is_course && kind != "plain";
+            self.drop_unless(
+                "overdraft",
+                "refused",
+                &[if may_overdraw { "original" } else { "refused" }],
+            );
+        }
+        kind
+    }
+
+    fn lottery(&mut self, service: &str, has_client: bool) {
+        self.keep("mine_mean", "1500000");
+        if self.get("mine") == Some("normal") {
+            let fifth = self.number("mine_mean").map(|mean| (mean / 5).to_string());
+            self.drop_unless("mine_sd", "300000", &[&fifth.unwrap_or_default()]);
+        }
+        if let Some("two_blocks" | "censor") = self.get("adv") {
+            self.replace("adv", "honest");
+        }
+        // Payments and blocks have one fanout and one time to live now.
+        for (key, default, of_blocks, block_default) in
+            [("fanout", "3", "block_fanout", "6"), ("ttl", "4", "block_ttl", "3")]
+        {
+            let (value, own) = (self.take(of_blocks, block_default), self.take(key, default));
+            if !["flood", "direct"].contains(&service) {
+                self.set(key, &own);
+                self.drop_unless(
+                    key,
+                    "",
+                    &[if has_client || service != "push" { &value } else { &own }],
+                );
+                self.set(key, &value);
+            }
+        }
+        // The merchant ships when a payment is confirmed. Only the double spend depends on that.
+        let is_private = self.get("adv") == Some("private");
+        let (kept, other) = if is_private { ("ship", "confirm") } else { ("confirm", "ship") };
+        let depth = self.take(kept, if is_private { "2" } else { "6" });
+        self.drop_unless(other, if is_private { "6" } else { &depth }, &[&depth]);
+        self.set("confirm", &depth);
+    }
+
+    /// The mean of each round trip becomes the latency. The client's region is left out.
+    fn latency(&mut self) {
+        let trips = self.take("lat", "");
+        let trips: Vec<Vec<u64>> = trips
+            .split('.')
+            .map(|trip| trip.split('-').filter_map(|it| it.parse().ok()).collect())
+            .collect();
+        let one_way = |(from, to): (u64, u64)| {
+            let trip = trips
+                .iter()
+                .find(|it| it.starts_with(&[from, to]) || it.starts_with(&[to, from]))?;
+            let nanoseconds = match trip[2..] {
+                [shape, least, scale] => {
+                    least.saturating_add(scale / (shape / 1_000_000).saturating_sub(1).max(1))
+                }
+                _ => *trip.get(2)?,
+            };
+            Some(time_text((nanoseconds / 2_000).max(1)))
+        };
+        let count = trips.iter().filter(|it| it.len() > 2 && it[0] == it[1]).count().min(16) as u64;
+        let table = (0..count * count).filter_map(|index| one_way((index / count, index % count)));
+        self.set("lat", &table.collect::<Vec<_>>().join(","));
+        let places = self.take("places", "");
+        self.set(
+            "places",
+            &places.split('.').take(self.n() as usize).collect::<Vec<_>>().join("."),
+        );
+        if count > 0 || !places.is_empty() {
+            self.replace("loc", if count > 0 { "list" } else { "course" });
+        }
+    }
+
+    /// Makes one schedule of the four old ways to write faults.
+    fn schedule(&mut self, algorithm: &str) {
+        let mut faulty = self.faulty();
+        let mut list = |key| unescape(&self.take(key, "")).unwrap_or_default();
+        let [old, lies, side, offline] = ["do", "say", "part", "down_list"].map(&mut list);
+        let mut old: Vec<&str> = entries(&old, '.').filter(|it| !it.is_empty()).collect();
+        old.sort_by_key(|entry| entry.split('-').next().and_then(|tick| tick.parse::<u64>().ok()));
+        let mut new: Vec<String> = old.iter().map(|it| entry(it, algorithm, &mut faulty)).collect();
+        // A lie had no effect while its sender was honest.
+        if !lies.is_empty() && old.iter().any(|entry| entry.contains("-turn-")) {
+            self.differences.push("say".into());
+        }
+        for lie in lies.split_terminator('.') {
+            new.push(match message(&lie.split('-').collect::<Vec<_>>(), algorithm) {
+                Some((link, "x")) => format!("drop-{link}"),
+                Some((link, value)) => format!("alter-{link}-says-{value}"),
+                None => lie.into(),
+            });
+        }
+        if !side.is_empty() {
+            self.differences.push("part".into());
+            let [from, to] =
+                [("part_from", "1s"), ("part_to", "3s")].map(|it| time(&self.take(it.0, it.1)));
+            new.push(format!("isolate-{}-at-{from},heal-at-{to}", side.replace('.', "-")));
+        }
+        self.differences.extend((!offline.is_empty()).then(|| "down_list".into()));
+        for period in offline.split_terminator('.') {
+            let [node, from, to] = period.split('-').collect::<Vec<_>>()[..] else { continue };
+            new.push(format!("crash-{node}-at-{},restart-{node}-at-{}", time(from), time(to)));
+        }
+        self.set("do", &crate::text::escape_schedule(&new.join(",")));
+    }
+
+    /// The nodes that are faulty at the start.
+    fn faulty(&self) -> Vec<NodeId> {
+        if let Some(ids) = self.get("bad") {
+            return ids.split('.').filter_map(|id| id.parse().ok()).collect();
+        }
+        let t = ["t", "t_pm"].into_iter().find_map(|key| Some(pair(key, self.get(key)?)));
+        let t = t.and_then(|pair| {
+            ParamType::Count { max: u32::MAX }.read("t", &pair["t=".len()..]).ok()
+        });
+        chosen_ids(
+            self.n(),
+            t.as_ref(),
+            self.get("pick") == Some("random"),
+            self.number("seed").unwrap_or(1),
+        )
+    }
+}
+
+/// An entry of `do`. `faulty` are the Byzantine nodes before it, and then after it.
+fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
+    let (head, payload) = old.split_at(old.find('(').unwrap_or(old.len()));
+    let words: Vec<&str> = head.split('-').collect();
+    let timed =
+        |words: String| format!("{words}-at-{}", time(head.split('-').next().unwrap_or_default()));
+    let new = match words[..] {
+        [
+            verb @ ("crash" | "drop" | "delay" | "duplicate" | "alter"),
+            from,
+            to,
+            count,
+            ref rest @ ..,
+        ] => {
+            let rest = match (verb, rest) {
+                (_, []) => String::new(),
+                ("crash", _) => format!("-reaching-{}", rest.join("-")),
+                ("alter", _) => format!("-says-{}", rest[0]),
+                _ => format!("-by-{}", time(rest[0])),
+            };
+            format!("{verb}-{from}-to-{to}-msg-{count}{rest}")
+        }
+        [_, "turn", node] => {
+            let id = node.parse().unwrap_or(NodeId::MAX);
+            let was_faulty = faulty.extract_if(.., |other| *other == id).count() > 0;
+            faulty.extend((!was_faulty).then_some(id));
+            timed(format!("{}-{node}", if was_faulty { "restore" } else { "corrupt" }))
+        }
+        [_, "inject", ref rest @ ..] if let Some((link, value)) = message(rest, algorithm) => {
+            timed(format!("inject-{link}-says-{value}"))
+        }
+        [_, "cut", one, two] => timed(format!("cut-{one}-from-{two}")),
+        [_, "partition", ref side @ ..] => timed(format!("isolate-{}", side.join("-"))),
+        [_, "fire", node] => timed(format!("timeout-{node}")),
+        _ => timed(words[1..].join("-")),
+    };
+    new + payload
+}
+
+/// The link and the value of a message, which was named by its path or by its round and phase.
+fn message<'a>(words: &[&'a str], algorithm: &str) -> Option<(String, &'a str)> {
+    let [name @ .., from, to, value] = words else { return None };
+    let which = match (algorithm, name) {
+        ("om", [] | [_]) => format!("round-{}", name.len() + 1),
+        ("om", _) => format!("via-{}-{from}", name.join("-")),
+        ("majority" | "neighbours", [round, "1"]) => format!("round-{round}"),
+        (_, [round, phase]) => format!("round-{round}-phase-{phase}"),
+        _ => return None,
+    };
+    Some((format!("{from}-to-{to}-{which}"), value))
+}
