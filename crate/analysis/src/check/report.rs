@@ -24,11 +24,11 @@ const CHANCE_RUNS: u32 = 20;
 pub enum CheckResult {
     /// A run violates a property.
     Violated,
-    /// A property in Python has an error in a run. That is no verdict on the program.
+    /// A property in Python raised an error. This does not show that the program is wrong.
     PropertyError,
-    /// None of the runs does. That is no proof.
+    /// None of the runs violates a property. That is no proof.
     NotFound,
-    /// No run within the bounds of an exhaustive search does.
+    /// No run within the bounds of an exhaustive search violates a property.
     Holds,
 }
 

@@ -163,7 +163,7 @@ fn money(measures: &mut Measures, items: &[Item]) {
     measures.insert("overdraft", u64::from((-lowest).max(0).unsigned_abs()));
 }
 
-/// Blocks and forks, by the longest chain of an honest node.
+/// Counts blocks and forks. The longest chain of an honest node is the main chain.
 fn chains(measures: &mut Measures, scenario: &Scenario, peers: &[Peer], trace: &Trace) {
     let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
     let chains: Vec<_> = honest.filter_map(|(peer, _)| peer.miner()).map(Miner::chain).collect();

@@ -42,7 +42,7 @@ pub(super) struct State {
 }
 
 impl State {
-    /// The moment before the start.
+    /// The state before the first event of a run.
     pub(super) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Self {
         let config: &ProgramConfig = scenario.config();
         let budget = || shared.borrow().judging.clone();

@@ -25,8 +25,8 @@ const DRAW_MAX: u128 = 5_000;
 const RUN_MAX: u128 = 200_000;
 /// The most messages of a run with its trace.
 pub const MESSAGES_MAX: u128 = 1_000_000;
-/// The most messages of a network between nodes. Its cost is an estimate, so the run may send more
-/// than that; and where no trace is kept, this many are allowed.
+/// The most messages that the nodes of a simulated network may send. A run may send more than was
+/// estimated, up to this limit. It is also the limit of a run that keeps no trace.
 pub const NETWORK_MESSAGES_MAX: u128 = 4_000_000;
 /// A run is not refused for an estimate below this: it may be smaller, and it ends at its limit.
 const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;

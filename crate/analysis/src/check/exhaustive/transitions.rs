@@ -71,7 +71,7 @@ impl Transitions {
         self.outcomes[index as usize]
     }
 
-    /// The number of the fields that properties see of a node that crashes before it starts.
+    /// The id of the fields of a node that crashes before it starts, as properties see them.
     pub(super) fn fields_at_start(&mut self, node: NodeId, input: Value) -> Result<u32, Halt> {
         let outcomes = self.of(node, Trigger::Start(input))?;
         let first = |index| {
