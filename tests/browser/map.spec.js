@@ -89,6 +89,8 @@ test('a stopped map keeps its finished cells, and another map can be computed', 
 }) => {
   await openMap(page, 'v=2&alg=gossip&n=60&t=2');
   await expect(page.locator('[data-map]')).toContainText('Press the button to start');
+  // The first cell is small. The last one would take many minutes.
+  await redraw(page, '4, 100', '0, 1, 2, 3', '2000');
   await page.locator('[data-action=map-draw]').click();
   await expect(
     page.locator('[role=gridcell][data-kind=share], [role=gridcell][data-kind=vacuous]').first(),

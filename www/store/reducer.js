@@ -56,7 +56,8 @@ const CHANGES = {
       ...(edited
         ? { unsavedDraft }
         : {
-            dialog: null,
+            // The run of a lesson may come late, when the reader has opened another dialog.
+            dialog: from === 'lesson' && state.dialog !== 'lessons' ? state.dialog : null,
             draft: null,
             draftPreview: null,
             editedField: null,
