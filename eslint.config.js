@@ -12,15 +12,15 @@ const FOLDERS = [
   'platform',
   'i18n',
   'trace',
-  'programs',
-  'scenarios',
   'draw',
   'worker',
   'store',
+  'scenarios',
   'markdown',
   'ui',
   'views',
   'lessons',
+  'families',
   'app',
 ];
 

@@ -33,7 +33,8 @@ fn gallery() -> String {
     let read = |path: &Path| fs::read_to_string(path).expect("a text");
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let (mut sentences, mut texts) = (read(Path::new(CARDS)), BTreeMap::new());
-    for path in ["www/scenarios", "www/programs"].map(Path::new).into_iter().flat_map(files) {
+    for path in ["www/scenarios", "www/content/programs"].map(Path::new).into_iter().flat_map(files)
+    {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
         } else if path.ends_with("en.ftl") {

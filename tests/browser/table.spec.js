@@ -9,7 +9,7 @@ import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
 
-/** @import { Items } from '../../www/trace/items.js' */
+/** @import { Items } from '../../www/families/payments/payments.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =

@@ -58,7 +58,7 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     }
 }
 
-const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/programs/leader/program.py");
+const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/content/programs/leader/program.py");
 /// The subcommands that take any scenario, each with an option that makes it quick.
 const VERBS: [[&str; 2]; 2] = [["run", "--format=text"], ["sweep", "--seeds=5"]];
 

@@ -21,7 +21,7 @@ fn is_long() -> bool {
 }
 
 fn library(name: &str) -> String {
-    fs::read_to_string(format!("www/programs/{name}/program.py")).unwrap()
+    fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap()
 }
 
 fn changed(program: &str, old: &str, new: &str) -> String {

@@ -145,7 +145,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
     let mut links = String::new();
     let bivouac::Description { algorithms, library, .. } = bivouac::describe();
     for algorithm in algorithms.iter().filter(|it| !library.contains_key(it.name)) {
-        let (alg, payments) = (algorithm.name, algorithm.capabilities.payments);
+        let (alg, payments) = (algorithm.name, algorithm.family == bivouac::Family::Payments);
         let base = match alg {
             "program" => program(BUSY),
             "om" => FOUR.into(),
@@ -244,7 +244,7 @@ fn random_entries(pick: &mut Pick, plain: &Run) -> String {
         5 => {
             format!("timeout-{node}-at-{tick}us,request-{}-at-{later}us('a')", scenario.nodes() - 1)
         }
-        6 if scenario.capabilities().commander => {
+        6 if scenario.family() == bivouac::Family::Generals => {
             format!("inject-1-to-{peer}-round-2-says-a-at-{tick}us")
         }
         6 => format!("inject-1-to-{peer}-round-{peer}-phase-2-says-a-at-{tick}us"),

@@ -143,7 +143,8 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
 
 /// An ordinary run of the tests tries only the first mutants.
 fn only_harmless_mutants_survive(name: &str) {
-    let mutants = mutants(&fs::read_to_string(format!("www/programs/{name}/program.py")).unwrap());
+    let mutants =
+        mutants(&fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap());
     let harmless = harmless(name);
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");

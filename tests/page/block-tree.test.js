@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { boxAround, overlap } from '../../www/draw/text-layout.js';
-import { minersOf } from '../../www/trace/miners.js';
-import { placeTree } from '../../www/views/stage/blocks/layout.js';
-import { columnsOf } from '../../www/views/stage/blocks/tree.js';
+import { minersOf } from '../../www/families/payments/miners.js';
+import { placeTree } from '../../www/families/payments/blocks/layout.js';
+import { columnsOf } from '../../www/families/payments/blocks/tree.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { badges } from '../../www/views/verdicts.js';
 import { gallery } from './support/gallery.js';

@@ -9,13 +9,13 @@ import { parseLesson } from '../../www/lessons/parse.js';
 import { nextCommand } from '../../www/store/fault-schedule.js';
 import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
 import { placeActions } from '../../www/views/stage/actions.js';
-import { cardOf, contentOf, entryText } from '../../www/views/stage/cards/content.js';
-import { layOut } from '../../www/views/stage/cards/layout.js';
+import { cardOf, contentOf, entryText } from '../../www/families/programs/cards/content.js';
+import { layOut } from '../../www/families/programs/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
-import { committedBy, fateOf } from '../../www/views/stage/cards/logs.js';
-import { quorumsOf } from '../../www/views/stage/cards/quorums.js';
+import { committedBy, fateOf } from '../../www/families/programs/cards/logs.js';
+import { quorumsOf } from '../../www/families/programs/cards/quorums.js';
 import { unplacedIn } from '../../www/views/stage/remarks.js';
-import { tallyText } from '../../www/views/stage/cards/tallies.js';
+import { tallyText } from '../../www/families/programs/cards/tallies.js';
 import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -190,7 +190,7 @@ test('a tally counts the answers that agree, against the quorum', () => {
 
 /** @param {string} name of a lesson @param {number} step from 0 */
 function stepOf(name, step) {
-  const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+  const file = new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url);
   return parseLesson(readFileSync(file, 'utf8')).steps[step];
 }
 
@@ -358,7 +358,7 @@ const ENDS = {
 
 for (const [name, ends] of Object.entries(ENDS)) {
   test(`the runs of the lesson ${name} end as its text says, and each fault has an effect`, () => {
-    const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+    const file = new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url);
     parseLesson(readFileSync(file, 'utf8')).steps.forEach(({ scenario, heading }, step) => {
       const run = load(scenario);
       assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], heading);

@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { GENESIS, GENESIS_ID } from '../../www/trace/chain.js';
+import { GENESIS, GENESIS_ID } from '../../www/families/payments/chain.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
 import { encode, kind } from './support/trace-buffer.js';
 
-/** @import { Chain } from '../../www/trace/chain.js' */
-/** @import { Ledger } from '../../www/trace/ledger.js' */
+/** @import { Chain } from '../../www/families/payments/chain.js' */
+/** @import { Ledger } from '../../www/families/payments/ledger.js' */
 
 const LOTTERIES = [
   'v=2&alg=lottery&n=12&client=conflicting&network=p2psimpy&block_time=200ms&until=9s',
@@ -42,7 +42,7 @@ const FORK = {
   header: {
     algorithm: 'lottery',
     commander: null,
-    capabilities: {},
+    order: null,
     n: 4,
     clients: 1,
     ticks: 100,

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
-import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
+import { LIBRARY, scenarioOf } from '../../www/store/library.js';
 import { checkText, numberedSteps } from '../../www/store/fault-model.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { viewsOf } from '../../www/views/index.js';

@@ -11,12 +11,12 @@ import { withParams } from '../../www/trace/scenario.js';
 import { itemName } from '../../www/ui/names.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
-import { tableModel } from '../../www/views/table/model.js';
+import { tableModel } from '../../www/families/payments/table/model.js';
 import { answers, run as compute } from './support/core.js';
 import { load, narrationAt } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-/** @import { Items } from '../../www/trace/items.js' */
+/** @import { Items } from '../../www/families/payments/payments.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
 const MOMENTS = 200;

@@ -7,6 +7,7 @@ import { programOf, INITIAL_STATE } from '../../www/store/state.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
 import { createEditProgram } from '../../www/store/commands/edit-program.js';
+import { loadFamily } from '../../www/app/families.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
@@ -25,7 +26,7 @@ const engine = /** @type {any} */ ({
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine);
+  const { openRun } = createOpenRun(store, engine, loadFamily);
   const commands = createEditProgram(store, engine, openRun, createDocuments(tab).programs);
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
 import { banner, tents } from '../../www/draw/figures.js';
-import { arrangeCamps } from '../../www/views/stage/camps/layout.js';
+import { arrangeCamps } from '../../www/families/generals/camps/layout.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { styleOf } from '../../www/draw/styles.js';

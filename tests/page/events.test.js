@@ -7,7 +7,7 @@ import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { findEvent } from '../../www/views/log/view.js';
+import { findEvent } from '../../www/views/events.js';
 import { run } from './support/core.js';
 
 /** @import { Run } from '../../www/trace/run.js' */

@@ -9,12 +9,12 @@ import { overlap } from '../../www/draw/text-layout.js';
 import { namesIn } from '../../www/ui/names.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { layOutGraph, layOutLabels } from '../../www/views/graph/layout.js';
-import { drawGraph, graphNames } from '../../www/views/graph/view.js';
+import { layOutGraph, layOutLabels } from '../../www/families/generals/graph/layout.js';
+import { drawGraph, graphNames } from '../../www/families/generals/graph/view.js';
 import { run } from './support/core.js';
 import { gallery } from './support/gallery.js';
 
-/** @import { GraphScene } from '../../www/views/graph/view.js' */
+/** @import { GraphScene } from '../../www/families/generals/graph/view.js' */
 
 const FOUR_TWO = 'v=2&alg=om&n=4&m=2&faulty=2,3&order=attack';
 const SIZES = [

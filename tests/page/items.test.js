@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode, TraceError } from '../../www/trace/decode.js';
-import { VERSION } from '../../www/trace/items.js';
+import { VERSION } from '../../www/families/payments/payments.js';
 import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
 
-/** @import { Items } from '../../www/trace/items.js' */
+/** @import { Items } from '../../www/families/payments/payments.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const CRASHES =
@@ -18,7 +18,7 @@ const CRASHES =
 const HEADER = {
   algorithm: 'gossip',
   commander: null,
-  capabilities: {},
+  order: null,
   n: 4,
   clients: 1,
   ticks: 100,

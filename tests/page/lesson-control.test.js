@@ -11,7 +11,7 @@ import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 
-const TEXT = new URL('../../www/lessons/en/three-generals.md', import.meta.url);
+const TEXT = new URL('../../www/content/lessons/en/three-generals.md', import.meta.url);
 
 /** An open lesson, whose engine answers when the test says so.
  * @param {(notify: () => void) => void} [schedule] */

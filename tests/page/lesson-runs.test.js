@@ -15,7 +15,10 @@ import { load } from './support/store.js';
 
 /** @param {string} name */
 const textOf = (name, language = 'en') =>
-  readFileSync(new URL(`../../www/lessons/${language}/${name}.md`, import.meta.url), 'utf8');
+  readFileSync(
+    new URL(`../../www/content/lessons/${language}/${name}.md`, import.meta.url),
+    'utf8',
+  );
 /** @param {string} name @param {number} step from 0 */
 const scenarioOf = (name, step) => parseLesson(textOf(name)).steps[step].scenario;
 /** @param {string | null} text */

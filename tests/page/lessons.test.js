@@ -26,7 +26,7 @@ import { createStorage, tabWith } from './support/storage.js';
 /** @import { Action } from '../../www/store/state.js' */
 /** @import { LessonState } from '../../www/store/lesson-state.js' */
 
-const FOLDER = new URL('../../www/lessons/', import.meta.url);
+const FOLDER = new URL('../../www/content/lessons/', import.meta.url);
 const WORDS_MAX = 150;
 
 /** @param {string} language */

@@ -13,7 +13,7 @@ import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/pl
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
-import { windowOf } from '../../www/views/log/view.js';
+import { windowOf } from '../../www/views/events.js';
 import { parse, run as compute } from './support/core.js';
 import { REFUSED, goldens } from './support/gallery.js';
 

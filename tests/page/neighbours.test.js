@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setInput, toggleEdge } from '../../www/store/fault-schedule.js';
-import { turnAt, turnTicks } from '../../www/trace/turns.js';
+import { turnAt, turnTicks } from '../../www/families/votes/turns.js';
 import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { loadFamily } from '../../www/app/families.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -24,7 +25,7 @@ function page() {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   return {
     store,
-    ...createOpenRun(store, engine),
+    ...createOpenRun(store, engine, loadFamily),
   };
 }
 

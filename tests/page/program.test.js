@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { errorText } from '../../www/i18n/core.js';
-import { LIBRARY } from '../../www/programs/index.js';
+import { LIBRARY } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { endingOf } from '../../www/views/narration/ending.js';

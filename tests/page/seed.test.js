@@ -19,7 +19,7 @@ import { paramsOf, withParams } from '../../www/trace/scenario.js';
 /** @import { Tree } from '../../www/draw/svg.js' */
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
-/** @import { Items } from '../../www/trace/items.js' */
+/** @import { Items } from '../../www/families/payments/payments.js' */
 
 /** @param {string} text */
 const reportOf = (text) => run(text).report;

@@ -22,14 +22,10 @@ function shown(text) {
 }
 
 test('every setting has a name, and every choice too', () => {
-  for (const { name: algorithm, capabilities } of describe().algorithms) {
+  for (const { name: algorithm, family } of describe().algorithms) {
     const { main, rest } = settingsOf(describe(), algorithm);
     for (const { key, kind } of [...main, ...rest]) {
-      const scopes = [
-        'param',
-        'check-model',
-        ...(capabilities.commander ? ['param-generals'] : []),
-      ];
+      const scopes = ['param', 'check-model', ...(family === 'generals' ? ['param-generals'] : [])];
       const isNamed = (/** @type {string} */ id) => scopes.some((scope) => has(`${scope}-${id}`));
       assert.ok(isNamed(key), key);
       if (kind.type !== 'choice') continue;

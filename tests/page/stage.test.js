@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { messagesPerBrick } from '../../www/views/stage/camps/tally.js';
+import { messagesPerBrick } from '../../www/families/generals/camps/tally.js';
 import { picture, selectionAfter } from '../../www/views/stage/view.js';
 import { load, storeAt } from './support/store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';

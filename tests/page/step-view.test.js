@@ -12,13 +12,13 @@ import { withSettings } from '../../www/lessons/tasks.js';
 import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
-import { sourcesOf } from '../../www/trace/sources.js';
+import { sourcesOf } from '../../www/families/generals/sources.js';
 import { UNSURE } from '../../www/trace/votes.js';
-import { inboxTable } from '../../www/views/inbox.js';
-import { arrowsOf } from '../../www/views/stage/camps/arrows.js';
-import { chanceOfEqual, thresholdsOf, worstCaseOf } from '../../www/views/vote-limits.js';
-import { knownTable } from '../../www/views/worlds/votes.js';
-import { voteTable, votesOf } from '../../www/views/vote-tables.js';
+import { inboxTable } from '../../www/families/generals/inbox.js';
+import { arrowsOf } from '../../www/families/generals/camps/arrows.js';
+import { chanceOfEqual, thresholdsOf, worstCaseOf } from '../../www/families/votes/limits.js';
+import { knownTable } from '../../www/families/generals/worlds/votes.js';
+import { voteTable, votesOf } from '../../www/families/votes/tables.js';
 import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
 import { ask, parse, reportTree } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -27,8 +27,9 @@ import { markupOf } from './support/template.js';
 
 /** @param {string} name */
 const stepsOf = (name) =>
-  parseLesson(readFileSync(new URL(`../../www/lessons/en/${name}.md`, import.meta.url), 'utf8'))
-    .steps;
+  parseLesson(
+    readFileSync(new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url), 'utf8'),
+  ).steps;
 
 const [, , RULES, , SIX, PAIRS, , SEVEN] = stepsOf('three-generals');
 const OM = 'v=2&alg=om&messengers=each';

@@ -9,13 +9,18 @@ import { wilsonInterval } from '../../www/store/wilson-interval.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
-import { itemResults } from '../../www/views/table/item-results.js';
-import { COLUMNS_MAX, compareStores, storeOf, tableModel } from '../../www/views/table/model.js';
-import { verdictSentence } from '../../www/views/table/view.js';
+import { itemResults } from '../../www/families/payments/table/item-results.js';
+import {
+  COLUMNS_MAX,
+  compareStores,
+  storeOf,
+  tableModel,
+} from '../../www/families/payments/table/model.js';
+import { verdictSentence } from '../../www/families/payments/table/view.js';
 import { parse, run as compute, sample } from './support/core.js';
 
 /** @import { TableSettings } from '../../www/store/state.js' */
-/** @import { Items } from '../../www/trace/items.js' */
+/** @import { Items } from '../../www/families/payments/payments.js' */
 
 const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
 

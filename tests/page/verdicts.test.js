@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { suffixesOf } from '../../www/i18n/index.js';
-import { programIn } from '../../www/programs/index.js';
+import { programIn } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { narrationOf } from '../../www/views/narration/view.js';

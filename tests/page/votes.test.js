@@ -10,7 +10,7 @@ import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
 import { badges } from '../../www/views/verdicts.js';
 import { endingOf } from '../../www/views/narration/ending.js';
-import { layOutVotes, votesAt } from '../../www/views/votes.js';
+import { layOutVotes, votesAt } from '../../www/families/votes/diagram.js';
 import { describe, parse, run as compute } from './support/core.js';
 import { narrationAt } from './support/store.js';
 

@@ -10,6 +10,7 @@ import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
+import { loadFamily } from './families.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { sameRun } from '../trace/scenario.js';
@@ -144,6 +145,7 @@ export function createPage(options) {
     otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
     programDrafts: documents.programs,
+    loadFamily,
     openLesson: (text) => lessons.openFile(text),
   });
   startPlayer(store, scheduler, () => reducedMotion.matches);

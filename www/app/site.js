@@ -25,6 +25,8 @@ import { t } from '../i18n/index.js';
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 
+import.meta.glob('../families/*/style.css', { eager: true });
+
 /** @param {string} text @returns {boolean} whether it is the id of a part of the page */
 const isElementId = (text) => document.getElementById(text) !== null;
 

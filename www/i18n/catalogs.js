@@ -8,7 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { FluentResource } from '@fluent/bundle';
 
 const I18N = fileURLToPath(new URL('.', import.meta.url));
-const PROGRAMS = join(I18N, '../programs');
+/** Each folder in these has sentences of its own. */
+const PARTS = ['../families', '../content/programs'].map((folder) => join(I18N, folder));
 
 /** @param {string} folder @returns {string[]} the paths of what it contains */
 const pathsIn = (folder) =>
@@ -19,7 +20,7 @@ const pathsIn = (folder) =>
 /** Only in Node. @param {string} language @returns {string[]} the paths of its Fluent files */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
-  ...pathsIn(PROGRAMS)
+  ...PARTS.flatMap(pathsIn)
     .map((folder) => join(folder, `${language}.ftl`))
     .filter(existsSync),
 ];

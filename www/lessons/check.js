@@ -66,7 +66,7 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
     const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
     for (const error of errors) problems.push({ line, problem: errorText(error) });
     const n = Math.max(...found.map((one) => nodesIn(one.valid)));
-    if (rows.length > 0 && (show.follow === null || !valid?.capabilities.relays))
+    if (rows.length > 0 && (show.follow === null || valid?.algorithm !== 'om'))
       problems.push({ line, problem: t('lesson-problem-rows') });
     for (const id of [node ?? 0, ...rows].filter((one) => valid && one >= n)) {
       const wrong = {
@@ -90,9 +90,9 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
   if (!valid) return [];
   /** @type {Problem[]} */
   const problems = [];
-  if (!viewNamed(view).applies(valid.capabilities, valid.values))
+  if (!viewNamed(view).applies(valid))
     problems.push({ line, problem: t('lesson-problem-view', { view }) });
-  const { proposals, editable } = valid.capabilities;
+  const { proposals, has_program: editable } = valid;
   if (table && (editable || !proposals))
     problems.push({ line, problem: t('lesson-problem-table') });
   if (follow !== null && follow >= valid.n) {

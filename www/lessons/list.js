@@ -10,8 +10,11 @@ import { parseLesson } from './parse.js';
 /** @import { Progress } from './progress.js' */
 
 const FILES = /** @type {Record<string, () => Promise<string>>} */ (
-  import.meta.glob('./*/*.md', { query: '?raw', import: 'default' })
+  import.meta.glob('../content/lessons/*/*.md', { query: '?raw', import: 'default' })
 );
+
+/** @param {string} tag of a language @param {string} name */
+const fileOf = (tag, name) => FILES[`../content/lessons/${tag}/${name}.md`];
 
 /** The names of their files by course, in the recommended order. */
 const COURSES = {
@@ -26,7 +29,7 @@ export const LESSONS = Object.values(COURSES).flat();
 
 /** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
 export const loadLesson = async (name) =>
-  parseLesson(await (FILES[`./${language}/${name}.md`] ?? FILES[`./en/${name}.md`])());
+  parseLesson(await (fileOf(language, name) ?? fileOf('en', name))());
 
 /** @param {Progress} progress @param {(name: string) => void} open */
 export async function lessonList(progress, open) {

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { formatNumber, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
-import { programIn } from '../programs/index.js';
+import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { stepShows } from '../store/lesson-state.js';
@@ -209,7 +209,7 @@ function faultyNow(state) {
   const { preview, faulty, phase } = state;
   if (phase !== 'ready' || faulty.length === 0) return nothing;
   const names = faulty.map((node) => fullName(state, node)).join(', ');
-  const id = preview?.valid?.capabilities.commander ? 'lesson-traitors' : 'lesson-faulty';
+  const id = preview?.valid?.family === 'generals' ? 'lesson-traitors' : 'lesson-faulty';
   return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
 }
 

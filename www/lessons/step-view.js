@@ -4,9 +4,9 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
-import * as inbox from '../views/inbox.js';
+import * as inbox from '../families/generals/inbox.js';
 import { viewNamed, viewTitle } from '../views/index.js';
-import * as table from '../views/vote-tables.js';
+import * as table from '../families/votes/tables.js';
 import * as worlds from '../views/worlds/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -20,7 +20,7 @@ function chosenView({ lesson, preview }) {
   if (all.length > 0) return 'worlds';
   if (view !== 'stage' && lesson.phase !== 'asking') return view;
   if (lesson.show.table) return 'table-of-votes';
-  return follow !== null && preview?.valid?.capabilities.relays ? 'inbox' : '';
+  return follow !== null && preview?.valid?.algorithm === 'om' ? 'inbox' : '';
 }
 
 /** @type {Record<string, { mount: Mount<any> } | undefined>} */

@@ -1,7 +1,7 @@
 // The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
 import { amountOf, withParams, paramsOf } from '../trace/scenario.js';
-import { programIn } from '../programs/index.js';
+import { programIn } from '../store/library.js';
 import { parseTime, writeTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */

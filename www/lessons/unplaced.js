@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { fullName } from '../ui/names.js';
 import { defineView, paint } from '../ui/view.js';
-import { quorumsPicture } from '../views/stage/cards/quorums.js';
+import { quorumsPicture } from '../families/programs/cards/quorums.js';
 
 export const mount = defineView(({ el }) => ({
   responsive: true,

@@ -3,7 +3,7 @@
 // algorithms of the library bring their own cards.
 
 import { t } from '../i18n/index.js';
-import { CARDS } from '../programs/index.js';
+import { CARDS } from '../store/library.js';
 
 /**
  * @typedef {object} GalleryEntry

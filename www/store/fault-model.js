@@ -2,7 +2,7 @@
 // `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. Other settings, such as the
 // graph, come from the run on the page. A built-in algorithm has its model among those settings.
 
-import { libraryAlgorithm } from '../programs/index.js';
+import { libraryAlgorithm } from './library.js';
 import {
   keysOf,
   paramsOf,
@@ -100,7 +100,7 @@ export function checkText(state) {
       : choosesInputs
         ? ['inputs']
         : [];
-  if (state.preview?.valid?.capabilities.relays) chosen.push('order');
+  if (state.preview?.valid?.algorithm === 'om') chosen.push('order');
   // A single number is the share of nodes that the checker has yet to choose.
   if (!power.includes(',')) chosen.push('power');
   const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');

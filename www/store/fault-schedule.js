@@ -221,11 +221,11 @@ export function pendingMessages({ trace: { header, messages }, index, report }, 
     if (messages.from[id] !== node || (t > 0 && messages.queued[id] <= t)) continue;
     const path = index.path(id);
     const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
-    const key = (header.capabilities.relays ? path : [round, phase, node]).join('-');
+    const key = (header.order !== null ? path : [round, phase, node]).join('-');
     const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
     const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
     const which =
-      header.capabilities.relays && round > 2
+      header.order !== null && round > 2
         ? `via-${key}`
         : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
     const target = `${node}-to-${to}-${which}`;

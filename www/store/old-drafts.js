@@ -1,7 +1,7 @@
 // Lets the core convert the drafts that version 1 has stored: their scenario, and the settings in
 // the first line of their program.
 
-import { PROGRAM } from '../scenarios/built-in.js';
+import { PROGRAM } from './library.js';
 import { decodeValue, encodeValue, isEditable, withParams } from '../trace/scenario.js';
 
 /** @import { Documents, Draft } from '../platform/documents.js' */
@@ -20,7 +20,7 @@ async function converted(draft, client) {
   return {
     ...draft,
     text: draft.text.replace(FIRST_LINE, (old) => line ?? old),
-    base: valid?.capabilities.editable ? valid.scenario : withParams(PROGRAM, { n: 4 }),
+    base: valid?.has_program ? valid.scenario : withParams(PROGRAM, { n: 4 }),
   };
 }
 

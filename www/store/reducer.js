@@ -65,8 +65,9 @@ const CHANGES = {
           }),
     };
   },
-  parsed: (state, { preview, scenario, notices, matchesLink }) => ({
+  parsed: (state, { preview, family = null, scenario, notices, matchesLink }) => ({
     ...NO_RUN,
+    family,
     preview,
     scenario,
     notices,

@@ -138,6 +138,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Opened | null} opened
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {Preview | null} preview the result of parsing it
+ * @property {import('./family.js').Family | null} family of its algorithm
  * @property {string[]} names given names of the nodes, may be shorter than n
  * @property {number} n @property {number[]} faulty ids of the traitors
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
@@ -182,7 +183,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
  *     & Partial<Opened>)
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
- *       matchesLink: boolean }
+ *       matchesLink: boolean, family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, n: number, faulty: number[], at: number, messages?: number }
@@ -322,6 +323,7 @@ export const INITIAL_STATE = Object.freeze({
   opened: null,
   scenario: '',
   preview: null,
+  family: null,
   names: [],
   speed: 1,
   layout: 'blocks',
@@ -355,7 +357,7 @@ export const INITIAL_STATE = Object.freeze({
 /** @param {{ preview: Preview | null }} state
  * @returns {string} the program of the run, empty if it has none */
 export const programOf = ({ preview }) =>
-  preview?.valid?.capabilities.editable ? decodeValue(preview.valid.values.py ?? '') : '';
+  preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
 
 /** @param {string} code @param {string} message @returns {Action} shows a notice above the run */
 export const showNotice = (code, message) => ({

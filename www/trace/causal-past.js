@@ -87,7 +87,7 @@ function findPast(trace, index, row) {
  * @returns {(row: number) => Iterable<number>}  what the node of this row received earlier
  */
 function receiptsBefore({ header, rows }, index) {
-  const { relays } = header.capabilities;
+  const relays = header.order !== null;
   const own = new Set(['decide', 'hold', 'toss'].map((kind) => header.kinds.indexOf(kind)));
   const sends = new Set(['send', 'withhold'].map((kind) => header.kinds.indexOf(kind)));
   const silent = header.kinds.indexOf('silence');

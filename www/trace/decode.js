@@ -253,7 +253,7 @@ function checkMessages({ header, messages, hops }) {
     if (messages.from[id] >= header.n || messages.to[id] >= header.n) {
       throw new TraceError(`message ${id} goes from or to a node that is not there`);
     }
-    if (header.capabilities.relays && messages.path[id] + messages.round[id] > hops.length) {
+    if (header.order !== null && messages.path[id] + messages.round[id] > hops.length) {
       throw new TraceError(`the path of message ${id} is cut off`);
     }
   }

@@ -20,7 +20,7 @@ export function kindOf({ header, messages }, id) {
 /** The kind that a program gave to a message. Other kinds have their own sentences and signs.
  * @param {Trace} trace @param {number} id @returns {string} empty if there is none */
 export function programKindOf({ header, messages }, id) {
-  const kind = header.capabilities.editable ? header.message_kinds[messages.kind[id]] : null;
+  const kind = header.program ? header.message_kinds[messages.kind[id]] : null;
   return kind && !kind.class ? kind.name : '';
 }
 
@@ -33,7 +33,7 @@ export function fieldsOf(trace, id) {
 /** The value of a program's message, if it is data such as a list and so stands among the fields.
  * @param {Trace} trace @param {number | null} id @returns {string} empty if it is not */
 export function valueFieldOf(trace, id) {
-  if (id === null || !trace.header.capabilities.editable) return '';
+  if (id === null || !trace.header.program) return '';
   const field = fieldsOf(trace, id).find(([name]) => name === 'value');
   return field ? shortText(field[1]) : '';
 }

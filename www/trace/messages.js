@@ -126,7 +126,7 @@ function provenance({ header, messages, hops, signatures }, departures, forged) 
     isLie,
     lies: departures.filter(isLie),
     path: (id) =>
-      header.capabilities.relays
+      header.order !== null
         ? Array.from(hops.node.subarray(path[id], path[id] + round[id]))
         : [from[id]],
     signers: (id) =>

@@ -69,7 +69,7 @@ const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks, payments } = trace.header;
   // Timers may go on for any time, and a fault may change that time. The speed must not change.
-  if (trace.header.capabilities.timers && !payments) {
+  if (trace.header.program?.wake && !payments) {
     return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];
   }
   const main = section(trace, startOf(trace), ticks);
@@ -116,8 +116,8 @@ function isRoutine(run, t) {
  */
 export function playedFor(run, t, real) {
   const { trace, index } = run;
-  const { capabilities, payments, ticks } = trace.header;
-  if (!capabilities.timers || payments) return t + real * playbackSpeedAt(trace, t);
+  const { program, payments, ticks } = trace.header;
+  if (!program?.wake || payments) return t + real * playbackSpeedAt(trace, t);
   const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
   const usual = t + ms * playbackSpeedAt(trace, t);
   const now = Math.floor(t);

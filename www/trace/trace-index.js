@@ -2,13 +2,13 @@
 // answer takes a few binary searches, so every frame can draw the picture again while the reader
 // drags the playhead.
 
-import { chainOf } from './chain.js';
+import { chainOf } from '../families/payments/chain.js';
 import { faultsOf } from './faults.js';
-import { itemsOf } from './items.js';
-import { ledgerOf } from './ledger.js';
+import { itemsOf } from '../families/payments/payments.js';
+import { ledgerOf } from '../families/payments/ledger.js';
 import { knowledge } from './knowledge.js';
 import { indexMessages } from './messages.js';
-import { network } from './network.js';
+import { network } from '../families/payments/network.js';
 import { byKind } from './rows-by-kind.js';
 import { timeline } from './timeline.js';
 import { voteHistory } from './votes.js';
@@ -17,12 +17,12 @@ import { voteHistory } from './votes.js';
 /** @import { Faults } from './faults.js' */
 /** @import { InTransit, Provenance } from './messages.js' */
 /** @import { Knowledge } from './knowledge.js' */
-/** @import { Network } from './network.js' */
+/** @import { Network } from '../families/payments/network.js' */
 /** @import { Timeline } from './timeline.js' */
 /** @import { VoteHistory } from './votes.js' */
-/** @import { Items } from './items.js' */
-/** @import { Chain } from './chain.js' */
-/** @import { Ledger } from './ledger.js' */
+/** @import { Items } from '../families/payments/payments.js' */
+/** @import { Chain } from '../families/payments/chain.js' */
+/** @import { Ledger } from '../families/payments/ledger.js' */
 
 /**
  * The parts that only some runs have: votes of peers, items that are passed on, blocks, a

@@ -71,7 +71,7 @@ export const literalOf = (name) => name.slice(2);
 /** How the schedule writes a value: by its position among the scenario's values.
  * @param {import('../pkg/types.js').Header} header @param {string} name */
 export function valueCode(header, name) {
-  const index = header.capabilities.editable ? valueNames(header).indexOf(name) : -1;
+  const index = header.program ? valueNames(header).indexOf(name) : -1;
   return index < 0 ? name : (LETTERS[index] ?? `v${index + 1}`);
 }
 
@@ -102,7 +102,7 @@ export function voteHistory(trace, kinds) {
   const steps = stepsOf(trace, holds, new Set(loyal), commander);
   const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
-  const phases = header.capabilities.proposals && !header.capabilities.editable ? 2 : 1;
+  const phases = header.algorithm === 'ben-or' ? 2 : 1;
   return {
     peers,
     loyal,

@@ -43,8 +43,8 @@ const aim = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
 /** @param {Valid} valid */
-export const conditionList = ({ conditions, capabilities }) =>
-  html`<ul class="conditions">${conditions.map(capabilities.editable ? aim : condition)}</ul>`;
+export const conditionList = ({ conditions, has_program }) =>
+  html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
 
 /** How many messages a run sends. @param {Valid['cost']} cost */
 export const messageCount = ({ exact, messages }) =>
@@ -82,11 +82,10 @@ function forecastLine(valid) {
  * @param {(changes: Record<string, string | null>) => void} change
  */
 export function costCard(valid, change) {
-  const { cost, capabilities } = valid;
+  const { cost } = valid;
   const refused = cost.band === 'refuse';
   // Nobody knows how many messages a reader's program sends, so a small estimate is not shown.
-  const unknown =
-    capabilities.editable && !capabilities.payments && ['draw', 'run'].includes(cost.band);
+  const unknown = valid.has_program && ['draw', 'run'].includes(cost.band);
   return html`<section class="cost cost-${cost.band}" aria-live="polite">
     ${unknown ? null : html`<p class="cost-count">${messageCount(cost)}</p>`}
     ${

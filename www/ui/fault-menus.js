@@ -78,7 +78,7 @@ function faultForm(menu, kind, field, faultWith) {
 /** @param {Menu} menu @returns {string[]} the names of the values that a message can have */
 const valuesOf = ({ run, valid }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
-  ...(valid.capabilities.proposals ? ['u'] : []),
+  ...(valid.proposals ? ['u'] : []),
 ];
 
 /** @param {Run} run @param {string} value its name, or x for silence */
@@ -102,7 +102,7 @@ export function editText({ kind, node = 0, peer = 0, value }, run) {
 /** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
 export function subjectOf({ trace: { header }, index }, { path, round, phase }) {
   const { name } = nodeNamesOf(header);
-  if (!header.capabilities.relays) {
+  if (header.order === null) {
     const hasPhases = (index.votes?.phases ?? 1) > 1;
     return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
   }
@@ -173,7 +173,7 @@ function cutForm(menu, node) {
 
 /** @param {Menu} menu @param {number} node */
 function requestForm(menu, node) {
-  if (!menu.run.trace.header.capabilities.requests) return nothing;
+  if (!menu.run.trace.header.program?.request) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
     <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
   return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
@@ -218,7 +218,8 @@ function actionsOf(menu, node) {
     t: tick,
     isOver,
   } = menu;
-  const { timers, payments, requests } = trace.header.capabilities;
+  const { payments, program } = trace.header;
+  const { wake: timers = false, request: requests = false } = program ?? {};
   const isUp = !faults.crashed(tick, node);
   const hasTimer =
     payments || !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
@@ -227,7 +228,7 @@ function actionsOf(menu, node) {
   const all = [
     [{ kind: 'crash', node }, isUp && !isOver],
     [{ kind: 'restart', node }, !isUp],
-    (timers || payments) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
+    (timers || payments !== null) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
     [{ kind: 'isolate', node }, !isAlone && !isOver],
     [{ kind: 'heal' }, faults.partitioned(tick)],
     requests && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
@@ -253,7 +254,8 @@ export function nodeActions(state, store, run, node, commands) {
 /** @param {Menu} menu @param {number} node */
 function nodeForms(menu, node) {
   const faults = menu.run.index.faults;
-  const { commander, payments } = menu.run.trace.header.capabilities;
+  const { payments } = menu.run.trace.header;
+  const commander = menu.run.trace.header.commander !== null;
   if (faults.crashed(menu.t, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
   const isFaulty = faults.traitor(menu.t, node);

@@ -10,7 +10,7 @@ import { errorText, helpOf } from '../i18n/core.js';
 import { inputValue } from './view.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { InputError, Param, Preview, Capabilities } from '../pkg/types.js' */
+/** @import { InputError, Param, Preview, Family } from '../pkg/types.js' */
 /** @import { EditedField } from '../store/state.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
@@ -20,7 +20,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Record<string, string>} values of the text, with the core's defaults
  * @property {Preview | null} preview the core's reading of it
  * @property {string} algorithm
- * @property {Capabilities} capabilities of the algorithm
+ * @property {Family} family of the algorithm
  * @property {EditedField | null} editedField
  * @property {(changes: Changes) => void} change
  * @property {(key: string, value: string) => void} edit  the reader types or moves a slider
@@ -46,18 +46,18 @@ const EXAMPLES = {
 };
 
 /** Generals have their own words for some settings. Check names those of the fault model.
- * @param {{ capabilities: Capabilities }} form @param {string} name `key` or `key.option` */
-function wordFor({ capabilities }, name) {
-  const ids = [...(capabilities.commander ? [`param-generals-${name}`] : []), `param-${name}`];
+ * @param {{ family: Family }} form @param {string} name `key` or `key.option` */
+function wordFor({ family }, name) {
+  const ids = [...(family === 'generals' ? [`param-generals-${name}`] : []), `param-${name}`];
   const id = [...ids, `check-model-${name}`].find(has);
   return id && t(id);
 }
 
-/** The name of a setting for readers. @param {{ capabilities: Capabilities }} form @param {string} key */
+/** The name of a setting for readers. @param {{ family: Family }} form @param {string} key */
 export const labelOf = (form, key) => wordFor(form, key) ?? key;
 
 /** The name of a setting's value for readers.
- * @param {{ capabilities: Capabilities }} form @param {string} key @param {string} option */
+ * @param {{ family: Family }} form @param {string} key @param {string} option */
 export const optionName = (form, key, option) => wordFor(form, `${key}.${option}`) ?? option;
 
 /** The options of a `select`. @param {readonly string[]} values
@@ -104,7 +104,7 @@ function slider(form, { key }, min, max) {
 function control(form, param) {
   const { key, kind } = param;
   if (kind.type === 'choice') return choice(form, param, kind.values);
-  const most = form.capabilities.commander ? SLIDER_MAX : PEERS_MAX;
+  const most = form.family === 'generals' ? SLIDER_MAX : PEERS_MAX;
   if (key === 'n') return slider(form, param, 1, most);
   if (key === 'values' && kind.type === 'int') return slider(form, param, 2, Number(kind.max));
   if (key === 'm') return slider(form, param, 0, Math.max((form.preview?.valid?.n ?? 2) - 2, 0));

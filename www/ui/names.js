@@ -7,7 +7,7 @@ import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
-/** @import { Item } from '../trace/items.js' */
+/** @import { Item } from '../families/payments/payments.js' */
 /** @import { Trace } from '../trace/decode.js' */
 /** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames */
 
@@ -47,8 +47,8 @@ export const nodeNamesOf = (header) =>
 
 /** @param {State} state @param {number} node @returns {string} its name for headings */
 export function fullName({ preview, names }, node) {
-  const { capabilities, n = 0 } = preview?.valid ?? {};
-  const commander = capabilities?.commander === false ? null : COMMANDER;
+  const { family = 'generals', n = 0 } = preview?.valid ?? {};
+  const commander = family !== 'generals' ? null : COMMANDER;
   return capitalize(namesOf({ commander, peers: n, given: names }).name(node));
 }
 
@@ -57,10 +57,10 @@ export function titleOf(state) {
   const valid = state.preview?.valid;
   if (!valid) return '';
   if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
-  const { algorithm, capabilities, title, n } = valid;
+  const { algorithm, family, title, n } = valid;
   if (title) return scenarioTitle(title);
   const faulty = faultyCount(state);
-  if (capabilities.commander) return t('name-generals', { n, faulty });
+  if (family === 'generals') return t('name-generals', { n, faulty });
   return t('name-peers', { algorithm: algorithmTitle(algorithm), n, faulty });
 }
 
@@ -69,7 +69,7 @@ export function titleOf(state) {
 export function faultyCount({ preview, phase, faulty }) {
   const valid = preview?.valid;
   if (!valid) return 0;
-  const later = phase === 'ready' && !valid.capabilities.commander ? faulty : [];
+  const later = phase === 'ready' && valid.family !== 'generals' ? faulty : [];
   return new Set([...valid.faulty, ...later].filter((node) => node < valid.n)).size;
 }
 

@@ -65,7 +65,7 @@ export function formFor(state, store, commands) {
   const [text, preview] = [editableText(state), previewOf(state)];
   const algorithm = paramsOf(text).alg ?? preview?.valid?.algorithm ?? '';
   const { algorithms } = /** @type {Description} */ (state.description);
-  const { capabilities } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
+  const { family } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
   /** @param {string} base @param {Changes} changes @param {State['editedField']} editedField */
   function update(base, changes, editedField) {
     const text = changeSettings(store.state(), base, changes);
@@ -76,7 +76,7 @@ export function formFor(state, store, commands) {
     values: valuesOf(state),
     preview,
     algorithm,
-    capabilities,
+    family,
     editedField: state.editedField,
     change: (changes) => update(editableText(store.state()), changes, null),
     // While a number is typed, it can be too small for a moment. So every change starts from the
@@ -108,16 +108,16 @@ function algorithmSelect({ text, algorithm }, algorithms, { editDraft }) {
 }
 
 /** A checkbox for each node. @param {SettingsForm} form */
-function faultyBoxes({ text, preview, change, capabilities }) {
+function faultyBoxes({ text, preview, change, family }) {
   const valid = preview?.valid;
   if (!valid) return nothing;
   const faulty = faultyIn(text, valid);
   const { name, commander } = nodeNamesOf({
     ...valid,
     clients: 0,
-    commander: capabilities.commander ? 0 : null,
+    commander: family === 'generals' ? 0 : null,
   });
-  const role = capabilities.commander ? 'traitors' : 'faulty';
+  const role = family === 'generals' ? 'traitors' : 'faulty';
   const boxes = Array.from({ length: valid.n }, (_, id) => {
     const given = valid.names[id];
     return html`<label class="box">

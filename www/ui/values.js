@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
 import { formatNumber, t } from '../i18n/index.js';
-import { VERSION } from '../trace/items.js';
+import { VERSION } from '../families/payments/payments.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */

@@ -19,7 +19,7 @@ const REPORTS_MAX = 8;
 export function questionOf(run, row) {
   const event = eventOf(run, row);
   const args = argumentsOf(run, event);
-  if (run.trace.header.capabilities.commander) args.value = `{${event.letter}}`;
+  if (run.trace.header.commander !== null) args.value = `{${event.letter}}`;
   if (event.kind !== 'decide') return t('why-holds', args);
   return t(args.item === 'none' ? 'why-decides.no-item' : 'why-decides', args);
 }

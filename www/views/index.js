@@ -3,7 +3,7 @@
 
 import { t } from '../i18n/index.js';
 
-/** @import { Preview, Capabilities } from '../pkg/types.js' */
+/** @import { Preview, Valid } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -14,8 +14,8 @@ import { t } from '../i18n/index.js';
 export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events', 'runs']);
 
 /** @typedef {(typeof TABS)[number]} Tab */
-/** @typedef {(capabilities: Partial<Capabilities>, values: Record<string, string | undefined>) => unknown}
- *   Condition is true if a view can show a run with these capabilities and settings */
+/** @typedef {(valid: Partial<Valid>) => unknown}
+ *   Condition is true if a view can show a run with this scenario */
 /** @typedef {{ mount: Mount<any> }} ViewModule `mount` is made by `defineView`; its services are
  *   `ViewServices` */
 /** @typedef {{ commands: Commands, galleryEntries: GalleryEntry[] }} ViewServices */
@@ -31,51 +31,51 @@ const view = (name, tab, load, applies = () => true) => ({ name, tab, load, appl
 /** A tab opens with the first of its views that applies. */
 export const VIEWS = [
   view('stage', null, () => import('./stage/view.js')),
-  view('inspector', 'details', () => import('./inspector/view.js')),
+  view('inspector', 'details', () => import('./details/view.js')),
   view(
     'graph',
     'diagram',
-    () => import('./graph/view.js'),
-    ({ relays }) => relays,
+    () => import('../families/generals/graph/view.js'),
+    ({ algorithm }) => algorithm === 'om',
   ),
   view(
     'votes',
     'diagram',
-    () => import('./votes.js'),
-    ({ votes }, { problem }) => votes && problem !== 'custom',
+    () => import('../families/votes/diagram.js'),
+    ({ family }) => family === 'votes',
   ),
   view(
     'table',
     'diagram',
-    () => import('./table/view.js'),
-    ({ payments }) => payments,
+    () => import('../families/payments/table/view.js'),
+    ({ family }) => family === 'payments',
   ),
   view(
     'spacetime',
     'diagram',
     () => import('./spacetime/view.js'),
-    ({ payments }) => !payments,
+    ({ family }) => family !== 'payments',
   ),
   view(
     'tree',
     'diagram',
-    () => import('./tree/view.js'),
-    ({ relays }) => relays,
+    () => import('../families/generals/tree/view.js'),
+    ({ algorithm }) => algorithm === 'om',
   ),
   view(
     'editor',
     'code',
     () => import('./editor/view.js'),
-    ({ editable }) => editable,
+    ({ has_program }) => has_program,
   ),
   view('algorithm', 'code', () => import('./algorithm/view.js')),
   view(
     'check',
     'code',
     () => import('./check.js'),
-    ({ editable }) => !editable,
+    ({ has_program }) => !has_program,
   ),
-  view('log', 'events', () => import('./log/view.js')),
+  view('log', 'events', () => import('./events.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),
 ];
@@ -85,8 +85,7 @@ export const VIEWS = [
 /** The views of a run. Without a valid scenario they are those of generals.
  * @param {{ preview: Preview | null }} state */
 export function viewsOf({ preview }) {
-  const { capabilities = { commander: true }, values = {} } = preview?.valid ?? {};
-  return VIEWS.filter(({ applies }) => applies(capabilities, values));
+  return VIEWS.filter(({ applies }) => applies(preview?.valid ?? {}));
 }
 
 /** The view that a tab opens: the one that the reader chose last, or else its first one.

@@ -10,6 +10,6 @@ export const mount = defineView(() => ({
     const valid = preview?.valid;
     const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
     if (!valid || !bare) return nothing;
-    return (valid.capabilities.commander ? generalsPicture : peersPicture)(valid.n, valid.faulty);
+    return (valid.family === 'generals' ? generalsPicture : peersPicture)(valid.n, valid.faulty);
   },
 }));

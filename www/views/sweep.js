@@ -138,7 +138,7 @@ export function sweepView(store, commands) {
   const { phase, rows, message, text } = state.sweep;
   const valid = state.preview?.valid;
   if (!valid) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
-  const kind = valid.capabilities.relays ? 'generals' : 'votes';
+  const kind = valid.algorithm === 'om' ? 'generals' : 'votes';
   const error = formError(state);
   const busy = phase === 'running';
   const left = rows.filter(({ outcome }) => !outcome).length;

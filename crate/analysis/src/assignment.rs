@@ -18,7 +18,7 @@ use table::{Entry, Table};
 
 macro_rules! sources {
     ($($name:literal)+) => {
-        [$(($name, include_str!(concat!("../../../www/assignments/", $name, ".toml")))),+]
+        [$(($name, include_str!(concat!("../../../www/content/assignments/", $name, ".toml")))),+]
     };
 }
 

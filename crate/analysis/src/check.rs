@@ -163,7 +163,7 @@ impl Checker {
 
     /// The parameters of the program, if the algorithm is one.
     fn program(&self) -> Option<&ProgramConfig> {
-        self.base.protocol.algorithm().capabilities.editable.then(|| self.base.config())
+        self.base.has_program().then(|| self.base.config())
     }
 
     fn is_program(&self) -> bool {

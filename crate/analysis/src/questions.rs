@@ -240,7 +240,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     let arrived = (0..messages.to.len()).filter(|&message| {
         messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
     });
-    let relayed = run.scenario().capabilities().relays;
+    let relayed = run.scenario().algorithm_name() == "om";
     let path = |message: usize| {
         if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
     };

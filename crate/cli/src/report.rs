@@ -3,6 +3,7 @@
 use crate::input::for_shell;
 use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
+use bivouac::Family;
 use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
 use bivouac::{
     Answer, FaultReport, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value,
@@ -51,7 +52,7 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     faults(report, run, out)?;
     match &report.generals {
         Some(_) => return generals(report, out),
-        None if run.scenario().capabilities().payments => payments(report, out)?,
+        None if run.scenario().family() == Family::Payments => payments(report, out)?,
         None => nodes(report, run, out)?,
     }
     let row = |it: &bivouac::Measure| {
@@ -63,7 +64,7 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
 /// The rounds, the messages, the duration and the digest.
 fn totals(report: &Report, run: &Run) -> String {
     // The rounds of a network have no periods in the trace, but its report counts them.
-    let is_network = run.scenario().capabilities().payments;
+    let is_network = run.scenario().family() == Family::Payments;
     let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
     format!(
@@ -155,7 +156,7 @@ fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
 /// there is no program, or if the trace lacks the last changes.
 fn last_states(run: &Run) -> impl Iterator<Item = String> {
     let changes = run.trace().changes();
-    let is_known = run.scenario().capabilities().editable && changes.truncated.is_none();
+    let is_known = run.scenario().has_program() && changes.truncated.is_none();
     let is_field = |&index: &usize| CHANGE_NAMES[usize::from(changes.kind[index])] == "field";
     let mut states = vec![Vec::<(&str, &str)>::new(); run.scenario().nodes() as usize];
     for index in (0..changes.kind.len()).filter(|_| is_known).filter(is_field) {

@@ -30,7 +30,7 @@ pub use bivouac_protocols::protocol::run::{Progress, Run};
 pub use bivouac_protocols::protocol::violation::{
     End as RunEnd, NodeFields, Reason as ViolationReason, Violation,
 };
-pub use bivouac_protocols::protocol::{Algorithm, AlgorithmStep, Capabilities, Scenario, Speed};
+pub use bivouac_protocols::protocol::{Algorithm, AlgorithmStep, Family, Scenario, Speed};
 pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
 pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};
 pub use bivouac_sim::adversary::Adversary;

@@ -22,7 +22,7 @@ use crate::protocol::properties::{Nodes, Replay, changes};
 use crate::protocol::report::measure;
 use crate::protocol::violation::{End, Reason};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
@@ -51,7 +51,9 @@ const STEPS: &[AlgorithmStep] = &[
 static ALGORITHM: Algorithm = Algorithm {
     name: "ben-or",
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities { votes: true, proposals: true, ..Capabilities::NONE },
+    family: Family::Votes,
+    has_program: false,
+    proposals: true,
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,

@@ -8,8 +8,9 @@
 mod payments;
 
 use crate::payments::PaymentTerms;
+use crate::program::{self, Handlers};
 use crate::protocol::monitor::{PropertyInfo, VerdictEvent};
-use crate::protocol::{Capabilities, Scenario};
+use crate::protocol::{Family, Scenario};
 use crate::{EVENT_NAMES, om};
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
@@ -45,8 +46,8 @@ pub struct Header {
     pub n: u32,
     /// The algorithm's name.
     pub algorithm: &'static str,
-    /// What kind of run it is.
-    pub capabilities: Capabilities,
+    /// The optional handlers of the nodes' program, if they run one.
+    pub program: Option<Handlers>,
     /// Whether everybody can reach everybody.
     pub complete: bool,
     /// How many of the nodes are clients. They have the last ids.
@@ -217,9 +218,9 @@ fn header(
         n: scenario.nodes(),
         algorithm: scenario.algorithm_name(),
         clients: scenario.clients(),
-        capabilities: scenario.capabilities(),
+        program: program::handlers(scenario),
         complete: scenario.graph == Graph::Complete,
-        commander: scenario.capabilities().commander.then_some(0),
+        commander: (scenario.family() == Family::Generals).then_some(0),
         faulty: faulty(scenario, trace),
         byzantine: scenario.faulty.clone(),
         schedule: trace.details().to_vec(),

@@ -6,7 +6,7 @@
 //! the same time, and a node's own value counts as a vote.
 
 use super::neighbours::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
-use crate::protocol::{Algorithm, Capabilities, Speed};
+use crate::protocol::{Algorithm, Family, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
@@ -17,12 +17,9 @@ pub static MAJORITY: MajorityVote = MajorityVote {
     algorithm: &Algorithm {
         name: "majority",
         alphabet: Alphabet::Letters,
-        capabilities: Capabilities {
-            votes: true,
-            synchronous: true,
-            observer: true,
-            ..Capabilities::NONE
-        },
+        family: Family::Votes,
+        has_program: false,
+        proposals: false,
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,

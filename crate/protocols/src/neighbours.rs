@@ -22,7 +22,7 @@ use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
@@ -30,6 +30,7 @@ use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
 use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::trace::{RoundSpan, Trace};
 
 /// A majority vote, among all or among neighbours.
 pub struct MajorityVote {
@@ -45,7 +46,9 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
     algorithm: &Algorithm {
         name: "neighbours",
         alphabet: Alphabet::Letters,
-        capabilities: Capabilities { votes: true, observer: true, ..Capabilities::NONE },
+        family: Family::Votes,
+        has_program: false,
+        proposals: false,
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,
@@ -103,13 +106,8 @@ impl Protocol for MajorityVote {
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
     }
 
-    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
-        let voting: &VotingConfig = scenario.config();
-        Capabilities {
-            synchronous: voting.update == Update::Sync,
-            observer: voting.stop == Stop::Agreed,
-            ..self.algorithm.capabilities
-        }
+    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        trace.rounds_of_nodes(scenario.config::<VotingConfig>().update != Update::Sync)
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {

@@ -33,7 +33,7 @@ use crate::protocol::monitor::{PropertyInfo, listed};
 use crate::protocol::report::measure;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, EngineRun, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
@@ -66,7 +66,9 @@ const STEPS: &[AlgorithmStep] = &[
 static ALGORITHM: Algorithm = Algorithm {
     name: "om",
     alphabet: Alphabet::Orders,
-    capabilities: Capabilities { commander: true, relays: true, ..Capabilities::NONE },
+    family: Family::Generals,
+    has_program: false,
+    proposals: false,
     tolerance: Some("m"),
     speed: Speed::Fast,
     steps: STEPS,

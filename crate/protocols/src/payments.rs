@@ -17,8 +17,7 @@ use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, Members, Protocol, ProtocolRun, STEP, Scenario,
-    Speed,
+    Algorithm, AlgorithmStep, Config, Family, Members, Protocol, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
@@ -55,7 +54,9 @@ const STEPS: &[AlgorithmStep] = &[
 static ALGORITHM: Algorithm = Algorithm {
     name: "gossip",
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities { payments: true, ..Capabilities::NONE },
+    family: Family::Payments,
+    has_program: false,
+    proposals: false,
     tolerance: None,
     speed: Speed::Slow,
     steps: STEPS,
@@ -147,7 +148,9 @@ const LOTTERY_STEPS: &[AlgorithmStep] = &[
 static LOTTERY_ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities { payments: true, blocks: true, ..Capabilities::NONE },
+    family: Family::Payments,
+    has_program: false,
+    proposals: false,
     tolerance: None,
     speed: Speed::Slow,
     steps: LOTTERY_STEPS,

@@ -7,7 +7,7 @@ use crate::protocol::cost::{self, Band, MESSAGES_MAX, count_text};
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::report::Named;
 use crate::protocol::run::refusal;
-use crate::protocol::{Capabilities, Scenario};
+use crate::protocol::{Family, Scenario};
 use bivouac_scenario::{InputError, Notice, Source, ValueName};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
@@ -42,8 +42,12 @@ pub struct Valid {
     pub given: Vec<&'static str>,
     /// The algorithm's name.
     pub algorithm: &'static str,
-    /// What kind of run it makes.
-    pub capabilities: Capabilities,
+    /// The algorithm's family.
+    pub family: Family,
+    /// Whether the nodes run a program in Python.
+    pub has_program: bool,
+    /// Whether a message may say `u`: its sender proposes no value.
+    pub proposals: bool,
     /// The properties of its run.
     pub properties: Vec<PropertyInfo>,
     /// How many nodes.
@@ -145,7 +149,9 @@ fn valid(scenario: &Scenario) -> Valid {
         values: scenario.values_by_key(),
         given: scenario.given(),
         algorithm: scenario.algorithm_name(),
-        capabilities: scenario.capabilities(),
+        family: scenario.family(),
+        has_program: scenario.has_program(),
+        proposals: scenario.protocol.algorithm().proposals,
         properties: scenario.properties(),
         n: scenario.n,
         clients: scenario.clients(),

@@ -31,14 +31,16 @@ use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
 use crate::protocol::monitor::{PropertyInfo, listed};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Capabilities, Config, Members, OF_A_MESSAGE, Protocol, ProtocolRun,
-    STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Protocol, ProtocolRun, STEP,
+    Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
 use bivouac_scenario::{Alphabet, ParamReader, escape};
 use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::trace::{RoundSpan, Trace};
 use bivouac_sim::{NodeId, Value};
+use serde::Serialize;
 
 /// An algorithm in Python.
 pub(super) struct InPython {
@@ -53,7 +55,7 @@ pub(super) struct InPython {
 pub(super) static OWN_PROGRAM: InPython =
     InPython { algorithm: &ALGORITHM, defaults: &[], text: params::FIRST };
 
-/// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
+/// One algorithm for each folder of `www/content/programs`. `build.rs` writes the list.
 #[allow(clippy::unreadable_literal, reason = "the list is generated")]
 pub(super) static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
@@ -72,12 +74,9 @@ const STEPS: &[AlgorithmStep] = &[
 const ALGORITHM: Algorithm = Algorithm {
     name: "program",
     alphabet: Alphabet::Letters,
-    capabilities: Capabilities {
-        votes: true,
-        editable: true,
-        proposals: true,
-        ..Capabilities::NONE
-    },
+    family: Family::Programs,
+    has_program: true,
+    proposals: true,
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
@@ -87,10 +86,26 @@ const ALGORITHM: Algorithm = Algorithm {
 };
 
 /// A program whose nodes are shown as generals. Its values are `r` and `a`, as those of OM(m).
-const OF_GENERALS: Algorithm = Algorithm {
-    capabilities: Capabilities { commander: true, editable: true, ..Capabilities::NONE },
-    ..ALGORITHM
-};
+const OF_GENERALS: Algorithm =
+    Algorithm { family: Family::Generals, proposals: false, ..ALGORITHM };
+
+/// Which of the handlers that a program may omit it defines.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Handlers {
+    /// `wake`: the program sets timers.
+    pub wake: bool,
+    /// `request`: the program takes requests of clients.
+    pub request: bool,
+}
+
+/// The handlers of a scenario's program, if it has one.
+pub(crate) fn handlers(scenario: &Scenario) -> Option<Handlers> {
+    scenario.protocol.algorithm().has_program.then(|| {
+        let program = &scenario.config::<ProgramConfig>().program;
+        Handlers { wake: program.defines("wake"), request: program.defines("request") }
+    })
+}
 
 /// The node whose value the others must decide in a broadcast.
 const SENDER: NodeId = 0;
@@ -146,14 +161,13 @@ impl Protocol for InPython {
         Box::new(run::ProgramRun::begin(scenario, record))
     }
 
-    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
-        let config: &ProgramConfig = scenario.config();
-        let [timers, requests] = ["wake", "request"].map(|name| config.program.defines(name));
-        Capabilities {
-            timers,
-            requests,
-            observer: config.stop == Stop::Agreed,
-            ..self.algorithm.capabilities
+    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
+            Vec::new()
+        } else if self.algorithm.family == Family::Generals {
+            trace.rounds_of_relays()
+        } else {
+            trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
         }
     }
 

@@ -13,7 +13,7 @@ pub mod run_result;
 pub mod scenario;
 pub mod violation;
 
-pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed};
+pub use algorithm::{Algorithm, AlgorithmStep, Family, Speed};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
 pub use report::ProtocolReport;
 pub(crate) use run::EngineRun;
@@ -28,7 +28,7 @@ use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Notice, ParamReader};
 use bivouac_sim::NodeId;
 use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::Record;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
@@ -82,9 +82,13 @@ pub trait Protocol: Sync {
             .then(|| Allowed::OnlyWith { needs: vec!["alg=om".into()] })
     }
 
-    /// What kind of run a scenario makes.
-    fn capabilities(&self, _scenario: &Scenario) -> Capabilities {
-        self.algorithm().capabilities
+    /// The period of each round of a recorded run.
+    fn rounds(&self, _scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        match self.algorithm().family {
+            Family::Generals => trace.rounds_of_relays(),
+            Family::Votes | Family::Programs => trace.rounds_of_nodes(true),
+            Family::Payments => Vec::new(),
+        }
     }
 
     /// The result of a run, computed without an engine. It is faster and equals the engine's result

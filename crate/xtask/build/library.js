@@ -1,4 +1,4 @@
-// Finds the algorithms of the library, which are the folders of www/programs, and joins their files
+// Finds the algorithms of the library, which are the folders of www/content/programs, and joins their files
 // into one for the page. The page also needs a part of the table of parameters without a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ const WWW = new URL('../../../www/', import.meta.url);
 /** @param {string} name of a folder */
 function algorithm(name) {
   const read = (/** @type {string} */ file) =>
-    readFileSync(new URL(`programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
+    readFileSync(new URL(`content/programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
   const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
   return { name, program: read('program.py'), sources, defaults, scenarios };
 }
@@ -31,7 +31,7 @@ function params() {
 
 /** Writes library.json and params.json into www/pkg. */
 export function writeLibrary() {
-  const names = readdirSync(new URL('programs/', WWW), { withFileTypes: true })
+  const names = readdirSync(new URL('content/programs/', WWW), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort();

@@ -7,7 +7,7 @@ import { INITIAL_STATE } from '../../../www/store/state.js';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
-import { CARDS } from '../../../www/programs/index.js';
+import { CARDS } from '../../../www/store/library.js';
 import { decode } from '../../../www/trace/decode.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { picture } from '../../../www/views/stage/view.js';
@@ -79,7 +79,7 @@ function draw({ scenario: text, names }, share) {
   const middle = Math.floor(length / 2);
   // A program may wait for timers most of the time, so its picture shows a message on its way.
   const t =
-    trace.header.capabilities.editable && arrived[middle] > departed[middle]
+    trace.header.program && arrived[middle] > departed[middle]
       ? (departed[middle] + arrived[middle]) / 2
       : trace.header.ticks * share;
   const state = { ...INITIAL_STATE, names, t: Math.round(Math.min(t, trace.header.ticks)) };

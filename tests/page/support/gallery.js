@@ -2,7 +2,7 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { CARDS } from '../../../www/programs/index.js';
+import { CARDS } from '../../../www/store/library.js';
 
 const scenarios = new URL('../../../www/scenarios/', import.meta.url);
 const ENDING = '.bivouac';

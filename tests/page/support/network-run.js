@@ -8,7 +8,7 @@ import { run } from './core.js';
 import { encode, kind, outcome, messageType } from './trace-buffer.js';
 
 /** @import { Index } from '../../../www/trace/trace-index.js' */
-/** @import { Network } from '../../../www/trace/network.js' */
+/** @import { Network } from '../../../www/families/payments/network.js' */
 
 const ITEM = 4 * 65536 + 1;
 export { ITEM };
@@ -99,7 +99,7 @@ export function smallNetwork() {
         clients: 1,
         algorithm: 'gossip',
         commander: null,
-        capabilities: {},
+        order: null,
         ticks: 10_000,
         values: ['a', 'b'],
         edges: [

@@ -2,15 +2,15 @@
 
 import { NAMED, themed } from '../../../crate/xtask/build/thumbnails.js';
 import { asSvg } from '../../../www/ui/picture.js';
-import * as graph from '../../../www/views/graph/view.js';
+import * as graph from '../../../www/families/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import * as stage from '../../../www/views/stage/view.js';
-import { drawTree } from '../../../www/views/tree/draw.js';
-import { layOutTree } from '../../../www/views/tree/layout.js';
-import * as tree from '../../../www/views/tree/view.js';
-import * as votes from '../../../www/views/votes.js';
+import { drawTree } from '../../../www/families/generals/tree/draw.js';
+import { layOutTree } from '../../../www/families/generals/tree/layout.js';
+import * as tree from '../../../www/families/generals/tree/view.js';
+import * as votes from '../../../www/families/votes/diagram.js';
 import { gallery } from './gallery.js';
 import { storeAt } from './store.js';
 

@@ -7,7 +7,7 @@ import { INITIAL_STATE } from '../../../www/store/state.js';
 import { parse, reportTree, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
-import { card } from '../../../www/views/inspector/view.js';
+import { card } from '../../../www/views/details/view.js';
 import { narrate } from '../../../www/views/narration/narrate.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
@@ -29,7 +29,7 @@ export function load(text) {
  */
 export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
-  const { n, faulty, ticks, capabilities } = known.trace.header;
+  const { n, faulty, ticks, order } = known.trace.header;
   const t = Math.round(ticks * share);
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
@@ -39,7 +39,7 @@ export function storeAt(text, share = 0.5, change = {}) {
     matchesLink: true,
   });
   state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, faulty, ticks, at: t });
-  if (capabilities.relays && n > 1) {
+  if (order !== null && n > 1) {
     state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
   }
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };

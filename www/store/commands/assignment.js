@@ -3,7 +3,7 @@
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { PROGRAM } from '../../scenarios/built-in.js';
+import { PROGRAM } from '../library.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
 import { addressInRun, addressOfSource, sourceAt, translated } from '../assignment.js';
 import { INITIAL_STATE, NO_ASSIGNMENT, showNotice } from '../state.js';

@@ -5,8 +5,7 @@ import { firstLineOf } from '../fault-model.js';
 import { stepShows } from '../lesson-state.js';
 import { programOf } from '../state.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
-import { CARDS, programIn } from '../../programs/index.js';
-import { PROGRAM } from '../../scenarios/built-in.js';
+import { CARDS, programIn, PROGRAM } from '../library.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { Opened, EditedProgram } from '../state.js' */

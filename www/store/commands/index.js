@@ -30,10 +30,11 @@ import { sleep } from '../../platform/browser.js';
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
  * @param {DraftEditor} parts.programDrafts
+ * @param {import('./open-run.js').LoadFamily} parts.loadFamily
  */
 export function createCommands(parts) {
-  const { store, client, otherClient, pool, openLesson, programDrafts } = parts;
-  const { openRun, stopRun } = createOpenRun(store, client);
+  const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
+  const { openRun, stopRun } = createOpenRun(store, client, loadFamily);
   const program = createEditProgram(store, client, openRun, programDrafts);
   const assignments = createAssignments(store, { client, pool, openRun, programDrafts, program });
   return {

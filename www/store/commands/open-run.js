@@ -25,6 +25,7 @@ import { sleep } from '../../platform/browser.js';
  * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
+/** @typedef {(name: string) => Promise<import('../family.js').Family>} LoadFamily */
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
 /** Where a scenario comes from that another person may have written. */
@@ -147,8 +148,9 @@ export async function computeRun(client, scenario, options) {
 /**
  * @param {Store} store
  * @param {Client} client
+ * @param {LoadFamily} loadFamily
  */
-export function createOpenRun(store, client) {
+export function createOpenRun(store, client, loadFamily) {
   const { dispatch } = store;
 
   /** The settings need the table of parameters. If the worker is broken, the run says so. */
@@ -160,7 +162,9 @@ export function createOpenRun(store, client) {
 
   /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
   async function run(request, preview, signal) {
-    const parsed = parsedAction(request, preview);
+    const family = preview.valid && (await loadFamily(preview.valid.family));
+    signal.throwIfAborted();
+    const parsed = { ...parsedAction(request, preview), family };
     // An edited run replaces the one on the page at once, without an empty stage between them.
     const isEdit = ['faults', 'history'].includes(request.from);
     const replaces = isEdit && isQuick(preview) && store.state().phase === 'ready';

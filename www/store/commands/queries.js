@@ -25,7 +25,7 @@ export function lieutenantOf(state, run) {
   const { selection, why, reportTree } = state;
   const { header, rows, messages } = run.trace;
   const { n, faulty, commander } = header;
-  if (!header.capabilities.relays || n < 2) return null;
+  if (header.order === null || n < 2) return null;
   const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
   const requested = [
     followedNode(state, run),
@@ -73,7 +73,7 @@ export function createQueries(store, client, sleep) {
     /** What the selected general would decide now. */
     loadAnswers() {
       const { run, t, node } = now();
-      if (!run || node === null || !run.trace.header.capabilities.relays) return;
+      if (!run || node === null || run.trace.header.order === null) return;
       votes({ answers: { t, node } }, (answers) => ({ answers }));
     },
     /** The reports that a lieutenant has now, and the majorities of them. */

@@ -38,12 +38,10 @@ export function readCases(text) {
  * @param {Pick<State, 'sweep' | 'preview'>} state @returns {string}
  */
 export function casesOf({ sweep: { cases }, preview }) {
-  const { capabilities, n = 4, faulty: ids = [] } = preview?.valid ?? {};
+  const { algorithm = 'om', n = 4, faulty: ids = [] } = preview?.valid ?? {};
   const faulty = ids.filter((id) => id < n).length;
   const beside =
-    (capabilities?.relays ?? true)
-      ? ['9,3', '4,2']
-      : [`${n},0`, ...(faulty < n ? [`${n},${faulty + 1}`] : [])];
+    algorithm === 'om' ? ['9,3', '4,2'] : [`${n},0`, ...(faulty < n ? [`${n},${faulty + 1}`] : [])];
   return cases ?? [...new Set([`${n},${faulty}`, ...beside])].join('; ');
 }
 

@@ -10,7 +10,7 @@ import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/sources.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
 import { withParams } from '../../trace/scenario.js';
-import { libraryAlgorithm } from '../../programs/index.js';
+import { libraryAlgorithm } from '../../store/library.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */

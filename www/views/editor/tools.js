@@ -3,8 +3,7 @@
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
-import { PROGRAM } from '../../scenarios/built-in.js';
+import { LIBRARY, libraryAlgorithm, scenarioOf, PROGRAM } from '../../store/library.js';
 import { withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { API, membersOf } from './api.js';

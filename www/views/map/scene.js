@@ -9,7 +9,7 @@ import { labelOf } from '../../ui/fields.js';
 import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';
 
-/** @import { Capabilities } from '../../pkg/types.js' */
+/** @import { Family } from '../../pkg/types.js' */
 /** @import { CellState, MapCell, Plan } from '../../store/map.js' */
 /** @import { MapState, State } from '../../store/state.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
@@ -28,7 +28,7 @@ export const propertiesOf = ({ preview }) =>
 export function shownOf(state) {
   const offered = [...propertiesOf(state), ...measuresOf(state.map.cells)];
   // The usual traitors of OM(m) all say retreat. That can break validity, but not agreement.
-  const usual = state.preview?.valid?.capabilities.relays ? 'validity' : 'agreement';
+  const usual = state.preview?.valid?.algorithm === 'om' ? 'validity' : 'agreement';
   return (
     [state.map.show ?? usual, usual].find((name) => offered.includes(name)) ?? offered[0] ?? ''
   );
@@ -52,10 +52,10 @@ export const subjectName = (show) =>
 /** @param {string} name */
 export const measureName = (name) => t(`map-measure.${name}`);
 
-/** @param {Capabilities} capabilities @param {string} key @returns {string} a setting in a word or two */
-function settingName(capabilities, key) {
-  const own = capabilities.commander ? `map-axis.${key}` : `map-axis-of-peers.${key}`;
-  return has(own) ? t(own) : labelOf({ capabilities }, key);
+/** @param {Family} family @param {string} key @returns {string} a setting in a word or two */
+function settingName(family, key) {
+  const own = family === 'generals' ? `map-axis.${key}` : `map-axis-of-peers.${key}`;
+  return has(own) ? t(own) : labelOf({ family }, key);
 }
 
 /** @param {CellState[]} states @param {State} state */
@@ -77,14 +77,14 @@ export function sceneOf(state, width, touch) {
   const plan = planShown(state);
   const { map, preview } = state;
   if (!plan || !preview?.valid || map.cells.length === 0 || width < 60) return null;
-  const { capabilities } = preview.valid;
+  const { family } = preview.valid;
   const states = statesOf(state);
   const bounds = map.cells.map(({ outcome }) => outcome?.bound ?? null);
   const legend = legendOf(states, state).filter(
     ({ sign }) => sign !== 'bound' || new Set(bounds).size > 1,
   );
   const [columns, rows] = [plan.across.values, plan.down.values];
-  const [across, down] = [plan.across, plan.down].map(({ key }) => settingName(capabilities, key));
+  const [across, down] = [plan.across, plan.down].map(({ key }) => settingName(family, key));
   const texts = legend.map(({ text }) => text);
   const layout = layOutMap({ columns, rows, down, legend: texts }, width, touch);
   return {

@@ -2,17 +2,17 @@
 
 import { titleOfProperty, violationText } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
-import { countItems, headsAt, heldAt } from '../../trace/network-counts.js';
+import { countItems, headsAt, heldAt } from '../../families/payments/counts.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { markedOrders, markedValue } from '../../ui/values.js';
 import { failureText } from '../../ui/notices.js';
-import { isReplicatedLog } from '../stage/cards/logs.js';
+import { isReplicatedLog } from '../../families/programs/cards/logs.js';
 import { reasonText } from '../verdicts.js';
-import { logText } from './states.js';
+import { logText } from '../../families/programs/narrate.js';
 
-/** @import { Network } from '../../trace/network.js' */
+/** @import { Network } from '../../families/payments/network.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /** @param {Run} run @param {boolean} [compareRules] whether generals mention the other rule */
@@ -27,7 +27,7 @@ export function endingOf(run, compareRules = true) {
     violationsText(run),
     index.network && networkText(run, index.network),
     open.length > 0 && t('ending-open', { properties: open.map(titleOfProperty).join(', ') }),
-    trace.header.capabilities.relays && generalsText(run, compareRules),
+    trace.header.order !== null && generalsText(run, compareRules),
   );
   return text || t('narration-over');
 }
@@ -52,7 +52,7 @@ function agreementText({ trace: { header }, index: { votes }, report }) {
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
   const value = markedValue(header, valueName(header, header.values.indexOf(decision)));
   // Only in OM(m) does validity mean obedience.
-  const validity = header.capabilities.relays ? report.verdict.validity : 'other';
+  const validity = header.order !== null ? report.verdict.validity : 'other';
   if (!votes) return validity === 'violated' ? '' : t('ending-generals', { value, validity });
   const { rounds, measures } = report;
   return sentences(

@@ -8,7 +8,7 @@ import { current } from '../../store/history.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { madeBy, offlineAt, settlementOf } from '../../trace/network-counts.js';
+import { madeBy, offlineAt, settlementOf } from '../../families/payments/counts.js';
 import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
 import { isCustom } from '../../trace/run.js';
@@ -17,14 +17,14 @@ import { editText } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
-import { isReplicatedLog } from '../stage/cards/logs.js';
+import { isReplicatedLog } from '../../families/programs/cards/logs.js';
 import { isFiltered } from '../stage/scene.js';
 import { chainsText, endingOf } from './ending.js';
-import { logText, stateChangeText } from './states.js';
+import { logText, stateChangeText } from '../../families/programs/narrate.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Item } from '../../trace/items.js' */
-/** @import { Network } from '../../trace/network.js' */
+/** @import { Item } from '../../families/payments/payments.js' */
+/** @import { Network } from '../../families/payments/network.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
 /** @typedef {{ kicker: string, sentence: string }} Narration a heading, and text for coloredText */
@@ -125,13 +125,16 @@ function introduction(state, { trace, index: { votes, network } }) {
   const nodes = { n: header.n - header.clients, faulty: faultyCount(state) };
   if (isCustom(trace) || isReplicatedLog(trace)) return t('narration-participants', nodes);
   if (network) {
-    return t(header.capabilities.blocks ? 'narration-intro.lottery' : 'narration-intro.gossip', {
-      ...nodes,
-      clients: header.clients,
-      conflict: network.list.some(({ versions }) => versions.length > 1),
-      a: markedValue(header, 'a'),
-      b: markedValue(header, 'b'),
-    });
+    return t(
+      header.algorithm === 'lottery' ? 'narration-intro.lottery' : 'narration-intro.gossip',
+      {
+        ...nodes,
+        clients: header.clients,
+        conflict: network.list.some(({ versions }) => versions.length > 1),
+        a: markedValue(header, 'a'),
+        b: markedValue(header, 'b'),
+      },
+    );
   }
   if (!votes) return t('narration-intro.generals', { ...nodes, all: messages.length });
   const inputs = votes.loyal.map((node) => votes.heldAfter(0, node));
@@ -163,7 +166,7 @@ export function rowToNarrate({ trace, index }, tick) {
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;
   };
   const end = upperBound(rows.time, tick);
-  let best = header.capabilities.commander && end > 0 ? end - 1 : null;
+  let best = header.commander !== null && end > 0 ? end - 1 : null;
   let bestWeight = 0;
   for (let row = end - 1; row >= Math.max(end - reach, 0) && rows.time[row] > tick - span; row--) {
     const weight = weightOf(row);
@@ -294,10 +297,7 @@ function voteSummary(run, votes, tick) {
     const changed = loyal.filter((node) => heldAfter(last, node) !== heldAfter(last - 1, node));
     return t('narration-round-end', { round: last, changed: changed.length, counts });
   }
-  return sentences(
-    !header.capabilities.editable && t('narration-broadcast', { complete }),
-    holdings,
-  );
+  return sentences(!header.program && t('narration-broadcast', { complete }), holdings);
 }
 
 /** What a peer did in its turn, if only one sends to its neighbours.

@@ -84,10 +84,10 @@ function decideButtons({ followedItem, description }, { payments = [] }, command
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
   const payment = contested.find(({ subject }) => subject === followedItem) ?? contested[0];
   if (!payment) return null;
-  const buttons = description?.algorithms.map(({ name, capabilities }) => {
+  const buttons = description?.algorithms.map(({ name, has_program }) => {
     const text = payment.decide[name];
     const open = () =>
-      capabilities.editable
+      has_program
         ? commands.openWithDraft(text, 'payment')
         : commands.openRun(text, { from: 'payment', play: true });
     return (
@@ -178,12 +178,12 @@ function notices(state, store, { commands }) {
 /** Whether the sentence would cover something on the stage, and needs a strip of its own.
  * @param {State} state */
 function needsStrip(state) {
-  const { capabilities, n = 0 } = state.preview?.valid ?? {};
+  const { family = 'generals', n = 0 } = state.preview?.valid ?? {};
   const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
   const { follow = null, view = 'stage', worlds = [] } = state.lesson?.show ?? {};
   if (follow !== null || view !== 'stage' || worlds.length > 0) return true;
   if (state.lesson?.remarks.length) return true;
-  return capabilities?.commander === false || n > 5 || hasProblem;
+  return family !== 'generals' || n > 5 || hasProblem;
 }
 
 /** The text for screen readers. It must not answer the open question of a lesson.

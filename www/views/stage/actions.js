@@ -2,7 +2,7 @@
 // other one there and not the legend of the cards, and else along the lower edge.
 
 import { boxAround, overlap } from '../../draw/text-layout.js';
-import { legendHeight } from './cards/layout.js';
+import { legendHeight } from '../../families/programs/cards/layout.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
 /** @import { Layout } from './scene.js' */

@@ -4,16 +4,16 @@
 import { cross } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
-import { blocks } from './blocks/skin.js';
-import { camps } from './camps/skin.js';
-import { layOut as layOutCards } from './cards/layout.js';
-import { cards, describeCard } from './cards/skin.js';
+import { blocks } from '../../families/payments/blocks/skin.js';
+import { camps } from '../../families/generals/camps/skin.js';
+import { layOut as layOutCards } from '../../families/programs/cards/layout.js';
+import { cards, describeCard } from '../../families/programs/cards/skin.js';
 import { dots } from './dots/skin.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
 import { drawLinks, drawUndelivered } from './links.js';
 import { drawDots, locateMessages } from './messages.js';
-import { neighbours } from './neighbours/skin.js';
+import { neighbours } from '../../families/votes/neighbours/skin.js';
 import { drawRemarks } from './remarks.js';
 import { faultOf, hasRoundTable, isCrashed } from './scene.js';
 

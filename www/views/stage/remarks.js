@@ -5,7 +5,7 @@
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, coveredBy, wrapText } from '../../draw/text-layout.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { quorumsOf, quorumsPicture } from './cards/quorums.js';
+import { quorumsOf, quorumsPicture } from '../../families/programs/cards/quorums.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Quorums, Unplaced } from '../../store/lesson-state.js' */

@@ -51,7 +51,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
  *   route, if not in proportion to the time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
- * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}}
+ * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string | false)[]}}
  *   legend explains what only this skin draws
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
  *   only this skin draws

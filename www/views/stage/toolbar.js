@@ -7,13 +7,13 @@ import { stepShows } from '../../store/lesson-state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
-import { createTools } from './neighbours/tools.js';
+import { createTools } from '../../families/votes/neighbours/tools.js';
 import { hasRoundTable, showsBlockTree } from './scene.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Item } from '../../trace/items.js' */
+/** @import { Item } from '../../families/payments/payments.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 export const mount = defineView((host, /** @type {{ commands: Commands }} */ { commands }) => {

@@ -120,7 +120,7 @@ function listBox(store, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection, preview } = store.state();
-  const { capabilities, algorithm } = preview?.valid ?? {};
+  const { family, algorithm } = preview?.valid ?? {};
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
@@ -136,9 +136,9 @@ function listBox(store, targetAt) {
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
-  const hasCards = capabilities?.editable && !capabilities.commander;
+  const hasCards = family === 'programs';
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
-    ?data-tall=${hasCards || capabilities?.payments || algorithm === 'neighbours'}
+    ?data-tall=${hasCards || family === 'payments' || algorithm === 'neighbours'}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>

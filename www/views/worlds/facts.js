@@ -14,7 +14,11 @@ import { sentences } from '../../ui/events.js';
  * @param {Header | Valid} run its header or its preview @param {number} groupSize */
 export function isTriangle(run, groupSize) {
   const { problem } = 'settings' in run ? run.settings : run.values;
-  return run.n === 3 * groupSize && (run.capabilities.commander || problem === 'generals');
+  return (
+    run.n === 3 * groupSize &&
+    (('family' in run ? run.family === 'generals' : run.commander !== null) ||
+      problem === 'generals')
+  );
 }
 
 /** @param {Run} run @param {number} tick @returns {string | null} the first violated property */

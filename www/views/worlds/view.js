@@ -9,14 +9,19 @@ import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, paintCanvas } from '../../ui/view.js';
-import { decisionText, valueChip } from '../inbox.js';
+import { decisionText, valueChip } from '../../families/generals/inbox.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
 import { hasRoundTable, sceneOf } from '../stage/scene.js';
 import { definitionText, reasonText, verdicts } from '../verdicts.js';
-import { voteTable } from '../vote-tables.js';
+import { voteTable } from '../../families/votes/tables.js';
 import { hasSameInbox, isTriangle, violationIn } from './facts.js';
-import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
-import { votesPart } from './votes.js';
+import {
+  drawTriangle,
+  firstMessage,
+  orderOf,
+  roleName,
+} from '../../families/generals/worlds/triangle.js';
+import { votesPart } from '../../families/generals/worlds/votes.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -46,7 +51,7 @@ const haveInboxes = (worlds) => worlds.every((one) => one.triangle);
  * @param {ShownWorld} world */
 function mainVerdict({ run, tick, triangle }) {
   const { header } = run.trace;
-  const isOrdered = (triangle || header.capabilities.relays) && !header.faulty.includes(0);
+  const isOrdered = (triangle || header.order !== null) && !header.faulty.includes(0);
   const name = violationIn(run, tick) ?? (isOrdered ? 'validity' : header.properties[0]?.name);
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);

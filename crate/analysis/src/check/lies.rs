@@ -8,6 +8,7 @@ use super::swarm::Random;
 use super::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::{Content, write_fields};
+use bivouac_protocols::protocol::Family;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_scenario::schedule::PAYLOAD_MAX;
@@ -93,12 +94,11 @@ impl Liars {
         let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
         let table = base.domain.as_deref().cloned();
         let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
-        let capabilities = base.protocol.algorithm().capabilities;
         let mut strengths = Strengths::new(&mut random);
         // A strategy lies by itself.
         if case.strategy != "honest" {
             strengths = Strengths::default();
-        } else if capabilities.payments {
+        } else if base.family() == Family::Payments {
             strengths.value = 0;
         } else if is_coherent {
             strengths = Strengths { stale: choice.one_of(&[0, 100]), ..Strengths::default() };
@@ -120,7 +120,7 @@ impl Liars {
             strengths,
             claimed: is_coherent.then(|| choice.one_of(&values)),
             values,
-            proposals: capabilities.proposals,
+            proposals: base.protocol.algorithm().proposals,
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
             seen,
             random,

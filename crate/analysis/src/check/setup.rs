@@ -39,7 +39,7 @@ pub(super) struct Scale {
 pub fn complete(text: &str) -> String {
     let Some(scenario) = Scenario::read(text, Source::File).scenario else { return text.into() };
     let algorithm = scenario.protocol.algorithm();
-    if algorithm.capabilities.editable {
+    if algorithm.has_program {
         let text = crate::plain_text(text);
         // In the scenario, another program has taken the place of a wrong one.
         let given = text.split('&').find_map(|pair| unescape(pair.strip_prefix("py=")?));
@@ -70,7 +70,7 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
 fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let settings = &given.settings;
     let kind = settings.params().find(|param| param.key == "strategy").map(|param| param.kind);
-    match (given.capabilities().editable, settings.has("strategy"), kind) {
+    match (given.has_program(), settings.has("strategy"), kind) {
         (true, true, _) => refuse(settings, "strategy", Allowed::Unchosen),
         (false, true, _) => Ok(settings.word("strategy").into_iter().collect()),
         (false, false, Some(ParamType::Choice { values })) => {
@@ -114,7 +114,7 @@ fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
 /// The scenario without faults, in which all is fixed that must not differ between runs.
 fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
-    if given.capabilities().editable {
+    if given.has_program() {
         prepare_program(&mut settings, given)?;
     }
     let is_count = !settings.has("t") || settings.int("t").is_some();

@@ -90,7 +90,7 @@ fn evidence(run: &Run, violation: &Violation) -> Vec<StoryStep> {
     let last = trace.rows_of(&[EventKind::ARRIVE, EventKind::REQUEST]).map(|(_, row)| row).last();
     let last = last.filter(|row| {
         let is_its_node = violation.nodes.last().is_none_or(|&node| node == rows.node[*row]);
-        run.scenario().capabilities().editable && is_its_node && rows.time.at(*row) == violation.t
+        run.scenario().has_program() && is_its_node && rows.time.at(*row) == violation.t
     });
     let causes: Vec<u32> = decisions.iter().map(|&row| rows.cause[row]).collect();
     let ends = causes.iter().copied().chain(last.map(|row| row as u32));

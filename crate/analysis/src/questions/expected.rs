@@ -32,7 +32,7 @@ impl Answers {
             Some("percent") => Self::Numbers(Some(100)),
             Some("breaks") => words(&["yes", "no"]),
             Some("holds") => words(&["yes", "no", "unknown"]),
-            Some("decision") if scenario.capabilities().editable => Self::Any,
+            Some("decision") if scenario.has_program() => Self::Any,
             Some("decision") => {
                 let values = scenario.value_names();
                 Self::Words(values.iter().map(ToString::to_string).chain([NONE.into()]).collect())

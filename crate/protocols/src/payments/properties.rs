@@ -46,7 +46,11 @@ fn of_confirmations() -> Vec<Property<Versions>> {
 }
 
 pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
-    if scenario.capabilities().blocks { lottery::properties::list() } else { listed(of_gossip()) }
+    if scenario.algorithm_name() == "lottery" {
+        lottery::properties::list()
+    } else {
+        listed(of_gossip())
+    }
 }
 
 /// The judgement on a finished run.

@@ -55,7 +55,7 @@ impl Versions {
     }
 
     fn report(&self, scenario: &Scenario, is_for_readers: bool) -> PaymentReport {
-        let offers = is_for_readers && !scenario.capabilities().blocks;
+        let offers = is_for_readers && scenario.algorithm_name() == "gossip";
         let inputs = offers.then(|| decide::inputs(scenario, &self.held)).flatten();
         PaymentReport {
             id: format!("{}_{}", name(scenario, creator(self.id)), sequence_of(self.id)),

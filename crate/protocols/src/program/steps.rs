@@ -294,7 +294,7 @@ impl Steps {
 
     /// Whether the program has a handler for timers.
     pub fn has_timers(&self) -> bool {
-        self.scenario.capabilities().timers
+        super::handlers(&self.scenario).is_some_and(|defined| defined.wake)
     }
 
     /// How many rounds the engine ends at most.

@@ -15,8 +15,13 @@ pub struct Algorithm {
     /// The names of its values.
     #[serde(skip)]
     pub alphabet: Alphabet,
-    /// What kind of runs it has. A scenario's own capabilities may differ: see `Valid`.
-    pub capabilities: Capabilities,
+    /// The algorithms whose runs are shown like its own.
+    pub family: Family,
+    /// Whether its nodes run a program in Python.
+    pub has_program: bool,
+    /// Whether a message may say `u`: its sender proposes no value.
+    #[serde(skip)]
+    pub proposals: bool,
     /// The key that says how many faulty nodes the protocol is set up for, if there is one.
     pub tolerance: Option<&'static str>,
     /// How long its runs take.
@@ -34,36 +39,19 @@ pub struct Algorithm {
     pub(crate) measures: &'static [Measure],
 }
 
-/// What kind of run a scenario makes.
-#[allow(
-    clippy::struct_excessive_bools,
-    reason = "each trait is there or not, whatever the others are"
-)]
+/// Algorithms whose runs are shown in the same way. The page has a folder for each family.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Capabilities {
+pub enum Family {
     /// The nodes are generals, and node 0 is their commander.
-    pub commander: bool,
+    Generals,
     /// Nodes hold values and vote about them in rounds.
-    pub votes: bool,
+    Votes,
     /// Clients make payments, and nodes pass them on.
-    pub payments: bool,
-    /// Nodes put payments into blocks.
-    pub blocks: bool,
-    /// The nodes run a program that a reader writes.
-    pub editable: bool,
-    /// All vote at the same time, and nobody sends a message of the next round before that.
-    pub synchronous: bool,
-    /// Generals pass the order on as in OM(m). Each message has the path that the order took.
-    pub relays: bool,
-    /// An observer ends the run; no node decides by itself.
-    pub observer: bool,
-    /// A message may say `u`: its sender proposes no value.
-    pub proposals: bool,
-    /// The nodes' program sets timers.
-    pub timers: bool,
-    /// The nodes' program takes requests of clients.
-    pub requests: bool,
+    Payments,
+    /// The nodes run a program, and show its variables.
+    Programs,
 }
 
 /// How long a run takes, compared with other algorithms.
@@ -125,23 +113,6 @@ pub(crate) const OF_A_MESSAGE: &[EventKind] = &[
     EventKind::CUT,
     EventKind::SILENCE,
 ];
-
-impl Capabilities {
-    /// None of the capabilities, as a start for others.
-    pub(crate) const NONE: Self = Self {
-        commander: false,
-        votes: false,
-        payments: false,
-        blocks: false,
-        editable: false,
-        synchronous: false,
-        relays: false,
-        observer: false,
-        proposals: false,
-        timers: false,
-        requests: false,
-    };
-}
 
 fn event_names<S: serde::Serializer>(kinds: &[EventKind], out: S) -> Result<S::Ok, S::Error> {
     out.collect_seq(kinds.iter().map(|kind| crate::EVENT_NAMES[usize::from(kind.0)]))

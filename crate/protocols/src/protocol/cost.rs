@@ -1,5 +1,6 @@
 //! How many messages a run sends, computed before anything is allocated.
 
+use super::Family;
 use super::Scenario;
 use bivouac_scenario::params::Role;
 use serde::Serialize;
@@ -33,7 +34,7 @@ const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;
 
 /// The most messages that a run of a scenario sends: after that nobody sends any more.
 pub fn limit(scenario: &Scenario) -> u128 {
-    if scenario.capabilities().payments { NETWORK_MESSAGES_MAX } else { MESSAGES_MAX }
+    if scenario.family() == Family::Payments { NETWORK_MESSAGES_MAX } else { MESSAGES_MAX }
 }
 
 impl Band {

@@ -117,15 +117,11 @@ impl Run {
     /// The period of each round of a recorded run. Gossip and lotteries have none, nor have
     /// programs that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
-        let (capabilities, trace) = (self.scenario.capabilities(), self.trace());
-        let has_rounds = !capabilities.editable || capabilities.observer || trace.has_rounds();
-        if !trace.keeps_all() || capabilities.payments || !has_rounds {
-            Vec::new()
-        } else if capabilities.commander {
-            trace.rounds_of_relays()
+        let trace = self.trace();
+        if trace.keeps_all() {
+            self.scenario.protocol.rounds(&self.scenario, trace)
         } else {
-            let has_commander = self.scenario.derived("problem").is_some_and(|it| it == "generals");
-            trace.rounds_of_nodes(!capabilities.synchronous && !has_commander)
+            Vec::new()
         }
     }
 

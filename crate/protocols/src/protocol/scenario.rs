@@ -5,7 +5,7 @@
 
 use super::cost::{Cost, limit};
 use super::monitor::PropertyInfo;
-use super::{Algorithm, Capabilities, Config, Members, Protocol};
+use super::{Algorithm, Config, Family, Members, Protocol};
 use crate::{PARAMS, named, payments};
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
@@ -179,7 +179,7 @@ impl Scenario {
     /// The value of a key as it follows from others. Built-in algorithms have a usual fault model,
     /// but that of a program is never guessed.
     pub fn derived(&self, key: &str) -> Option<String> {
-        let is_program = self.protocol.algorithm().capabilities.editable;
+        let is_program = self.has_program();
         self.protocol.derived(self, key).or_else(|| match key {
             "graph_seed" => Some(self.graph_seed.to_string()),
             "faults" if !is_program => Some("byzantine".into()),
@@ -230,9 +230,14 @@ impl Scenario {
         self.protocol.algorithm().alphabet
     }
 
-    /// What kind of run it makes.
-    pub fn capabilities(&self) -> Capabilities {
-        self.protocol.capabilities(self)
+    /// The family of its algorithm.
+    pub fn family(&self) -> Family {
+        self.protocol.algorithm().family
+    }
+
+    /// Whether its nodes run a program in Python.
+    pub fn has_program(&self) -> bool {
+        self.protocol.algorithm().has_program
     }
 
     /// The parameters of its protocol, by their type.
@@ -330,9 +335,8 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
-    let Algorithm { alphabet, capabilities, .. } = *protocol.algorithm();
-    let (domain, inputs) =
-        capabilities.editable.then(|| reader.program_values(n, seed)).flatten().unzip();
+    let Algorithm { alphabet, has_program, proposals, .. } = *protocol.algorithm();
+    let (domain, inputs) = has_program.then(|| reader.program_values(n, seed)).flatten().unzip();
     let letters = reader.optional_int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
@@ -343,7 +347,6 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     network.validation = payments.map(|it| it.gossip.validation);
     let until = payments.map(|it| it.until).or(reader.settings.time("until"));
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
-    let proposals = capabilities.proposals;
     let schedule =
         reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
     let strategy = reader.optional_word("strategy").map_or(Strategy::Honest, Strategy::named);

@@ -14,7 +14,7 @@ import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawAwning, drawCheck, drawDiscs, drawOffline, drawPie, drawSquares } from './nodes.js';
-import { drawPayments, paymentsOf } from './payments.js';
+import { drawPayments, paymentsOf } from '../../../families/payments/forgery.js';
 import { drawTally } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */

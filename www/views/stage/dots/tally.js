@@ -5,8 +5,8 @@ import { textWidth } from '../../../draw/pen.js';
 import { countedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { VERSIONS } from '../../../trace/items.js';
-import { settlementOf } from '../../../trace/network-counts.js';
+import { VERSIONS } from '../../../families/payments/payments.js';
+import { settlementOf } from '../../../families/payments/counts.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { itemName } from '../../../ui/names.js';
 import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
@@ -14,7 +14,7 @@ import { sum } from '../scene.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
-/** @import { Items } from '../../../trace/items.js' */
+/** @import { Items } from '../../../families/payments/payments.js' */
 
 /** @typedef {{style: string, text: string, count: number, value?: string}} Segment of the bar */
 

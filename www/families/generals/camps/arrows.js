@@ -1,0 +1,181 @@
+// The arrows that stay when the riders have arrived: who told whom what. One arrow stands for all
+// messages from one general to another, and its tag says their values.
+
+import { capsule, cross } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { groupBy } from '../../../trace/binary-search.js';
+import { along, arrowhead } from '../../../views/stage/route.js';
+import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
+
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Route } from '../../../views/stage/route.js' */
+/** @import { Frame } from '../../../views/stage/scene.js' */
+
+/**
+ * @typedef {object} Arrow
+ * @property {Route} route
+ * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
+ * @property {number[]} rounds of these messages
+ * @property {boolean} hasLie
+ * @property {boolean} isFaint it is neither an order nor for the followed general
+ */
+/** @typedef {{ text: string, value: string | null }} Word on a tag, in the colour of its value */
+
+/** Among more generals, only the arrows to the followed or selected one are drawn. */
+const ALL_MAX = 5;
+const MESSAGES_MAX = 4000;
+const GENERALS_MAX = 12;
+/** A longer tag would hide its arrow. */
+const LETTERS_MAX = 6;
+/** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not compete. */
+const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
+
+/** The general whose report the arrows follow: that of the first row that a remark marks.
+ * @param {Pick<Frame, 'remarks' | 'followedNode'>} scene @returns {number | null} */
+export const tracedGeneral = ({ remarks, followedNode }) =>
+  remarks.flatMap(({ rows }) => rows).find((row) => row !== followedNode) ?? null;
+
+/** Whether a general sends this report of its order, or another passes it on to the followed one.
+ * @param {Frame} frame @param {number} id a message @param {number} general */
+function isReportOf({ trace, index, followedNode }, id, general) {
+  const [, first, ...relays] = index.path(id);
+  const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
+  return first === general && (relays.length === 0 || isPassedOn);
+}
+
+/** @param {Frame} frame @returns {Arrow[]} */
+export function arrowsOf(frame) {
+  const { trace, index, layout, followedNode } = frame;
+  const { n, values, outcomes, commander } = trace.header;
+  const { from, to, arrived, value, outcome, length } = trace.messages;
+  if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
+  const traced = tracedGeneral(frame);
+  const isWanted = (/** @type {number} */ id) => {
+    if (followedNode === null)
+      return n <= ALL_MAX || highlightOf(frame, 'node', to[id]) === 'selected';
+    return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
+  };
+  const hasFaint = n > 2 && followedNode !== null && traced === null;
+  const over = [...Array(length).keys()].filter(
+    (id) => arrived[id] <= frame.t && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
+  );
+  return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
+    route: layout.route(from[ids[0]], to[ids[0]]),
+    values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
+    rounds: ids.map((id) => trace.messages.round[id]),
+    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
+    hasLie: ids.some(index.isLie),
+  }));
+}
+
+/** @param {Pen} pen @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow */
+export function drawArrow(pen, { route, values, hasLie }) {
+  const hue = hueOf(values);
+  if (values.every((value) => value === null)) {
+    along(pen, route).paint('silence');
+    pen.group(route.at(1), () => cross(pen, 6).paint('crashed'));
+    return;
+  }
+  along(pen, route).paint(hasLie ? 'lie-strong' : `trail.${hue}`);
+  arrowhead(pen, route).paint(hasLie ? 'arrow-lie' : `dot.${hue}`);
+}
+
+/** @param {Arrow['values']} values @returns {string} that of those that arrived, `u` if they differ */
+export function hueOf(values) {
+  const [first, ...others] = values.filter((value) => value !== null);
+  return first && others.every((value) => value === first) ? first : 'u';
+}
+
+/** @param {Arrow['values']} values @param {boolean} hasWords or else letters @returns {Word[]} */
+export const wordsOf = (values, hasWords) =>
+  values.map((value) => {
+    if (value === null) return { value, text: t('stage-lost') };
+    const isWord = hasWords && values.length === 1;
+    return { value, text: isWord ? t(`value-${value}.inline`) : valueStyle(value).letter };
+  });
+
+/** @param {Word[]} words @param {number} size */
+const widthOf = (words, size) => textWidth(words.map(({ text }) => text).join(' '), size, 700);
+
+/** @param {Point} at @param {Word[]} words @param {number} size of the text @returns {Box} */
+const tagBox = (at, words, size) =>
+  boxAround(at, Math.max(0.8 * size, widthOf(words, size) / 2 + 0.5 * size), 0.8 * size);
+
+/** @param {Pen} pen @param {Point} at @param {Word[]} words @param {number} size */
+export function drawTag(pen, at, words, size) {
+  capsule(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
+  const left = at.x - widthOf(words, size) / 2;
+  words.forEach((word, i) => {
+    const x = left + widthOf(words.slice(0, i + 1), size) - widthOf([word], size) / 2;
+    const style = word.value === null ? 'tag-lost' : `tag-text.${word.value}`;
+    pen.text(word.text, x, at.y + 0.35 * size, style, { size });
+  });
+}
+
+/** @param {number} scale of the camps */
+const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
+
+/**
+ * Draws the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
+ * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
+ * @param {Box[]} obstacles @param {boolean} hasLetters even where words would fit
+ */
+export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
+  const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
+  const size = textSize(scale);
+  for (const { route, values, isFaint } of arrows) {
+    if (isFaint || values.length > LETTERS_MAX) continue;
+    const lines = arrows
+      .filter((other) => other.route !== route && !other.isFaint)
+      .flatMap((other) =>
+        Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
+      );
+    const options = (hasLetters || scale < 0.5 ? [false] : [true, false])
+      .map((hasWords) => wordsOf(values, hasWords))
+      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })));
+    const freeOf = (/** @type {Box[]} */ boxes) =>
+      options.find(({ at, words }) => !boxes.some((box) => overlap(tagBox(at, words, size), box)));
+    const free = freeOf([...taken, ...lines]) ?? freeOf(taken);
+    if (!free) continue;
+    taken.push(tagBox(free.at, free.words, size));
+    drawTag(pen, free.at, free.words, size);
+  }
+}
+
+/**
+ * Two generals who send receipts have a list beside each arrow, with a tag for each message. If only
+ * the last one is lost, it stands apart, at the end of a way of its own.
+ * @param {Arrow[]} arrows @param {number} scale of the camps @param {number} width of the stage
+ */
+export function receiptsOf(arrows, scale, width) {
+  const size = textSize(scale);
+  return arrows.flatMap(({ route, values, rounds }) => {
+    const middle = route.at(0.5);
+    const [side, way] = [Math.sign(middle.x - route.from.x), route.from.y - middle.y];
+    const listed = Math.max(1, values.filter(Boolean).length);
+    const apart = Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
+    return values.map((value, i) => {
+      const name = t('stage-receipt', { number: rounds[i] - 1 });
+      const words = [{ value, text: value === null ? t('stage-receipt.lost', { name }) : name }];
+      const half = widthOf(words, size) / 2 + size;
+      const x = Math.max(half, Math.min(middle.x + side * half, width - half));
+      const y = middle.y + (i < listed ? 1.9 * size * (i - (listed - 1) / 2) : apart);
+      const lost = i < listed ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
+      return { at: { x, y }, words, size, lost, box: tagBox({ x, y }, words, size) };
+    });
+  });
+}
+
+/** @param {Pen} pen @param {ReturnType<typeof receiptsOf>} receipts */
+export function drawReceipts(pen, receipts) {
+  for (const { at, words, size, lost } of receipts) {
+    if (lost) {
+      pen.move(lost.from.x, lost.from.y).line(lost.to.x, lost.to.y).paint('silence');
+      pen.group(lost.to, () => cross(pen, 5).paint('crashed'));
+    }
+    drawTag(pen, at, words, size);
+  }
+}

@@ -1,0 +1,161 @@
+// Places the city and the camps on the stage: the city in the middle, the camps on a ring around it
+// with the commander at the top, as large as the space and their number allow.
+
+import { cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
+
+/** @import { Ellipse, Point, Size } from '../../../draw/pen.js' */
+/** @import { Route } from '../../../views/stage/route.js' */
+
+/**
+ * @typedef {Object} Camp
+ * @property {number} id
+ * @property {number} x      the middle of its ground
+ * @property {number} y
+ * @property {number} side where its tally stands: 1 for right of the camp, -1 for left
+ */
+/**
+ * @typedef {Object} Ring
+ * @property {Ellipse} ring
+ * @property {{x: number, y: number, scale: number}} city
+ * @property {Camp[]} nodes     by id
+ * @property {number} scale     of every camp
+ * @property {'tents' | 'tent' | 'disc'} figure  how a camp is drawn at this scale
+ * @property {number} gap       between neighbours
+ * @property {number} riderScale
+ * @property {(from: number, to: number) => Route} route
+ */
+
+/**
+ * The measures of a camp at scale 1: its width with tally and queue, half of its own width, the
+ * heights above and below the ground, and its tally. The numbers below the tally do not scale.
+ */
+export const CAMP = Object.freeze({
+  width: 168,
+  half: 58,
+  over: 98,
+  under: 34,
+  tally: 38,
+  score: 80,
+});
+const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
+const LARGEST = 1.2;
+
+/**
+ * @param {number} n
+ * @param {Size} size
+ * @param {number} [top]  the margins that stay free
+ * @param {number} [bottom]
+ * @returns {Ring}
+ */
+export function arrangeCamps(n, { width, height }, top = 0, bottom = 0) {
+  const { ring, scale } = fit(n, width, height - top - bottom);
+  ring.y += top;
+  const sideOf = (/** @type {number} */ x) => (x < ring.x - ring.rx * 0.02 ? -1 : 1);
+  const nodes = spread(n, ring).map(({ x, y }, id) => ({ id, x, y, side: sideOf(x) }));
+  const gap = n > 1 ? Math.hypot(nodes[0].x - nodes[1].x, nodes[0].y - nodes[1].y) : Infinity;
+  const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
+  const riderScale = Math.min(1, Math.max(0.55, scale));
+  // Where camps are small, their names are numbers.
+  const name = { x: scale < 0.5 ? 40 : 66, y: 18 * scale + 20 + 52 * riderScale };
+  const route = cacheRoutes(nodes, (from, to) =>
+    curvedRoute(from, to, around(city), 58 * Math.max(scale, 0.1), name),
+  );
+  const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
+  return { ring, city, nodes, scale, figure, gap, riderScale, route };
+}
+
+/**
+ * The largest scale at which neighbours do not overlap. The ring must leave space for the camps, so
+ * it shrinks as they grow; a few iterations find the balance.
+ * @param {number} n
+ * @param {number} width
+ * @param {number} height
+ * @returns {{ring: Ellipse, scale: number}}
+ */
+function fit(n, width, height) {
+  const limit = Math.min(width / 600, height / 520);
+  let scale = Math.min(LARGEST, Math.max(0.1, limit));
+  let ring = ringFor(scale, width, height);
+  for (let i = 0; i < 8; i++) {
+    const spacing = circumference(ring) / n;
+    scale = Math.min(LARGEST, Math.max(0.06, limit), spacing / CAMP.width);
+    ring = ringFor(scale, width, height);
+  }
+  return { ring, scale };
+}
+
+/**
+ * @param {number} scale
+ * @param {number} width
+ * @param {number} height
+ * @returns {Ellipse}
+ */
+function ringFor(scale, width, height) {
+  const across = Math.max((CAMP.half + CAMP.tally) * scale + 8, CAMP.score * scale + 30);
+  const over = Math.max(CAMP.over * scale, 20) + 19;
+  const under = Math.max(CAMP.under * scale, 24) + 6;
+  const rx = Math.max(20, width / 2 - across);
+  const ry = Math.max(20, (height - over - under) / 2);
+  return {
+    x: width / 2,
+    y: over + ry,
+    rx: Math.min(rx, ry * 1.72),
+    ry: Math.min(ry, rx * 1.3),
+  };
+}
+
+/**
+ * @param {{rx: number, ry: number}} ring
+ * @returns {number}  by Ramanujan's first formula
+ */
+function circumference({ rx, ry }) {
+  return Math.PI * (3 * (rx + ry) - Math.sqrt((3 * rx + ry) * (rx + 3 * ry)));
+}
+
+/**
+ * @param {{rx: number, ry: number}} ring
+ * @param {number} camp  the scale of the camps
+ * @returns {number}  the city, well inside the ring
+ */
+function cityScale({ rx, ry }, camp) {
+  return Math.max(0.2, Math.min(1.05, (rx * 0.34) / CITY.half, (ry * 0.5) / CITY.over, camp * 1.5));
+}
+
+/**
+ * The area around the city that routes avoid.
+ * @param {Ring['city']} city
+ * @returns {Ellipse}
+ */
+function around({ x, y, scale }) {
+  return {
+    x,
+    y: y - ((CITY.over - CITY.under) / 2) * scale,
+    rx: (CITY.half + 30) * scale,
+    ry: ((CITY.over + CITY.under) / 2 + 22) * scale,
+  };
+}
+
+/**
+ * Places the camps at equal distances along the ring, clockwise from the top.
+ * @param {number} n
+ * @param {Ellipse} ring
+ * @returns {Point[]}
+ */
+function spread(n, { x, y, rx, ry }) {
+  const steps = 1440;
+  const pointAt = (/** @type {number} */ i) => {
+    const angle = (i / steps) * 2 * Math.PI;
+    return { x: x + rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
+  };
+  const lengths = [0];
+  for (let i = 1; i <= steps; i++) {
+    const [a, b] = [pointAt(i - 1), pointAt(i)];
+    lengths.push(lengths[i - 1] + Math.hypot(b.x - a.x, b.y - a.y));
+  }
+  let i = 0;
+  return Array.from({ length: n }, (_, id) => {
+    const goal = (id / n) * lengths[steps];
+    while (lengths[i + 1] < goal) i++;
+    return pointAt(i + (goal - lengths[i]) / (lengths[i + 1] - lengths[i]));
+  });
+}

@@ -1,0 +1,338 @@
+// The skin of the generals: nodes are camps around a city, and messages are riders with flags.
+
+import { banner, city, crown, flag, glyph, mask, rider, tents } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { shownOrder, valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
+import { progress } from '../../../views/stage/messages.js';
+import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../../../views/stage/scene.js';
+import { armiesOf, drawArmy, drawMarch } from './armies.js';
+import {
+  arrowsOf,
+  drawArrow,
+  drawReceipts,
+  drawTags,
+  hueOf,
+  receiptsOf,
+  tracedGeneral,
+} from './arrows.js';
+import { arrangeCamps, CAMP } from './layout.js';
+import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
+
+/** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
+/** @import { Message } from '../../../views/stage/messages.js' */
+/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Camp, Ring } from './layout.js' */
+
+/** @typedef {ReturnType<typeof layOut>} CampLayout */
+/** @typedef {Frame<CampLayout>} CampFrame */
+
+/** The boxes around the figures, at scale 1. */
+const CITY_BOX = { x: -125, y: -97, width: 250, height: 124 };
+const CAMP_BOX = { x: -60, y: -101, width: 120, height: 124 };
+const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
+/** The area that each rider needs at scale 1, in square pixels. */
+const RIDER_AREA = 16_000;
+/** On a lower stage there is no legend: the flags also have letters. */
+const LEGEND_FROM = 170;
+/** Beside an inbox, which names the values too, the camps need the space. */
+const LEGEND_BESIDE_INBOX_FROM = 320;
+/** If fewer letters of a name fit, only the id is shown. */
+const LETTERS_MIN = 4;
+
+/** @type {Skin<CampLayout>} */
+export const camps = {
+  detailed: true,
+  layOut,
+  obstacles,
+  occupied,
+  messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
+  drawBackground,
+  drawNodes,
+  drawMessage,
+  drawForeground: drawNames,
+  legend,
+};
+
+/** @param {Scene} scene @param {Size} size @param {number} top */
+function layOut(scene, size, top) {
+  const least = scene.followedNode === null ? LEGEND_FROM : LEGEND_BESIDE_INBOX_FROM;
+  const hasLegend = !scene.isThumbnail && size.height >= least;
+  const bottom = hasLegend ? LEGEND_HEIGHT + (size.width < NARROW ? 14 : 0) : 4;
+  const arranged = arrangeCamps(scene.trace.header.n, size, top, bottom);
+  const { scale, riderScale, figure } = arranged;
+  return {
+    ...arranged,
+    size,
+    names: layOutNames(scene, arranged),
+    outline: { x: 0, y: figure === 'disc' ? 0 : -26 * scale, rx: 50 * scale, ry: 56 * scale },
+    nodesOnly: false,
+    figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
+    legend: hasLegend ? { captionY: size.height - 30 } : null,
+  };
+}
+
+/**
+ * Names are under their camps if all of them fit, else ids are. The commander's name is over its
+ * crown, because its messengers all leave downwards.
+ * @param {Scene} scene @param {Ring} arranged
+ */
+function layOutNames(scene, arranged) {
+  const { nodes, scale, gap } = arranged;
+  const { commander } = scene.trace.header;
+  const size = Math.min(14, Math.max(11, 13.5 * scale));
+  const texts = nodes.map(({ id }) => {
+    const width = id === commander ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
+    const fits = (/** @type {string} */ text) => textWidth(text, size, 600) <= width;
+    if (scene.names[id]) return truncate(scene.names[id], fits);
+    const text = id === commander ? t('stage-commander') : t('node-general', { name: String(id) });
+    return fits(text) ? text : null;
+  });
+  const allFit = !texts.includes(null);
+  const below = Math.max(18 * scale, 4) + size + 2;
+  const above = -Math.max(CAMP.over * scale, 20) - 3;
+  return nodes.map(({ id, x, y }) => ({
+    text: (allFit || id === commander ? texts[id] : null) ?? String(id),
+    x,
+    y: y + (id === commander ? above : below),
+    size,
+    isShown: id === commander || id % Math.max(1, Math.ceil(26 / gap)) === 0,
+  }));
+}
+
+/** @param {string} text @param {(text: string) => boolean} fits @returns {string | null} */
+function truncate(text, fits) {
+  if (fits(text)) return text;
+  const letters = [...text];
+  for (let length = letters.length - 1; length >= LETTERS_MIN; length--) {
+    const short = `${letters.slice(0, length).join('').trimEnd()}…`;
+    if (fits(short)) return short;
+  }
+  return null;
+}
+
+/** The city, and of each camp its tents, flag, tally, queue and name. @param {CampLayout} layout */
+function obstacles({ nodes, city, scale, names }) {
+  return [
+    scaled(city, city.scale, 0, 150, 60),
+    ...nodes.flatMap((camp) => [
+      scaled(camp, scale, 0, 100, 48),
+      scaled(camp, scale, 0, 68, 84),
+      scaled(camp, scale, 80 * camp.side, 40, 84),
+      scaled(camp, scale, -66 * camp.side, 18, 34),
+    ]),
+    ...names.map(({ text, x, y, size }) =>
+      scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2),
+    ),
+  ];
+}
+
+/** The name of the city, the receipts, and where the armies end their march. @param {CampFrame} frame */
+function occupied(frame) {
+  const { city, scale, size } = frame.layout;
+  const receipts = hasReceipts(frame) ? receiptsOf(arrowsOf(frame), scale, size.width) : [];
+  const armies = armiesOf({ ...frame, t: frame.lastTick });
+  return [
+    scaled(city, city.scale, 0, 110, 0, 30),
+    ...[...armies, ...receipts].map(({ box }) => box),
+  ];
+}
+
+/**
+ * The box of a figure that stands at a point. Its measures are those at scale 1.
+ * @param {Point} foot @param {number} scale @param {number} shift to the right
+ * @param {number} width @param {number} above @returns {Box}
+ */
+function scaled({ x, y }, scale, shift, width, above, below = 12) {
+  return {
+    x: x + (shift - width / 2) * scale,
+    y: y - above * scale,
+    width: width * scale,
+    height: (above + below) * scale,
+  };
+}
+
+/** @param {Pen} pen @param {CampFrame} frame */
+function drawBackground(pen, { layout }) {
+  const { x, y, rx, ry } = layout.ring;
+  pen.ellipse(x, y, rx, ry).paint('ring');
+  for (const share of [0.7, 0.42]) pen.ellipse(x, y, rx * share, ry * share);
+  pen.paint('ring-inner');
+  pen.group(layout.city, () => pen.cached('city', CITY_BOX, (pen) => city(pen, t('stage-city'))));
+}
+
+/** @param {Pen} pen @param {CampFrame} frame */
+function drawNodes(pen, frame) {
+  const { layout, followedNode } = frame;
+  const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
+  const isTraced = tracedGeneral(frame) !== null;
+  for (const one of armies) drawMarch(pen, one);
+  const faint = armies.filter(({ isFaint }) => isFaint);
+  for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
+  for (const arrow of arrows)
+    pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawArrow(pen, arrow));
+  for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
+    drawCamp(pen, frame, camp);
+    if (layout.figure === 'disc') continue;
+    const counts = camp.id !== frame.trace.header.commander && !isTraitor(frame, camp.id);
+    if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
+    drawQueue(pen, frame, layout, camp);
+  }
+  for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
+  if (hasReceipts(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
+  // The inbox says more clearly what many messages on one arrow say.
+  else if (
+    arrows.length > 0 &&
+    (followedNode === null || isTraced || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
+  ) {
+    const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
+    drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)], isTraced);
+  }
+  drawEmptyRiders(pen, frame);
+}
+
+/** Generals who do not pass the order on confirm it. @param {Scene} scene */
+const hasReceipts = ({ trace }) => trace.header.order === null;
+
+/** Two generals count no votes, and the inbox of a followed general replaces the tallies.
+ * @param {Scene} scene */
+const hasTallies = (scene) => scene.trace.header.n > 2 && scene.followedNode === null;
+
+/** A traitor follows no rule, so it has neither a flag nor a tally.
+ * @param {Scene} scene @param {number} id */
+const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
+
+/** @param {Pen} pen @param {CampFrame} frame @param {Camp} camp */
+function drawCamp(pen, frame, { id, x, y }) {
+  const { header } = frame.trace;
+  const { scale, figure } = frame.layout;
+  const [traitor, commands] = [isTraitor(frame, id), id === header.commander];
+  const value = traitor ? null : (header.values[frame.index.valueHeld(frame.t, id) ?? -1] ?? null);
+  const highlight = highlightOf(frame, 'node', id);
+  pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
+    if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
+    if (figure === 'disc') {
+      drawDisc(pen, scale, value, traitor);
+      if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, () => crown(pen));
+      return;
+    }
+    pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
+      if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('traitor-ring');
+      tents(pen, figure);
+      banner(pen, value);
+      if (commands) pen.group({ y: -85 }, () => crown(pen));
+      if (traitor) pen.group({ x: -17, y: -66 }, () => mask(pen));
+    });
+  });
+}
+
+/**
+ * A camp among hundreds.
+ * @param {Pen} pen @param {number} scale @param {string | null} value @param {boolean} traitor
+ */
+function drawDisc(pen, scale, value, traitor) {
+  const r = Math.max(34, 3.2 / scale);
+  const thin = { width: 1.1 / scale };
+  if (traitor) pen.ellipse(0, 0, r * 1.5).paint('traitor-ring', thin);
+  pen.ellipse(0, 0, r).paint('mark', thin);
+  if (value !== null) glyph(pen, valueStyle(value).shape, 0, 0, r * 0.86).paint(`dot.${value}`);
+}
+
+/**
+ * Riders on their way back, and outlines of missing ones.
+ * @param {Pen} pen @param {CampFrame} frame
+ */
+function drawEmptyRiders(pen, frame) {
+  const { layout, trace, index } = frame;
+  const size = layout.riderScale / 2;
+  /** @param {Point & {angle: number}} at @param {number} scale @param {string} style */
+  const draw = ({ x, y, angle }, scale, style) =>
+    pen.group({ x, y: y + 8 * size, scale, flip: Math.cos(angle) < 0 }, () =>
+      pen.cached(`empty ${style}`, HORSE_BOX, (pen) => rider(pen, style)),
+    );
+  for (const message of frame.withheld) draw(message, size, 'rider-ghost');
+  for (const id of frame.form === 'figures' ? index.returning(frame.t) : []) {
+    const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
+    draw(back.at(progress(frame, id) - 1), size * 0.86, 'rider-home');
+  }
+}
+
+/** @param {Pen} pen @param {CampFrame} frame @param {Message} message */
+function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted }) {
+  const scale = layout.riderScale / 2;
+  const flagScale = Math.max(0.62, 1.5 * scale);
+  const flip = Math.cos(angle) < 0;
+  const [pole, top] = [x + (flip ? 3 : -3) * scale, y - 90 * scale];
+  const width = Math.max(104 * scale, 55 * scale + 35 * flagScale);
+  const box = { x: x - 52 * scale, y: y - 94 * scale, width, height: 112 * scale };
+  if (isHighlighted) pen.ellipse(x, y - 20 * scale, 44 * scale).paint('halo');
+  pen.cached(`rider ${value} ${flip} ${isLie} ${scale}`, box, (pen) => {
+    pen
+      .move(pole, y - 24 * scale)
+      .line(pole, top)
+      .paint('lance');
+    pen.group({ x, y: y + 10 * scale, scale, flip }, () => {
+      rider(pen, 'rider-rim');
+      rider(pen, isLie ? 'rider-lie' : 'rider');
+    });
+    pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value));
+  });
+}
+
+/** @param {Pen} pen @param {CampFrame} frame */
+function drawNames(pen, frame) {
+  frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
+    if (!isShown && !highlightOf(frame, 'node', id)) return;
+    // In any script a letter is at most 1.5 times as wide as high.
+    const box = scaled({ x, y }, size, 0, 1.5 * text.length + 1, 1.4, 0.8);
+    const style = isTraitor(frame, id) ? 'name-traitor' : 'name';
+    pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
+  });
+}
+
+/** @param {CampFrame} frame */
+function legend(frame) {
+  const { header } = frame.trace;
+  const { figure } = frame.layout;
+  const sharesRiders = header.settings.messengers !== 'each' && header.n > 2;
+  const hasQueues = sharesRiders && frame.form === 'figures' && figure === 'tents';
+  const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
+  const returning = (/** @type {Pen} */ pen) =>
+    pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
+  const count = messagesPerBrick(frame);
+  const bricks = isDeep(header)
+    ? t('stage-bricks.deep')
+    : count > 1
+      ? t('stage-bricks', { count })
+      : !hasQueues && t('stage-bricks.each');
+  const isMixed = arrowsOf(frame).some(
+    ({ values, hasLie }) => !hasLie && values.some(Boolean) && hueOf(values) === 'u',
+  );
+  const traced = tracedGeneral(frame);
+  const ways = traced !== null && t('stage-ways', { name: String(traced) });
+  const mixed = (/** @type {Pen} */ pen) => pen.move(-10, 0).line(10, 0).paint('trail.u');
+  const traitor = (/** @type {Pen} */ pen) => pen.group({ scale: 0.65 }, () => mask(pen));
+  return {
+    entries: [
+      hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
+      hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
+      ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
+      // Beside the entries for shared messengers, there is no space for this one.
+      !hasQueues &&
+        header.faulty.some((id) => isTraitor(frame, id)) &&
+        entry(t('stage-byzantine', { generals: true }), traitor, { width: 14, optional: true }),
+      isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
+    ],
+    captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],
+  };
+}
+
+/** @param {string} value */
+function valueEntry(value) {
+  const { letter, shape } = valueStyle(value);
+  return entry(t(`value-${value}.inline`), (pen) => {
+    glyph(pen, shape, -6, 0, 5).paint(`dot.${value}`);
+    pen.text(letter, 3, 4, `legend-value.${value}`);
+  });
+}

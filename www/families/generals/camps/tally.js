@@ -1,0 +1,190 @@
+// Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
+// that wait for its messenger.
+
+import { glyph } from '../../../draw/figures.js';
+import { CAMP } from './layout.js';
+import { textWidth } from '../../../draw/pen.js';
+import { valueStyle, shownOrder } from '../../../draw/values.js';
+import { highlightOf } from '../../../views/stage/scene.js';
+
+/** @import { Camp, Ring } from './layout.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { Trace } from '../../../trace/decode.js' */
+
+const BRICKS = 16;
+/** From this scale on, all camps show their numbers. */
+const NUMBERS_FROM = 0.5;
+/** How far from the middle of a camp its scrolls stand, at scale 1. */
+const QUEUE_AT = 66;
+/** The box around five scrolls, at scale 1. */
+const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
+const BRICK = { width: 14, height: 4.4, gap: 1.3 };
+
+/**
+ * How many messages one block stands for: the same for all camps at all moments.
+ * @param {Scene} scene
+ * @returns {number}  1, 2, 5, 10, 20, 50, ...
+ */
+export function messagesPerBrick({ index }) {
+  return niceStep(index.mostHeard / BRICKS);
+}
+
+/**
+ * The messages that a general heard are not the votes that it decides by if OM(m) is deeper than 1.
+ * @param {Trace['header']} header
+ * @returns {boolean}
+ */
+export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 'flat';
+
+/**
+ * What the blocks beside a camp count: messages, and once a general decided, the votes it decided
+ * by.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {{counts: number[], worth: number, decided: boolean}}
+ */
+export function countsOf(scene, id) {
+  const decided = scene.index.decision(scene.t, id) !== null;
+  const counts = decided && isDeep(scene.trace.header) && scene.run.report.votes?.[id];
+  return counts
+    ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
+    : { counts: scene.index.heard(scene.t, id), decided, worth: messagesPerBrick(scene) };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Ring} layout
+ * @param {Camp} camp
+ */
+export function drawTally(pen, scene, layout, { id, x, y, side }) {
+  const { values } = scene.trace.header;
+  const { counts, worth, decided } = countsOf(scene, id);
+  const order = shownOrder(values);
+  const step = (BRICK.width + 4) * layout.scale;
+  const middle = x + side * CAMP.score * layout.scale;
+  const left = middle - (step * (order.length - 1)) / 2;
+  const foot = y + 2;
+  pen
+    .move(middle - step, foot)
+    .line(middle + step, foot)
+    .paint('shelf');
+  order.forEach((value, i) => {
+    const at = left + i * step;
+    drawColumn(
+      pen,
+      `brick.${values[value]}`,
+      { x: at, y: foot - 1, scale: layout.scale },
+      counts[value] / worth,
+    );
+    glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
+    pen.paint(`dot.${values[value]}`);
+  });
+  const [first, second] = order.map((value) => counts[value]);
+  const width = 2 * (layout.gap - (CAMP.half + CAMP.score) * layout.scale);
+  const { mostHeard } = scene.index;
+  if (!hasNumbers(scene, layout, id, `${mostHeard} < ${mostHeard}`, width)) return;
+  drawScore(pen, { x: middle, y: foot + 20 }, [first, second], decided);
+}
+
+/**
+ * Whether a camp shows its numbers. If they would touch its neighbour, only the selected camp does.
+ * @param {Scene} scene
+ * @param {Ring} layout
+ * @param {number} id
+ * @param {string} text  the longest that a camp may show
+ * @param {number} width  for the text, in px
+ * @returns {boolean}
+ */
+function hasNumbers(scene, { scale }, id, text, width) {
+  return (
+    (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= width) ||
+    highlightOf(scene, 'node', id) !== null
+  );
+}
+
+/**
+ * The width for the name under a camp, between the numbers beside it, or where there are none,
+ * between the names of its neighbours.
+ * @param {Scene} scene
+ * @param {Ring} layout
+ * @returns {number}
+ */
+export function nameWidth({ index }, { scale, gap }) {
+  if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
+  const half = 11 + textWidth(String(index.mostHeard), 11, 700);
+  return Math.min(128 * scale, 2 * (CAMP.score * scale - half));
+}
+
+/**
+ * @param {Pen} pen
+ * @param {string} style
+ * @param {{x: number, y: number, scale: number}} foot
+ * @param {number} bricks  the last one may be a part
+ */
+function drawColumn(pen, style, { x, y, scale }, bricks) {
+  if (bricks === 0) return;
+  const [width, height] = [BRICK.width * scale, BRICK.height * scale];
+  const step = (BRICK.height + BRICK.gap) * scale;
+  for (let i = 0; i < bricks; i++) {
+    const part = Math.max(0.2, Math.min(1, bricks - i));
+    pen.rect(x - width / 2, y - i * step - height * part, width, height * part);
+  }
+  pen.paint(style);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {{x: number, y: number}} at
+ * @param {number[]} counts  of the two columns
+ * @param {boolean} decided  the counts are compared
+ */
+function drawScore(pen, { x, y }, [first, second], decided) {
+  const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
+  const style = decided ? 'count-strong' : 'count';
+  pen.text(String(first), x - 7, y, `${style}-end`);
+  pen.text(sign, x, y, style);
+  pen.text(String(second), x + 7, y, `${style}-start`);
+}
+
+/**
+ * Draws the waiting messages on the other side of the camp.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Ring} layout
+ * @param {Camp} camp
+ */
+export function drawQueue(pen, scene, layout, { id, x, y, side }) {
+  const { count } = scene.index.waiting(scene.t, id);
+  if (count === 0) return;
+  const at = x - side * QUEUE_AT * layout.scale;
+  const shown = Math.min(count, 5);
+  pen.group({ x: at, y: y + 2, scale: Math.max(0.5, layout.scale) }, () =>
+    pen.cached(`queue ${shown}`, QUEUE_BOX, (pen) => drawScrolls(pen, shown)),
+  );
+  const width = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
+  if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), width)) {
+    pen.text(String(count), at, y + 16, 'count', { size: 11 });
+  }
+}
+
+/** @param {Pen} pen @param {number} count */
+export function drawScrolls(pen, count) {
+  for (let i = 0; i < count; i++) {
+    const top = -8 - i * 5.5;
+    pen.rect(-7, top, 14, 8.5).paint('scroll');
+    pen
+      .move(-7, top)
+      .line(0, top + 5)
+      .line(7, top)
+      .paint('scroll-line');
+  }
+}
+
+/** @param {number} least @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller */
+function niceStep(least) {
+  let step = 1;
+  for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
+  return step;
+}

@@ -1,0 +1,241 @@
+// What the block tree shows at a moment, without any sizes: the lane of each block, the miners by
+// the block that they extend, the payment that the merchant waits for, and the heights that matter.
+
+import { groupBy, upperBound } from '../../../trace/binary-search.js';
+import { GENESIS } from '../chain.js';
+import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
+import { minersOf } from '../miners.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
+
+/** @import { Chain } from '../chain.js' */
+/** @import { Entry } from '../ledger.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+
+/**
+ * Miners that extend the same block. `lane` is where their next block goes; null if none is free.
+ * @typedef {{tip: number, nodes: number[], share: number, hides: boolean, lane: number | null}} Team
+ */
+/**
+ * The payment that is shown, the block that has it, and the end of the branch that confirms it.
+ * @typedef {{entry: Entry, value: number | null, block: number | null, end: number}} Payment
+ */
+/** @typedef {ReturnType<typeof treeOf>} Tree */
+
+/** While the run plays, a state that lasts fewer milliseconds is skipped: it would only flicker. */
+const FLICKER_MS = 50;
+/** A reorganisation of so many blocks stays in the picture. */
+const DEEP = 4;
+
+/** @param {Scene} scene */
+export const chainIn = ({ index }) => /** @type {Chain} */ (index.chain);
+
+/**
+ * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues the
+ * lane of its parent if it can. Its lane does not depend on later blocks.
+ */
+const lanesOf = memoizeLast((/** @type {Run} */ run) => {
+  const { blocks } = /** @type {Chain} */ (run.index.chain);
+  const { hides, isSecret } = minersOf(run);
+  /** @type {number[]} */
+  const lanes = [];
+  const byHeight = groupBy(blocks, ({ height }) => height);
+  const count = { open: 1, secret: 0 };
+  for (const { position, parent, height, miner, tick } of blocks) {
+    const continues = lanes[parent] < 0 && blocks[parent].miner === miner;
+    const isPrivate = run.trace.header.settings.strategy === 'private';
+    const secret = hides(tick, miner) && (isSecret(tick, position) || (continues && !isPrivate));
+    const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
+    const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
+    lanes[position] = lane;
+    count.open = Math.max(count.open, lane + 1);
+    count.secret = Math.max(count.secret, -lane);
+  }
+  return { ...count, byHeight, of: (/** @type {number} */ position) => lanes[position] ?? 0 };
+});
+
+/** @param {number} wanted @param {boolean} secret @param {(lane: number) => boolean} isFree */
+function freeLane(wanted, secret, isFree) {
+  if (wanted < 0 === secret && isFree(wanted)) return wanted;
+  let lane = secret ? -1 : 0;
+  while (!isFree(lane)) lane += secret ? -1 : 1;
+  return lane;
+}
+
+/** The ticks at which a block is mined or a chain changes. */
+const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, rows } }) => {
+  const kinds = ['mine', 'head', 'reorganise'].map((kind) => header.kinds.indexOf(kind));
+  return rows.time.filter((_, row) => kinds.includes(rows.kind[row]));
+});
+
+/** @param {Scene} scene @returns {number} the tick to show */
+export function steadyTick({ run, t, paused }) {
+  if (paused) return t;
+  const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, t)];
+  let shown = t;
+  for (let i = upperBound(ticks, t) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
+    if (t - ticks[i] > 3 * brief) return t;
+    shown = ticks[i] - 1;
+  }
+  return shown;
+}
+
+/** @param {Scene} scene */
+export function treeOf(scene) {
+  const chain = chainIn(scene);
+  const lanes = lanesOf(scene.run);
+  const mined = chain.blocks.slice(0, chain.minedBy(scene.t));
+  /** The greatest height in each lane. */
+  const ends = new Map([[0, 0]]);
+  for (const { position, height } of mined)
+    ends.set(lanes.of(position), Math.max(height, ends.get(lanes.of(position)) ?? 0));
+  const top = Math.max(...ends.values());
+  const teams = teamsOf(scene, lanes, ends);
+  const honest = teams.find(({ hides }) => !hides)?.tip ?? chain.best(scene.t);
+  const { isSecret } = minersOf(scene.run);
+  const payment = paymentOf(scene);
+  return {
+    lanes,
+    mined,
+    teams,
+    payment,
+    /** The last block of the longest public chain that somebody extends. */
+    best: honest,
+    /** From the most important one on. */
+    heights: [top + 1, top, ...pinnedHeights(scene, teams, payment, lanes.secret === 0)],
+    isSecret: (/** @type {number} */ position) => isSecret(scene.t, position),
+    isStale: (/** @type {number} */ position) =>
+      chain.heightOf(position) <= chain.heightOf(honest) &&
+      !teams.some(({ tip }) => chain.within(position, tip)),
+    isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',
+  };
+}
+
+/** @param {Scene} scene @param {ReturnType<typeof lanesOf>} lanes
+ * @param {Map<number, number>} ends @returns {Team[]} the highest first */
+function teamsOf(scene, lanes, ends) {
+  const { t } = scene;
+  const chain = chainIn(scene);
+  const miners = minersOf(scene.run);
+  const active = [...miners.shares.keys()].filter((node) => !isCrashed(scene, node));
+  const total = sum(active.map((node) => miners.shares[node])) || 1;
+  const hides = (/** @type {number} */ node) => lanes.secret > 0 && miners.hides(t, node);
+  const groups = groupBy(active, (node) => `${miners.tip(t, node)} ${hides(node)}`);
+  /** @type {Team[]} */
+  const teams = Array.from(groups.values(), (nodes) => ({
+    tip: miners.tip(t, nodes[0]),
+    nodes,
+    share: sum(nodes.map((node) => miners.shares[node])) / total,
+    hides: hides(nodes[0]),
+    lane: null,
+  })).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
+  const taken = new Set();
+  /** @param {Team} team @param {number} lane */
+  const isFree = (team, lane) =>
+    !taken.has(lane) && (ends.get(lane) ?? 0) <= chain.heightOf(team.tip);
+  /** @param {Team} team */
+  const stays = (team) =>
+    Number(lanes.of(team.tip) < 0 === team.hides && isFree(team, lanes.of(team.tip)));
+  for (const team of teams.toSorted((a, b) => stays(b) - stays(a))) {
+    const lane = freeLane(lanes.of(team.tip), team.hides, (one) => isFree(team, one));
+    if (lane < lanes.open && lane >= -lanes.secret) taken.add((team.lane = lane));
+  }
+  // Honest miners on the attacker's block join it, if they have no lane of their own.
+  return teams.filter((team) => {
+    const host =
+      team.lane === null && teams.find((one) => one.tip === team.tip && one.lane !== null);
+    if (host)
+      Object.assign(host, {
+        nodes: [...host.nodes, ...team.nodes],
+        share: host.share + team.share,
+      });
+    return !host;
+  });
+}
+
+/** The ties that are over: an honest block and one of the attacker were the highest at once.
+ * @param {Chain} chain @param {Tree} tree */
+export function tiesOf(chain, { mined, best, isAttacker }) {
+  let top = 0;
+  const tied = mined.flatMap((block, i) => {
+    const pair = block.height === top && mined[i - 1].height === top ? [mined[i - 1], block] : [];
+    top = Math.max(top, block.height);
+    const own = pair.filter(({ miner }) => isAttacker(miner));
+    return own.length === 1 && top < chain.heightOf(best) ? own : [];
+  });
+  const won = tied.filter(({ position }) => chain.within(position, best)).length;
+  return { won, all: tied.length };
+}
+
+/** The followed payment; else one that is lost, the next to be shipped, or the last.
+ * @param {Scene} scene @returns {Payment | null} */
+function paymentOf(scene) {
+  const { t, index, followed } = scene;
+  const { ledger } = index;
+  const chain = chainIn(scene);
+  const entries = ledger?.entries(t) ?? [];
+  const entry =
+    entries.find(({ item }) => item.id === followed?.id) ??
+    entries.find(({ unpaid }) => unpaid) ??
+    entries.find(({ shipped }) => !shipped) ??
+    entries.at(-1);
+  if (!ledger || !entry) return null;
+  const end = chain.head(entry.unpaid && entry.reversed ? entry.reversed.t - 1 : t, ledger.shop);
+  const found = chain.depthIn(entry.item.id, end);
+  const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
+  return { entry, value, block: found?.block ?? null, end };
+}
+
+/** @param {Scene} scene @param {Team[]} teams @param {Payment | null} payment
+ * @param {boolean} isOpen no block of the run is secret */
+function pinnedHeights(scene, teams, payment, isOpen) {
+  const { blocks, heightOf, within, reorganisations, placements, head, minedBy } = chainIn(scene);
+  const heights = teams.flatMap(({ tip }) => [heightOf(tip), heightOf(tip) + 1]);
+  let fork = teams[0]?.tip ?? GENESIS;
+  while (!teams.every(({ tip }) => within(fork, tip))) fork = blocks[fork].parent;
+  if (payment && payment.block !== null) {
+    const first = heightOf(payment.block);
+    const rivals = placements(payment.entry.item.id).filter(
+      ({ block, value }) => value !== payment.value && block < minedBy(scene.t),
+    );
+    const shipped = first + (scene.index.ledger?.ship ?? 1) - 1;
+    heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
+    if (payment.entry.unpaid) heights.push(heightOf(payment.end), heightOf(payment.end) + 1);
+    heights.push(Math.min(shipped, heightOf(payment.end)), isOpen ? first : first - 1);
+  }
+  heights.push(heightOf(fork) + 1, heightOf(fork));
+  const deep = isOpen && reorganisations.findLast(({ t, left }) => t <= scene.t && left >= DEEP);
+  if (!deep) return heights;
+  const last = heightOf(head(deep.t - 1, deep.node));
+  return [...heights, last - deep.left + 1, last - deep.left, last, last + 1];
+}
+
+/**
+ * Chooses the heights that fit into some columns: the important ones, then the latest. Where heights
+ * are left out, a gap takes half a column. If there is space, no gap hides a single height.
+ * @param {number[]} important the greatest first @param {number} capacity
+ * @returns {Map<number, number>} the column of each height, in ascending order
+ */
+export function columnsOf(important, capacity) {
+  const [top] = important;
+  const latest = Array.from({ length: Math.min(top, Math.ceil(capacity)) }, (_, i) => top - 1 - i);
+  /** @param {number[]} heights */
+  const place = (heights) => {
+    const sorted = [...new Set(heights)].sort((a, b) => a - b);
+    let column = -1;
+    return sorted.map((height, i) => {
+      column += height === (sorted[i - 1] ?? -1) + 1 ? 1 : 1.5;
+      return /** @type {[number, number]} */ ([height, column]);
+    });
+  };
+  if (top + 1 <= capacity) return new Map(place([top, ...latest]));
+  const chosen = [top];
+  const add = (/** @type {number[]} */ ...more) => {
+    if ((place([...chosen, ...more]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(...more);
+  };
+  for (const height of important) add(height);
+  for (const height of chosen.filter((one) => chosen.includes(one + 2))) add(height + 1);
+  for (const height of latest) add(height, chosen.includes(height - 2) ? height - 1 : height);
+  return new Map(place(chosen));
+}

@@ -1,0 +1,105 @@
+// The merchant's ledger: for every payment, when the merchant first saw it, how many blocks deep it
+// is, and whether goods were shipped or the payment was reversed. The core reports shipping and
+// reversal; the depth follows from the merchant's own chain.
+
+import { GENESIS } from './chain.js';
+import { groupBy } from '../../trace/binary-search.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { Chain } from './chain.js' */
+/** @import { Item, Items } from './payments.js' */
+
+/** @typedef {{t: number, value: number}} Moment  a tick and a version */
+/**
+ * @typedef {Object} Entry one payment in the merchant's ledger at a tick
+ * @property {Item} item
+ * @property {Moment | null} seen the first version that it received
+ * @property {number} depth its confirmations now, 0 if the chain does not contain it
+ * @property {Moment | null} shipped
+ * @property {Moment | null} reversed when a payment that was final, or for which goods were
+ *   shipped, left the chain. The core reports this for final payments; for the others it follows
+ *   from the merchant's chain.
+ * @property {boolean} unpaid goods were shipped, and their payment is not in the chain now
+ * @property {number} lost the value of these goods; an honest client's payments have none
+ */
+/**
+ * @typedef {Object} Ledger
+ * @property {number} shop  the merchant
+ * @property {number} ship  the number of confirmations before it ships
+ * @property {(t: number) => Entry[]} entries  every payment made up to t
+ * @property {(t: number) => number} lost      in total
+ */
+
+/**
+ * @param {Trace} trace
+ * @param {RowsByKind} kinds
+ * @param {Items | null} items
+ * @param {Chain | null} chain
+ * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
+ */
+export function ledgerOf({ header, rows }, kinds, items, chain) {
+  const { payments } = header;
+  if (payments?.merchant == null || !chain || !items?.list.length) return null;
+  const { merchant: shop, confirmations: ship } = payments;
+  const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
+    momentsByItem(rows, kinds.rows(kind), shop),
+  );
+  const gone = departures(rows, shop, chain);
+  /** @type {(t: number, item: Item) => Entry} */
+  const entry = (t, item) => {
+    const held = items.held(t, shop, item.position);
+    const now = chain.depthIn(item.id, chain.head(t, shop));
+    const sent = shipped(t, item).at(0) ?? null;
+    const paid = now !== null && sent !== null && now.value === sent.value;
+    return {
+      item,
+      seen: held && { t: held.since, value: held.value },
+      depth: now?.depth ?? 0,
+      shipped: sent,
+      reversed: reversed(t, item).at(-1) ?? (sent && gone(t, item.id, sent)),
+      unpaid: sent !== null && !paid,
+      lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
+    };
+  };
+  const entries = (/** @type {number} */ t) =>
+    items.list.slice(0, items.madeBy(t)).map((item) => entry(t, item));
+  return { shop, ship, entries, lost: (t) => entries(t).reduce((sum, { lost }) => sum + lost, 0) };
+}
+
+/**
+ * @param {Trace['rows']} rows @param {Uint32Array} list @param {number} shop
+ * @returns {(t: number, item: Item) => Moment[]} the merchant's rows about an item, up to t
+ */
+function momentsByItem(rows, list, shop) {
+  const own = list.filter((row) => rows.node[row] === shop);
+  const byItem = groupBy(own, (row) => rows.about[row]);
+  return (t, { id }) =>
+    (byItem.get(id) ?? [])
+      .filter((row) => rows.time[row] <= t)
+      .map((row) => ({ t: rows.time[row], value: rows.value[row] }));
+}
+
+/**
+ * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
+ * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
+ * @returns {(t: number, item: number, sent: Moment) => Moment | null} null if it has not by t
+ */
+function departures(rows, shop, chain) {
+  const heads = Array.from(chain.headRows(shop), (row) => ({
+    t: rows.time[row],
+    head: chain.positionOf(rows.about[row]) ?? GENESIS,
+  }));
+  /** @type {Map<number, number | undefined>} */
+  const known = new Map();
+  return (t, item, sent) => {
+    if (!known.has(item)) {
+      const found = heads.find(
+        (one) => one.t > sent.t && chain.depthIn(item, one.head)?.value !== sent.value,
+      );
+      known.set(item, found?.t);
+    }
+    const left = known.get(item) ?? Infinity;
+    return left <= t ? { t: left, value: sent.value } : null;
+  };
+}

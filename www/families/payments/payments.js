@@ -1,0 +1,269 @@
+// The items that clients made, and what each node stores of them: since when, from whom, in which
+// order, and their sum. A node keeps the first version that it receives, so one row is enough, and
+// each question about a tick is a binary search in lists that are built once.
+
+import { absent } from '../../trace/decode.js';
+import {
+  upperBoundBy,
+  upperBound,
+  groupItems,
+  groupBy,
+  itemsUpTo,
+  sumsUpTo,
+} from '../../trace/binary-search.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { Groups } from '../../trace/binary-search.js' */
+
+/**
+ * The versions by number: the first, the second, and one that a relay altered.
+ * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
+ */
+export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
+/** The versions that a node can hold. */
+export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
+
+/**
+ * @typedef {Object} Item
+ * @property {number} position in the order of creation
+ * @property {number} id       its name in rows and messages
+ * @property {number} client   who made it
+ * @property {number} counter  the count of this client
+ * @property {number} tick     when the client made it
+ * @property {number} record   the version that the client itself keeps, which is the last one
+ * @property {Version[]} versions  one or two
+ */
+/**
+ * @typedef {{value: number, diff: number, balance: number, hash: string}} Version  the amount of
+ *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
+ */
+/** @typedef {{value: number, since: number, from: number | null, row: number}} Holding */
+/** @typedef {{a: number, b: number, tampered: number, none: number}} Coverage  how many peers */
+/**
+ * @typedef {Object} Receipt
+ * @property {number} node
+ * @property {number} t
+ * @property {number} value         the version of the item
+ * @property {number | null} from   null if the node made it itself
+ * @property {number} hop           the number of messages that it took
+ */
+/**
+ * @typedef {Item & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
+ *   `order` in time, only peers
+ */
+/**
+ * @typedef {Object} Items
+ * @property {number} peers   ids from here on are clients
+ * @property {Item[]} list    in the order of creation
+ * @property {number[]} clients  by id, those that made items
+ * @property {(t: number) => number} madeBy  the number of items made up to t
+ * @property {(id: number) => Item | null} item
+ * @property {(t: number, node: number, position: number) => Holding | null} held
+ * @property {(t: number, node: number, position: number) => Holding | null} settled  the version
+ *   that a node has settled on: its decision, what its chain confirms, or its value so far
+ * @property {(id: number) => Wave | null} wave  how an item spread
+ * @property {(t: number, node: number) => {count: number, values: Map<number, number>}} holds  the
+ *   number of items that a node holds, in total and for each version
+ * @property {boolean} settles  whether nodes settle on versions in this run
+ * @property {(t: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
+ *   item up to t, in order
+ * @property {(t: number) => number} stored  how many items all nodes together stored up to t
+ * @property {(row: number) => number} positionAt  the position of the item that a row is about
+ * @property {(t: number, node: number, client: number) => number} spent  the sum of the items of a
+ *   client, in the versions that a node holds
+ * @property {(t: number, position: number) => Coverage} coverage  among the peers
+ * @property {(t: number, node: number) => {held: number, falses: number}} tally  how many items a
+ *   node holds, and how many of them differ from the client's own record
+ */
+
+/**
+ * @param {Trace} trace
+ * @param {RowsByKind} kinds
+ * @returns {Items | null}  null if nothing is passed on
+ */
+export function itemsOf(trace, kinds) {
+  const { header, rows, items } = trace;
+  if (items.length === 0 && !header.payments) return null;
+  const peers = header.n - header.clients;
+  const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
+  const positions = new Map(list.map(({ id, position }) => [id, position]));
+  const about = new Uint32Array(rows.length);
+  const known = (/** @type {Uint32Array} */ some) =>
+    some.filter((row) => {
+      const position = positions.get(rows.about[row]);
+      about[row] = position ?? 0;
+      return position !== undefined;
+    });
+  const stores = known(kinds.rows('store'));
+  const byNode = groupItems(stores, rows.node, header.n);
+  const settling = known(kinds.rows('confirm', 'reverse'));
+  const byItem = groupItems(stores, about, list.length);
+  const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
+  const wave = memoizeWeak((/** @type {Item} */ item) =>
+    waveOf(trace, item, itemsUpTo(byItem, item.position, rows.time, Infinity), peers),
+  );
+  const falses = sumsUpTo(byNode, rows.time, (row) =>
+    Number(rows.value[row] !== list[about[row]].record),
+  );
+  /** @type {Items['arrivals']} */
+  const arrivals = (t, node) => itemsUpTo(byNode, node, rows.time, t);
+  const clients = [...new Set(list.map(({ client }) => client))].sort((a, b) => a - b);
+  const ticks = list.map(({ tick }) => tick);
+  return {
+    peers,
+    list,
+    clients,
+    held: holder(trace, byNode, about, list.length),
+    settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
+    settles: settling.length > 0,
+    madeBy: (t) => upperBound(ticks, t),
+    item: itemOf,
+    wave: (id) => itemOf(id) && wave(itemOf(id)),
+    holds: holdings(trace, byNode, list),
+    arrivals,
+    stored: (t) => upperBoundBy(stores, rows.time, t),
+    positionAt: (row) => about[row],
+    spent: spending(trace, stores, about, list, clients),
+    coverage: covering(trace, byItem, peers),
+    tally: (t, node) => ({ held: arrivals(t, node).length, falses: falses(t, node) }),
+  };
+}
+
+/** @param {Trace} trace @param {number} position @returns {Item} */
+function itemAt({ items, hashes }, position) {
+  const letters = (/** @type {number} */ value) => {
+    const start = 40 * position + 20 * value;
+    const codes = hashes.letter.subarray(start, start + 20);
+    return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
+  };
+  const versions = [
+    { value: VERSION.a, diff: items.diff_a[position], balance: items.balance_a[position] },
+    { value: VERSION.b, diff: items.diff_b[position], balance: items.balance_b[position] },
+  ]
+    .slice(0, items.versions[position])
+    .map((version) => ({ ...version, hash: letters(version.value) }));
+  return {
+    position,
+    id: items.id[position],
+    client: items.client[position],
+    tick: items.tick[position],
+    counter: items.counter[position],
+    record: versions.length - 1,
+    versions,
+  };
+}
+
+/**
+ * Finds the last row up to t of a node about an item. The rows are grouped by item and sorted by
+ * node inside, so two binary searches are enough.
+ * @param {Trace} trace
+ * @param {Groups} byNode  rows
+ * @param {Uint32Array} about  the position of its item, by row
+ * @param {number} count  of items
+ * @returns {Items['held']}
+ */
+function holder({ rows }, byNode, about, count) {
+  const { node, time, value, peer } = rows;
+  const nobody = absent(peer);
+  const within = groupItems(byNode.items, about, count);
+  return (t, who, position) => {
+    const upToNode = itemsUpTo(within, position, node, who);
+    const from = upperBoundBy(upToNode, node, who - 1);
+    const end = upperBoundBy(upToNode, time, t, from);
+    if (end === from) return null;
+    const row = upToNode[end - 1];
+    const sender = peer[row] === nobody || peer[row] === who ? null : peer[row];
+    return { value: value[row], since: time[row], from: sender, row };
+  };
+}
+
+/** @type {typeof holder} */
+function settledHolding(trace, byNode, about, count) {
+  const last = holder(trace, byNode, about, count);
+  const reverse = trace.header.kinds.indexOf('reverse');
+  return (t, who, position) => {
+    const found = last(t, who, position);
+    return found && trace.rows.kind[found.row] !== reverse ? found : null;
+  };
+}
+
+/**
+ * @param {Trace} trace
+ * @param {Uint32Array} stores
+ * @param {Uint32Array} about
+ * @param {Item[]} list
+ * @param {number[]} clients
+ * @returns {Items['spent']}
+ */
+function spending({ header, rows }, stores, about, list, clients) {
+  const width = Math.max(1, clients.length);
+  const rank = new Map(clients.map((client, i) => [client, i]));
+  const bucket = new Uint32Array(rows.length);
+  for (const row of stores) {
+    bucket[row] = rows.node[row] * width + (rank.get(list[about[row]].client) ?? 0);
+  }
+  const paid = (/** @type {number} */ row) => list[about[row]].versions[rows.value[row]]?.diff ?? 0;
+  const sum = sumsUpTo(groupItems(stores, bucket, header.n * width), rows.time, paid);
+  return (t, node, client) =>
+    rank.has(client) ? sum(t, node * width + (rank.get(client) ?? 0)) : 0;
+}
+
+/**
+ * @param {Trace} trace
+ * @param {Groups} byItem @param {number} peers @returns {Items['coverage']}
+ */
+function covering({ rows }, byItem, peers) {
+  const sums = VERSIONS.map((version) =>
+    sumsUpTo(byItem, rows.time, (row) =>
+      Number(rows.node[row] < peers && rows.value[row] === version),
+    ),
+  );
+  return (t, position) => {
+    const [a, b, tampered] = sums.map((sum) => sum(t, position));
+    return { a, b, tampered, none: peers - a - b - tampered };
+  };
+}
+
+/** @param {Trace} trace @param {Groups} byNode @param {Item[]} list @returns {Items['holds']} */
+function holdings({ rows }, byNode, list) {
+  const sums = VERSIONS.map((version) =>
+    sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === version)),
+  );
+  const byClient = groupBy(list, ({ client }) => client);
+  return (t, node) => {
+    const counts = sums.map((sum) => sum(t, node));
+    // No row says that a client stores its own items.
+    for (const { tick, record } of byClient.get(node) ?? []) if (tick <= t) counts[record]++;
+    return {
+      count: counts.reduce((sum, count) => sum + count),
+      values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),
+    };
+  };
+}
+
+/**
+ * @param {Trace} trace
+ * @param {Item} item
+ * @param {Uint32Array} stores  the rows in which a node stores it
+ * @param {number} peers
+ * @returns {Wave}
+ */
+function waveOf({ header, rows }, item, stores, peers) {
+  /** @type {(Receipt | null)[]} */
+  const by = new Array(header.n).fill(null);
+  by[item.client] = { node: item.client, t: item.tick, value: item.record, from: null, hop: 0 };
+  /** @type {Receipt[]} */
+  const order = [];
+  for (const row of stores) {
+    const [node, peer] = [rows.node[row], rows.peer[row]];
+    if (node !== item.client && by[node] !== null) continue;
+    const from = peer < header.n && peer !== node ? peer : null;
+    const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
+    const receipt = { node, t: rows.time[row], value: rows.value[row], from, hop };
+    by[node] = receipt;
+    if (node < peers) order.push(receipt);
+  }
+  return { ...item, by, order };
+}

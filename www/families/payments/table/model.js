@@ -1,0 +1,269 @@
+// The table of peers and items as plain values: the visible cells, the sums, and the differences
+// between the stores of two peers.
+
+import { VERSION } from '../payments.js';
+import { settlementOf } from '../counts.js';
+import { versionLetter } from '../../../ui/values.js';
+
+/** @import { State, TableSettings } from '../../../store/state.js' */
+/** @import { Item, Items } from '../payments.js' */
+/** @import { Run } from '../../../trace/run.js' */
+
+/** More cells at once would be slow to draw, and nobody could read them. */
+export const COLUMNS_MAX = 60;
+export const ROWS_MAX = 120;
+
+/** @typedef {'true' | 'false' | 'tampered' | 'none' | 'unmade'} Truth */
+/**
+ * @typedef {object} Cell
+ * @property {Truth} truth
+ * @property {string | null} letter  of the version
+ * @property {number | null} number  the balance, where the cell does not say a version
+ * @property {boolean} short  below 0
+ */
+/** @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
+ *   byzantine: boolean}} Row */
+/** @typedef {{item: Item, falses: number, nones: number, made: boolean,
+ *   overdraft: boolean}} Head */
+/**
+ * @typedef {object} TableModel
+ * @property {'before' | 'after'} stage
+ * @property {Head[]} heads       of the visible columns
+ * @property {Row[]} rows         of the visible peers
+ * @property {Cell[]} record      what the client itself holds of the visible columns
+ * @property {number} falses
+ * @property {number} nones
+ * @property {number} cells  over the whole table, of what is made
+ * @property {{from: number, to: number, all: number}} columns
+ * @property {{from: number, to: number, all: number}} peers
+ */
+
+/** @param {number} from @param {number} all @param {number} most */
+function windowOf(from, all, most) {
+  const start = Math.max(0, Math.min(from, all - 1));
+  return { from: start, to: Math.min(all, start + most), all };
+}
+
+/**
+ * @param {Run} run @param {number} t @param {TableSettings} settings
+ * @returns {TableModel}
+ */
+export function tableModel(run, t, settings) {
+  const items = /** @type {Items} */ (run.index.items);
+  const stage = (settlementOf(run) && settings.stage) ?? 'before';
+  const made = items.madeBy(t);
+  const columns = windowOf(settings.column, items.list.length, COLUMNS_MAX);
+  const peers = windowOf(settings.row, items.peers, ROWS_MAX);
+  const shown = items.list.slice(columns.from, columns.to);
+  const byzantine = new Set(
+    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(t, node)),
+  );
+  const settled = stage === 'after' ? settlementOf(run)?.settled : undefined;
+  const held = settled ?? items.held;
+  const sums = settled ? sumsAfter(items, settled, t, made) : sumsBefore(items, t, made);
+  const scene = {
+    items,
+    t,
+    shown,
+    made,
+    show: settings.show,
+    held,
+    balance: run.trace.header.payments?.balance ?? 0,
+  };
+  const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
+  return {
+    stage,
+    columns,
+    peers,
+    record: recordOf(scene),
+    rows: ids.map((node) => ({
+      node,
+      cells: cellsOf(scene, node),
+      byzantine: byzantine.has(node),
+      falses: sums.falses[node],
+      nones: sums.nones[node],
+      balance: balanceAt(items, t, node, scene.balance),
+    })),
+    heads: shown.map((item) => ({
+      item,
+      made: item.position < made,
+      falses: sums.columnFalses[item.position] ?? 0,
+      nones: sums.columnNones[item.position] ?? 0,
+      overdraft: item.versions.some(({ balance }) => balance < 0),
+    })),
+    falses: sum(sums.falses),
+    nones: sum(sums.nones),
+    cells: made * items.peers,
+  };
+}
+
+/** @param {number[]} list */
+const sum = (list) => list.reduce((all, one) => all + one, 0);
+
+/** The balances of all clients, as a node computes them from its items.
+ * @param {Items} items @param {number} t @param {number} node @param {number} start */
+export function balanceAt(items, t, node, start) {
+  return items.clients.reduce((left, client) => left + start - items.spent(t, node, client), 0);
+}
+
+/** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
+
+/**
+ * Counts false and empty cells over the whole table, before the versions were settled.
+ * @param {Items} items @param {number} t @param {number} made @returns {Sums}
+ */
+function sumsBefore(items, t, made) {
+  const tallies = Array.from({ length: items.peers }, (_, node) => items.tally(t, node));
+  const columns = items.list.slice(0, made).map((item) => {
+    const cover = items.coverage(t, item.position);
+    const right = item.record === VERSION.b ? cover.b : cover.a;
+    return { none: cover.none, wrong: items.peers - cover.none - right };
+  });
+  return {
+    falses: tallies.map(({ falses }) => falses),
+    nones: tallies.map(({ held }) => made - held),
+    columnFalses: columns.map(({ wrong }) => wrong),
+    columnNones: columns.map(({ none }) => none),
+  };
+}
+
+/** Counts the same after the versions were settled. @param {Items} items @param {Items['held']}
+ * settled
+ * @param {number} t @param {number} made @returns {Sums} */
+function sumsAfter(items, settled, t, made) {
+  const [falses, nones] = [new Array(items.peers).fill(0), new Array(items.peers).fill(0)];
+  const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
+  for (let position = 0; position < made; position++) {
+    for (let node = 0; node < items.peers; node++) {
+      const truth = truthOf(settled(t, node, position)?.value, items.list[position]);
+      if (truth === 'true') continue;
+      const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
+      rows[node]++;
+      columns[position]++;
+    }
+  }
+  return { falses, nones, columnFalses, columnNones };
+}
+
+/** @typedef {{items: Items, t: number, shown: Item[], made: number, balance: number,
+ *   show: TableSettings['show'], held: Items['held']}} Scene */
+
+/** @param {number | undefined} value @param {Item} item @returns {Truth} */
+function truthOf(value, item) {
+  if (value === VERSION.tampered) return 'tampered';
+  if (value !== VERSION.a && value !== VERSION.b) return 'none';
+  return value === item.record ? 'true' : 'false';
+}
+
+/** @param {Scene} scene @param {number} node @returns {Cell[]} */
+function cellsOf(scene, node) {
+  const balances = scene.show === 'balances' ? balancesOf(scene, node) : null;
+  return scene.shown.map((item) => {
+    const found = scene.held(scene.t, node, item.position);
+    const truth = item.position < scene.made ? truthOf(found?.value, item) : 'unmade';
+    const number = balances?.get(item.position) ?? null;
+    return { truth, letter: versionLetter(found?.value), number, short: (number ?? 0) < 0 };
+  });
+}
+
+/** The balance of each client after each item that the peer holds.
+ * @param {Scene} scene @param {number} node @returns {Map<number, number>} by position of the item */
+function balancesOf({ items, t, shown, balance }, node) {
+  const numbers = new Map();
+  const left = new Map(items.clients.map((client) => [client, balance]));
+  for (const item of items.list.slice(0, (shown.at(-1)?.position ?? -1) + 1)) {
+    const found = items.held(t, node, item.position);
+    if (!found) continue;
+    const now = (left.get(item.client) ?? balance) - (item.versions[found.value]?.diff ?? 0);
+    left.set(item.client, now);
+    numbers.set(item.position, now);
+  }
+  return numbers;
+}
+
+/** @param {Scene} scene @returns {Cell[]} */
+function recordOf({ items, shown, made, show, balance }) {
+  const left = new Map(items.clients.map((client) => [client, balance]));
+  const all = items.list.map((item) => {
+    const now = (left.get(item.client) ?? balance) - (item.versions[item.record]?.diff ?? 0);
+    left.set(item.client, now);
+    return now;
+  });
+  return shown.map((item) => {
+    const hasBalance = show === 'balances' && item.position < made;
+    return {
+      truth: item.position < made ? 'true' : 'unmade',
+      letter: versionLetter(item.record),
+      number: hasBalance ? all[item.position] : null,
+      short: hasBalance && all[item.position] < 0,
+    };
+  });
+}
+
+/** @typedef {{rank: number, item: Item, value: number, since: number}} Entry */
+/** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
+/** @typedef {Entry & {differs: Difference, there: number | null}} Marked  `there` is its rank in
+ *   the other store */
+/**
+ * @typedef {object} Stores
+ * @property {[Marked | null, Marked | null][]} lines  by rank
+ * @property {number} both
+ * @property {number} versions
+ * @property {number} places
+ * @property {number} missing
+ */
+
+/** @param {Items} items @param {number} t @param {number} node @param {ArrayLike<number>} values
+ *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
+export function storeOf(items, t, node, values, times) {
+  return Array.from(items.arrivals(t, node), (row, i) => ({
+    rank: i + 1,
+    item: items.list[items.positionAt(row)],
+    value: values[row],
+    since: times[row],
+  }));
+}
+
+/** @param {Entry[]} store @param {Entry[]} other @returns {Marked[]} */
+function marked(store, other) {
+  const there = new Map(other.map((entry) => [entry.item.id, entry]));
+  return store.map((entry) => {
+    const match = there.get(entry.item.id);
+    const differs = !match
+      ? 'missing'
+      : match.value !== entry.value
+        ? 'version'
+        : match.rank !== entry.rank
+          ? 'place'
+          : 'same';
+    return { ...entry, differs, there: match?.rank ?? null };
+  });
+}
+
+/** @param {Entry[]} one @param {Entry[]} other @returns {Stores} */
+export function compareStores(one, other) {
+  const [left, right] = [marked(one, other), marked(other, one)];
+  const both = left.filter(({ differs }) => differs !== 'missing');
+  return {
+    lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [
+      left[i] ?? null,
+      right[i] ?? null,
+    ]),
+    both: both.length,
+    versions: both.filter(({ differs }) => differs === 'version').length,
+    places: both.filter(({ there, rank }) => there !== rank).length,
+    missing: left.length + right.length - 2 * both.length,
+  };
+}
+
+/** The two peers that are compared: at first 3 and 17. @param {State} state @param
+ * {number} peers
+ * @returns {[number, number]} */
+export function storesShown({ table, names }, peers) {
+  if (table.stores) return table.stores;
+  const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
+    const position = names.length > 0 ? names.indexOf(name) : Number(name);
+    return position >= 0 && position < peers ? position : otherwise;
+  };
+  return [called('3', 0), called('17', Math.max(0, peers - 1))];
+}

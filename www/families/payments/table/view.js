@@ -1,0 +1,488 @@
+// The table view: which peer holds which version of each item at the moment shown, and what was
+// decided. It can also show balances, or two stores side by side in the order of arrival.
+
+import { html } from 'lit';
+import { valueStyle } from '../../../draw/values.js';
+import { formatShortPercent, t } from '../../../i18n/index.js';
+import { upperBound } from '../../../trace/binary-search.js';
+import { settlementOf } from '../counts.js';
+import { itemName, nodeName, nodeNamesOf } from '../../../ui/names.js';
+import { coloredText, shape, versionLabel, versionLetter } from '../../../ui/values.js';
+import * as icons from '../../../ui/icons.js';
+import { defineView, selectClicked, selectionAt, trackHover } from '../../../ui/view.js';
+import { formatAmount, formatTime, versionMarkup } from './payment-text.js';
+import { itemResults } from './item-results.js';
+import {
+  balanceAt,
+  COLUMNS_MAX,
+  compareStores,
+  ROWS_MAX,
+  storeOf,
+  storesShown,
+  tableModel,
+} from './model.js';
+
+/** @import { State, TableSettings } from '../../../store/state.js' */
+/** @import { Store } from '../../../store/store.js' */
+/** @import { Item, Items } from '../payments.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { ItemResult } from './item-results.js' */
+/** @import { Cell, Head, Marked, Row, TableModel } from './model.js' */
+
+const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
+
+/**
+ * A row of buttons; the chosen one is pressed.
+ * @template {string} T
+ * @param {string} legend @param {T[]} choices @param {T} chosen
+ * @param {(choice: T) => string} name @param {(choice: T) => void} choose
+ */
+function choice(legend, choices, chosen, name, choose) {
+  return html`<div class="choices" role="group" aria-label=${legend}>${choices.map(
+    (one) => html`
+    <button data-choice=${one} aria-pressed=${one === chosen}
+      @click=${() => choose(one)}>${name(one)}</button>`,
+  )}</div>`;
+}
+
+/** @param {State} state @param {Store} store @param {Run} run @param {TableModel} model */
+function controls({ table }, store, run, model) {
+  const set = (/** @type {Partial<TableSettings>} */ change) =>
+    store.dispatch({ type: 'table', change });
+  return html`${choice(
+    t('table-show-legend'),
+    SHOWS,
+    table.show,
+    (one) => t(`table-show.${one}`),
+    (show) => set({ show }),
+  )}
+    ${
+      settlementOf(run) && table.show === 'versions'
+        ? choice(
+            t('table-stage-legend'),
+            /** @type {('before' | 'after')[]} */ (['before', 'after']),
+            model.stage,
+            (one) => t(`table-stage.${one}`),
+            (stage) => set({ stage }),
+          )
+        : null
+    }`;
+}
+
+/** Buttons to page through a table that is too large to show at once.
+ * @param {Store} store @param {TableModel} model */
+function pages(store, { columns, peers }) {
+  const page = (
+    /** @type {string} */ what,
+    /** @type {'column' | 'row'} */ key,
+    /** @type {TableModel['columns']} */ { from, to, all },
+    /** @type {number} */ step,
+  ) => {
+    if (all <= step) return null;
+    const move = (/** @type {number} */ start) =>
+      store.dispatch({ type: 'table', change: { [key]: start } });
+    return html`<p class="pages"><button ?disabled=${from === 0}
+      @click=${() => move(Math.max(0, from - step))}>${t('table-earlier')}</button>
+      <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
+      @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
+  };
+  return html`${page(t('table-items'), 'column', columns, COLUMNS_MAX)}${page(
+    t('table-peers'),
+    'row',
+    peers,
+    ROWS_MAX,
+  )}`;
+}
+
+/** The entries of the legend. Which version is the true one differs from run to run.
+ * @param {TableModel} model @returns {string[][]} style, letter, meaning */
+function keysOf({ record, rows, heads }) {
+  const recorded = record[0]?.letter ?? 'a';
+  const other = recorded === 'b' ? 'a' : 'b';
+  const tampered = rows.some(({ cells }) => cells.some(({ truth }) => truth === 'tampered'));
+  const two = heads.some(({ item }) => item.versions.length > 1);
+  const keys = [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, t('table-true')]];
+  if (two) keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
+  if (tampered) keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
+  return [...keys, ['cell-none', '', t('table-empty-key')]];
+}
+
+/** The legend of the table. @param {Run} run @param {TableModel} model @param {State} state */
+function legend(run, model, { table }) {
+  if (table.show !== 'versions') {
+    return html`<p class="small quiet">${t(`table-legend.${table.show}`)}</p>`;
+  }
+  return html`<p class="small quiet">${
+    model.stage === 'after' ? t('table-after') : t('table-legend.versions')
+  }</p>
+    <p class="small legend">${keysOf(model).map(
+      ([style, letter, text]) => html`
+      <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
+    )}</p>
+    <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
+}
+
+/** The item that is selected, or whose cell is selected. @param {State} state @param {Items} items
+ * @returns {Item | null} */
+function chosenItem({ selection, table }, items) {
+  if (selection?.kind === 'item') return items.item(selection.id);
+  return table.cell ? items.item(table.cell.item) : null;
+}
+
+/** @param {State} state @param {Run} run @param {Item} item */
+function cellSentence({ table, names, t: tick }, run, item) {
+  const items = /** @type {Items} */ (run.index.items);
+  if (!table.cell || table.cell.item !== item.id) return null;
+  const { node } = table.cell;
+  const who = t('table-node', { name: nodeName(names, node) });
+  const name = itemName(names, item);
+  const held = items.held(tick, node, item.position);
+  const came = settlementOf(run)?.settled(tick, node, item.position) ?? null;
+  const from = held?.from ?? null;
+  const received = held
+    ? t('table-cell-holds', {
+        who,
+        item: name,
+        version: versionMarkup(versionLetter(held.value)),
+        since: formatTime(held.since),
+        delay: formatTime(held.since - item.tick),
+        hasSender: from !== null,
+        sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
+      })
+    : t('table-cell-none', { who, item: name });
+  const decided =
+    came &&
+    t('table-cell-settled', {
+      who,
+      item: name,
+      version: versionMarkup(versionLetter(came.value)),
+      since: formatTime(came.since),
+    });
+  return [received, decided].map((text) => text && html`<p>${coloredText(text)}</p>`);
+}
+
+/** @param {Item} item @param {Item['versions'][number]} version */
+function versionLine(item, { value, diff, balance, hash }) {
+  const text = t('table-version', {
+    version: versionMarkup(versionLetter(value)),
+    diff,
+    balance: formatAmount(balance),
+    hash,
+    hasHash: Boolean(hash),
+    recorded: value === item.record,
+  });
+  return html`<li>${coloredText(text)}
+    ${balance < 0 ? html`<b class="wrong">${t('table-overdrawn')}</b>` : null}</li>`;
+}
+
+/** @param {ItemResult['after']} counts @returns {string} such as "A 3 · B 5 · none 1" */
+function versionCounts({ a, b, tampered, none }) {
+  const parts = [`${versionMarkup('a')} ${a}`, `${versionMarkup('b')} ${b}`];
+  if (tampered > 0) parts.push(`${versionMarkup('t')} ${tampered}`);
+  if (none > 0) parts.push(`${versionMarkup(null)} ${none}`);
+  return parts.join(' · ');
+}
+
+/** @param {State} state @param {Run} run */
+function details(state, run) {
+  const items = /** @type {Items} */ (run.index.items);
+  const item = chosenItem(state, items);
+  if (!item || item.position >= items.madeBy(state.t)) return null;
+  return html`<section class="part" data-detail aria-live="polite">
+    <h3>${t('table-item', { name: itemName(state.names, item), time: formatTime(item.tick) })}</h3>
+    ${cellSentence(state, run, item)}
+    <ul>${item.versions.map((version) => versionLine(item, version))}</ul>
+    ${item.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
+    </section>`;
+}
+
+/** @param {State} state @param {Store} store */
+function view(state, store) {
+  const run = store.run();
+  if (!run || state.phase !== 'ready') return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+  if (!run.index.items?.list.length) return html`<p class="quiet pad">${t('table-none')}</p>`;
+  const model = tableModel(run, state.t, state.table);
+  const pair = state.table.show === 'stores' ? twoStores(state, store, run) : null;
+  return html`<div class="table-section">
+    <h2>${t('table-title')}</h2>
+    ${controls(state, store, run, model)}
+    ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
+    <div class="grid-scroll" tabindex="0" role="region" aria-label=${t('table-title')}>${
+      pair ? pair.body : grid(state, model)
+    }</div>
+    ${pair ? null : pages(store, model)}
+    ${details(state, run)}
+    ${verdicts(state, run)}
+    </div>`;
+}
+
+/** A key of everything that the table shows. It only changes with the time if an item was made,
+ * stored or settled.
+ * @param {State} state @param {Store} store */
+function contentKey({ t: tick, phase, ticks }, store) {
+  const run = store.run();
+  const { items } = run?.index ?? {};
+  if (!run || !items || phase !== 'ready') return phase;
+  const settling = settlementOf(run) !== null;
+  const rows = settling ? upperBound(run.trace.rows.time, tick) : 0;
+  return [items.stored(tick), items.madeBy(tick), settling, rows, tick >= ticks].join();
+}
+
+/** @param {Event} event @returns {number | null} the peer whose row is under the pointer */
+function peerAt({ target }) {
+  const id = /** @type {Element} */ (target).closest('[data-peer]')?.getAttribute('data-peer');
+  return id ? Number(id) : null;
+}
+
+export const mount = defineView((host) => {
+  const { store } = host;
+  trackHover(host, (event) => {
+    const id = peerAt(event);
+    return id === null ? null : { kind: 'node', id };
+  });
+  /** @param {Event} event */
+  function onClick(event) {
+    const clicked = selectionAt(event);
+    if (!clicked) return;
+    const node = peerAt(event);
+    const cell = node !== null && clicked.kind === 'item' ? { node, item: clicked.id } : null;
+    store.dispatch({ type: 'table', change: { cell } });
+    selectClicked(store, event);
+  }
+  return {
+    reads: [
+      'table',
+      'selection',
+      'hover',
+      'playing',
+      store.run,
+      (state) => contentKey(state, store),
+    ],
+    render: (state) => html`<div @click=${onClick}>${view(state, store)}</div>`,
+  };
+});
+
+/** @type {Record<Cell['truth'], string>} */
+const TRUTH = {
+  true: t('table-true'),
+  false: t('table-false'),
+  tampered: t('table-tampered'),
+  none: t('table-empty'),
+  unmade: '',
+};
+
+/** @param {string} text */
+const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
+
+/** @param {Cell} cell @param {boolean} numbers whether cells say numbers */
+function inside({ truth, letter, number, short }, numbers) {
+  if (truth === 'unmade') return null;
+  if (numbers && number === null) return unseen(t('table-empty'));
+  if (numbers) {
+    return html`${formatAmount(number ?? 0)}${short ? unseen(t('table-overdraft-mark')) : null}`;
+  }
+  return letter === null
+    ? unseen(t('table-empty'))
+    : html`${shape(letter)}${valueStyle(letter).letter}${unseen(TRUTH[truth])}`;
+}
+
+/** @param {State} state @param {Head} head @param {Cell} cell @param {number | null} node */
+function cellOf({ selection, table }, { item }, cell, node) {
+  const numbers = table.show !== 'versions';
+  const isFocused = table.cell?.node === node && table.cell.item === item.id;
+  const chosen = selection?.kind === 'item' && selection.id === item.id;
+  return html`<td class="cell cell-${cell.truth} ${
+    numbers ? 'cell-number' : ''
+  } ${!numbers && cell.letter ? `cell-${cell.letter}` : ''} ${
+    cell.short ? 'cell-short' : ''
+  } ${isFocused ? 'cell-looked' : ''} ${chosen ? 'cell-chosen' : ''}" data-truth=${cell.truth}
+    data-item=${item.id}>${inside(cell, numbers)}</td>`;
+}
+
+/** @param {State} state @param {TableModel} model @param {Row} row */
+function line(state, model, { node, cells, falses, byzantine, balance }) {
+  const { selection, hover, names, table } = state;
+  const is = (/** @type {State['hover']} */ target) =>
+    target?.kind === 'node' && target.id === node;
+  return html`<tr data-peer=${node} class="${is(selection) ? 'row-chosen' : ''} ${
+    is(hover) ? 'row-near' : ''
+  }"><th scope="row"><button class="plain" data-node=${node}
+      aria-pressed=${is(selection)}>${nodeName(names, node)}${
+        byzantine
+          ? html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`
+          : null
+      }</button></th>
+    <td class="sum" data-falses=${falses}>${falses}</td>
+    ${
+      table.show === 'balances'
+        ? html`<td class="sum ${balance < 0 ? 'cell-short' : ''}">${formatAmount(balance)}</td>`
+        : null
+    }
+    ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
+}
+
+/** @param {State} state @param {Head} head */
+function columnHead({ selection, names }, { item, made, overdraft }) {
+  const chosen = selection?.kind === 'item' && selection.id === item.id;
+  return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
+    made ? '' : 'unmade'
+  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(names, item)}${
+    overdraft && made
+      ? html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`
+      : null
+  }</button></th>`;
+}
+
+/** Draws a share as a column inside the cell. @param {number} share @param {boolean} made */
+function shareCell(share, made) {
+  const height = Math.round(24 * share * 10) / 10;
+  return html`<td>${
+    made
+      ? html`<svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
+    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}`
+      : null
+  }</td>`;
+}
+
+/** @param {State} state @param {TableModel} model */
+function grid(state, model) {
+  const { heads, rows, record } = model;
+  const { show } = state.table;
+  const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
+  const peers = model.peers.all;
+  return html`<table class="cells cells-${show}">
+    <caption class="unseen">${t('table-caption', { what: t(`table-show.${show}`) })}</caption>
+    <thead><tr><th scope="col">${t('table-peer')}</th><th scope="col">${t('table-falses')}</th>
+      ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
+      ${heads.map((head) => columnHead(state, head))}</tr></thead>
+    <tbody>
+      <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${record.map((cell, i) =>
+        cellOf(state, heads[i], cell, null),
+      )}</tr>
+      ${rows.map((row) => line(state, model, row))}</tbody>
+    <tfoot>
+      <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${heads.map(
+        (head) => html`<td data-falses=${head.falses}>${head.made ? head.falses : null}</td>`,
+      )}</tr>
+      <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${heads.map(
+        (head) => html`<td data-nones=${head.nones}>${head.made ? head.nones : null}</td>`,
+      )}</tr>
+      <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${heads.map(
+        ({ nones, made }) => shareCell(nones / Math.max(1, peers), made),
+      )}</tr>
+    </tfoot></table>`;
+}
+
+/** @param {Marked} entry */
+function differenceOf({ differs, there }) {
+  if (differs === 'version') return html`<b class="differs">≠ ${t('table-other-version')}</b>`;
+  if (differs === 'missing') return html`<b class="differs">∅ ${t('table-missing')}</b>`;
+  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: there ?? 0 })}`;
+  return html`<span class="quiet">= ${t('table-same')}</span>`;
+}
+
+/** @param {State} state @param {Marked | null} entry */
+function entryCells({ names, selection }, entry) {
+  if (!entry) return html`<td></td><td></td><td></td><td></td>`;
+  const { item, value, since, differs } = entry;
+  const chosen = selection?.kind === 'item' && selection.id === item.id ? 'cell-chosen' : '';
+  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(
+    names,
+    item,
+  )}</button></td>
+    <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
+    <td class="small">${formatTime(since)}</td>
+    <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
+}
+
+/** @param {State} state @param {Store} store @param {Items} items @param {0 | 1} side
+ * @param {[number, number]} pair */
+function chooser({ names }, store, items, side, pair) {
+  const set = (/** @type {Event} */ { target }) => {
+    /** @type {[number, number]} */
+    const stores = [...pair];
+    stores[side] = Number(/** @type {HTMLSelectElement} */ (target).value);
+    store.dispatch({ type: 'table', change: { stores } });
+  };
+  return html`<label>${side === 0 ? t('table-left') : t('table-right')} <select @change=${set}>${Array.from(
+    { length: items.peers },
+    (_, node) => html`<option value=${node}
+      .selected=${node === pair[side]}>${nodeName(names, node)}</option>`,
+  )}</select></label>`;
+}
+
+/** @param {State} state @param {Store} store @param {Run} run */
+function twoStores(state, store, run) {
+  const items = /** @type {Items} */ (run.index.items);
+  const { rows, header } = run.trace;
+  const { t: tick, names } = state;
+  const pair = storesShown(state, items.peers);
+  const [left, right] = pair.map((node) => storeOf(items, tick, node, rows.value, rows.time));
+  const { lines, both, versions, places, missing } = compareStores(left, right);
+  const [one, other] = pair.map((node) => nodeName(names, node));
+  const [mine, yours] = pair.map((node) =>
+    balanceAt(items, tick, node, header.payments?.balance ?? 0),
+  );
+  return {
+    controls: html`<p class="pair-choice">${chooser(state, store, items, 0, pair)}
+      ${chooser(state, store, items, 1, pair)}</p>`,
+    notes:
+      lines.length === 0
+        ? html`<p>${t('table-empty-stores')}</p>`
+        : html`<p data-stores>${t('table-stores-sum', { both, versions, places, missing })}</p>
+      <p>${t('table-balances', { one, other, left: formatAmount(mine), right: formatAmount(yours), same: mine === yours })}</p>`,
+    body: html`<table class="cells pair">
+    <caption class="unseen">${t('table-legend.stores')}</caption>
+    <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
+      <tr>${[0, 1].map(
+        () => html`<th scope="col">${t('table-verdict-columns.item')}</th>
+        <th scope="col">${t('table-version-head')}</th><th scope="col">${t('table-since')}</th>
+        <th scope="col">${t('table-marks')}</th>`,
+      )}</tr></thead>
+    <tbody>${lines.map(
+      ([first, second], i) => html`<tr data-rank=${i + 1}>
+      <th scope="row">${i + 1}</th>${entryCells(state, first)}${entryCells(state, second)}</tr>`,
+    )}
+    </tbody></table>`,
+  };
+}
+
+/** @param {ItemResult} verdict @returns {string} */
+export function verdictSentence({ item, state, value, held, after }) {
+  const loyal = after.a + after.b + after.tampered + after.none;
+  if (state === 'split') return t('table-split', { counts: versionCounts(after) });
+  if (state === 'undecided') return t('table-end-open', { left: after.none });
+  if (state === 'open') return t('table-open', { left: after.none });
+  return t('table-agreed', {
+    version: versionMarkup(versionLetter(value)),
+    count: loyal,
+    recorded: value === item.record,
+    heldBy: held ?? 'most',
+  });
+}
+
+/** @param {State} state @param {Run} run */
+function verdicts({ t: tick, names, selection }, run) {
+  const found = itemResults(run, tick);
+  if (found.length === 0) return null;
+  const agreed = found.filter(({ state }) => state === 'agreed');
+  const good = agreed.filter(({ value, item }) => value === item.record);
+  const open = found.filter(({ state }) => state === 'open').length;
+  const sign = { agreed: '✓', split: '✗', undecided: '✗', open: '…' };
+  return html`<section class="part" data-verdicts><h3>${t('table-verdicts')}</h3>
+    <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
+    <div class="scroll-x" tabindex="0" role="region" aria-label=${t('table-verdicts')}>
+    <table class="tally verdict-table"><thead><tr>
+      ${[t('table-verdict-columns.item'), t('table-verdict-columns.before'), t('table-verdict-columns.verdict')].map((name) => html`<th scope="col">${name}</th>`)}
+    </tr></thead><tbody>${found.map(
+      (one) => html`<tr data-verdict=${one.state}
+      class=${selection?.kind === 'item' && selection.id === one.item.id ? 'row-chosen' : ''}>
+      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
+        names,
+        one.item,
+      )}</button></th>
+      <td>${coloredText(versionCounts(one.before))}</td>
+      <td class="verdict-words"><span class="verdict-${one.state}"
+        aria-hidden="true">${sign[one.state]}</span> ${coloredText(verdictSentence(one))}</td></tr>`,
+    )}</tbody></table></div></section>`;
+}

@@ -1,0 +1,226 @@
+// Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
+// Where a label has no space, an envelope travels. A cross marks a loss.
+
+import { cross, roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { KIND_MAX, messageLabel, valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { clipped, programKindOf } from '../../../trace/fields.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { nodeName } from '../../../ui/names.js';
+import { progress } from '../../../views/stage/messages.js';
+import { along, arrowhead } from '../../../views/stage/route.js';
+import { contentOf, formatOf } from './content.js';
+import { withTags } from './layout.js';
+import { drawEntry } from './nodes.js';
+import { LOSS, reachOf } from './partition.js';
+
+/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Message } from '../../../views/stage/messages.js' */
+/** @import { Route } from '../../../views/stage/route.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** The measures of a label at scale 1. */
+const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
+const ENTRIES_MAX = 2;
+/** From this scale on, a label names its epoch in words. */
+const WORDS_FROM = 0.9;
+const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
+/** On a shorter share of its route a label would seem to stand still. */
+const SPAN_MIN = 0.1;
+/** With more messages in flight, arrows are faint. */
+const ARROWS_MAX = 12;
+/** How long a loss is marked after the message would have arrived, in ms at normal speed. */
+const LOSS_MS = 600;
+
+/** The parts of a label. With logs, the colour already tells the epoch.
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function createLabel({ trace, index, names }, { scale }, id) {
+  const content = contentOf(trace, id);
+  const { hasLog, epochName } = formatOf(trace);
+  const { epoch, proven, earlier, value } = content;
+  const signers = index.signers(id).map((node) => nodeName(names, node));
+  const text = [
+    earlier ? clipped(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
+    proven && t('stage-proof', { value: valueStyle(proven).letter }),
+    !hasLog &&
+      !proven &&
+      epoch !== null &&
+      `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    earlier &&
+      value &&
+      `· ${clipped(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
+    signers.join('·'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  const entries = content.entries.slice(-ENTRIES_MAX);
+  const textEnd = LABEL.start + textWidth(text, LABEL.size, 700) + 8;
+  const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
+  return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
+}
+
+/** What is computed once for each message.
+ * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}} */
+const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
+
+/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+const labelOf = (scene, layout, id) =>
+  (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
+
+/** Labels shrink less than cards. @param {CardLayout} layout */
+const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
+
+/** @param {Scene} scene @param {CardLayout} layout @param {Pick<Message, 'id' | 'x' | 'y'>} message
+ * @returns {Box} */
+export function messageBox(scene, layout, { id, x, y }) {
+  const scale = labelScale(layout);
+  const half = (scale * labelOf(scene, layout, id).width) / 2;
+  // A message that a partition stops leaves space for its cross.
+  const aside = reachOf(scene, layout, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
+  return boxAround(center, half, (scale * LABEL.height) / 2);
+}
+
+/** The part of its route on which a label covers no card, or else the whole route.
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function freeSpan(scene, layout, id) {
+  const { from, to } = scene.trace.messages;
+  const { at } = layout.route(from[id], to[id]);
+  const free = SHARES.filter((share) => {
+    const label = messageBox(scene, layout, { id, ...at(share) });
+    return !layout.boxes.some((box) => overlap(box, label));
+  });
+  const span = [free[0], free[free.length - 1]];
+  return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
+}
+
+/** A message crosses its free span at a constant speed, unless a partition stops it.
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+export function shareOf(scene, layout, id) {
+  const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
+  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
+}
+
+/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function isStopped(scene, layout, id) {
+  const reach = reachOf(scene, layout, id);
+  return reach < 1 && shareOf(scene, layout, id) >= reach;
+}
+
+/** @param {Pen} pen @param {string} hue @param {boolean} [hasFlap] */
+export function drawEnvelope(pen, hue, hasFlap = true) {
+  roundedRect(pen, boxAround({ x: 0, y: 0 }, 10, 7.5), 2).paint(`message.${hue}`);
+  if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
+}
+
+/** @param {Pen} pen @param {boolean} isYes */
+function drawAnswer(pen, isYes) {
+  if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
+  else cross(pen, 3.5).paint('undelivered');
+}
+
+/** @param {Pen} pen @param {CardFrame} frame @param {Message} message @param {Box} box */
+export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
+  const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
+  pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
+    const outline = (by = 0) =>
+      roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
+    if (isHighlighted) outline(4).paint('halo');
+    outline().paint(isLie ? 'message-lie' : `message.${hue}`);
+    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
+    entries.forEach((entry, i) => {
+      const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
+      drawEntry(pen, cell, entry, false);
+    });
+    if (answer !== null) pen.group({ x: width - 13 }, () => drawAnswer(pen, answer));
+  });
+}
+
+/** An envelope shows the answer or the value, if there is one and nothing covers it.
+ * @param {Pen} pen @param {CardFrame} frame */
+export function drawDots(pen, frame) {
+  const taken = [
+    ...withTags(frame.layout),
+    ...frame.messages.map((message) => message.box ?? boxAround(message, 6)),
+  ];
+  for (const { id, x, y, box, opacity, isHighlighted } of frame.messages) {
+    if (box || (!isHighlighted && isStopped(frame, frame.layout, id))) continue;
+    const { hue, answer, value } = labelOf(frame, frame.layout, id);
+    pen.group({ x, y, opacity, data: { message: id } }, () => {
+      if (isHighlighted) pen.ellipse(0, 0, 15).paint('halo');
+      const own = boxAround({ x, y }, 6);
+      const isFree = taken.filter((other) => overlap(own, other)).length === 1;
+      drawEnvelope(pen, hue, answer === null && !(value && isFree));
+      if (answer !== null) drawAnswer(pen, answer);
+      else if (value && isFree)
+        pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
+    });
+  }
+}
+
+/** An arrow ends where its message will stop. The route of a lost message is dotted.
+ * @param {Pen} pen @param {CardFrame} frame */
+export function drawArrows(pen, frame) {
+  const isCrowded = frame.messages.length > ARROWS_MAX;
+  for (const { route } of lossesOf(frame, frame.layout)) along(pen, route).paint('route-lost');
+  for (const { id, route, isLie, isRelated, opacity } of frame.messages) {
+    const { hue } = labelOf(frame, frame.layout, id);
+    const reach = reachOf(frame, frame.layout, id);
+    const style = isLie ? 'lie' : `message-route.${hue}`;
+    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 * opacity : opacity }, () => {
+      if (reach === 1) {
+        along(pen, route).paint(style);
+        arrowhead(pen, route).paint(isLie ? 'arrow-lie' : `dot.${hue}`);
+        return;
+      }
+      along(pen, route).paint('route-lost');
+      pen.move(route.from.x, route.from.y);
+      for (let i = 1; i <= 12; i++) {
+        const { x, y } = route.at((reach * i) / 12);
+        pen.line(x, y);
+      }
+      pen.paint(style);
+    });
+  }
+}
+
+/** @param {Pen} pen */
+export function drawLoss(pen) {
+  pen.ellipse(0, 0, LOSS).paint('plate.t');
+  cross(pen, 3).paint('map-sign-light');
+}
+
+/** The marks of the messages that were just lost, or that a crashed node has just missed. They keep
+ * clear of each other, and of the tags of a card.
+ * @param {Scene} scene @param {CardLayout} layout */
+export function lossesOf(scene, layout) {
+  const { trace, index, t: now } = scene;
+  const { from, to, outcome } = trace.messages;
+  /** @type {{id: number, route: Route, box: Box}[]} */
+  const marks = [];
+  for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
+    if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
+    if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
+    const [route, reach] = [layout.route(from[id], to[id]), reachOf(scene, layout, id)];
+    const card = withTags(layout)[to[id]];
+    const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
+    const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
+    const boxes = [0, 1, -1, 2, -2].map((i) =>
+      boxAround(route.at(Math.max(0, Math.min(1, end + 0.04 * i))), LOSS),
+    );
+    const others = [card, ...marks.filter((one) => one.route !== route).map(({ box }) => box)];
+    const box = boxes.find((one) => !others.some((other) => overlap(one, other))) ?? boxes[0];
+    marks.push({ id, route, box });
+  }
+  return marks;
+}
+
+/** @param {Pen} pen @param {CardFrame} frame */
+export function drawLosses(pen, frame) {
+  for (const { id, box } of lossesOf(frame, frame.layout))
+    pen.group({ x: box.x + LOSS, y: box.y + LOSS, data: { undelivered: id } }, () => drawLoss(pen));
+}

@@ -1,0 +1,164 @@
+// The skin of programs with few nodes: each node is a card with its state, and each message is a
+// label with its kind.
+
+import { mask, roundedRect } from '../../../draw/figures.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { KIND_MAX } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { clipped, programKindOf } from '../../../trace/fields.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { nodeName } from '../../../ui/names.js';
+import { entry, NARROW } from '../../../views/stage/legend.js';
+import { drawCausalPast, drawRelayPath } from '../../../views/stage/links.js';
+import { along, crossbar } from '../../../views/stage/route.js';
+import { faultOf } from '../../../views/stage/scene.js';
+import { cardOf, entryText, formatOf } from './content.js';
+import { withTags } from './layout.js';
+import {
+  drawArrows,
+  drawDots,
+  drawEnvelope,
+  drawLoss,
+  drawLosses,
+  drawMessage,
+  lossesOf,
+  messageBox,
+  shareOf,
+} from './messages.js';
+import { drawCards, drawTimer, lowerTags } from './nodes.js';
+import { borderLabels, drawBorderLabels, drawBorders } from './partition.js';
+import { tallyText } from './tallies.js';
+
+/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Trace } from '../../../trace/decode.js' */
+/** @import { Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** How many entries of a log a screen reader gets, from its end. */
+const SPOKEN_MAX = 6;
+
+/** @param {{box: Box}[]} all */
+const boxesOf = (all) => all.map(({ box }) => box);
+
+/** @type {Omit<Skin<CardLayout>, 'layOut'>} */
+export const cards = {
+  detailed: false,
+  showsFaults: true,
+  obstacles: ({ boxes }) => boxes,
+  occupied: (frame) => [...withTags(frame.layout), ...boxesOf(borderLabels(frame, frame.layout))],
+  reserved: (scene, layout) => [
+    ...lowerTags(scene, layout),
+    ...boxesOf([...borderLabels(scene, layout), ...lossesOf(scene, layout)]),
+  ],
+  shareOf,
+  messageBox,
+  drawBackground: drawBorders,
+  drawLinks,
+  drawDots,
+  drawNodes: drawCards,
+  drawMessage,
+  drawForeground: drawLosses,
+  legend,
+};
+
+/** Links that are cut by themselves, and not by a partition. @param {Scene} scene */
+function singleCuts({ index: { faults }, t: now }) {
+  const groups = faults.groups(now);
+  const isInGroup = (/** @type {number[]} */ ends) =>
+    groups.some((group) => ends.every((end) => group.includes(end)));
+  return faults.cutLinks(now).filter(isInGroup);
+}
+
+/** @param {Pen} pen @param {CardFrame} frame */
+function drawLinks(pen, frame) {
+  const { route } = frame.layout;
+  const { edges, complete } = frame.trace.header;
+  for (const edge of complete ? [] : edges) along(pen, route(...edge)).paint('link');
+  for (const link of singleCuts(frame)) {
+    along(pen, route(...link)).paint('link-cut');
+    crossbar(pen, route(...link).at(0.5)).paint('cut-bar');
+  }
+  drawCausalPast(pen, frame);
+  drawRelayPath(pen, frame);
+  drawArrows(pen, frame);
+  for (const message of frame.withheld) along(pen, message.route).paint('silence');
+  drawBorderLabels(pen, frame);
+}
+
+const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
+  ['lost', 'missed', 'rejected'].some((name) =>
+    messages.outcome.includes(header.outcomes.indexOf(name)),
+  ),
+);
+
+/** @param {CardFrame} frame */
+function legend(frame) {
+  const { trace } = frame;
+  const { hasLog, epochName, longTimer } = formatOf(trace);
+  const unnamed = frame.messages
+    .filter(({ box }) => !box)
+    .map(({ id }) => programKindOf(trace, id));
+  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
+  const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
+  /** @param {string} id @param {(pen: Pen) => void} draw */
+  const symbol = (id, draw, more = {}) =>
+    entry(t(id, { generals: false }), draw, { width: 14, ...more });
+  const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
+    roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
+  const cut = (/** @type {Pen} */ pen) => crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
+  const entries = [
+    kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
+    hasLog && symbol('stage-log.committed', square('plate.a')),
+    hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
+    hasLog &&
+      epochName !== undefined &&
+      entry(
+        t('stage-log.entry', { epoch: epochName }),
+        (pen) => pen.text('2 x', 0, 4, 'card-strong.b'),
+        { optional: true },
+      ),
+    trace.header.program?.wake &&
+      entry(
+        longTimer
+          ? t('stage-timer.named', { name: clipped(longTimer, KIND_MAX) })
+          : t('stage-timer'),
+        (pen) => drawTimer(pen, 6.5, 0.7),
+        { width: 14, optional: true },
+      ),
+    hasLosses(trace) &&
+      symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
+        isFault: true,
+      }),
+    singleCuts(frame).length > 0 && symbol('stage-cut', cut, { isFault: true }),
+    faults.includes('byzantine') &&
+      symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
+    faults.includes('crash') && symbol('stage-may-crash', square('may-crash'), { optional: true }),
+    trace.signatures.length > 0 &&
+      symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
+  ];
+  const invites = frame.invitesActions && !frame.selection && frame.layout.size.width >= NARROW;
+  return { entries, captions: [invites && t('stage-invitation')] };
+}
+
+/** What a card shows besides its value, for screen readers.
+ * @param {Scene} scene @param {number} id @returns {(string | false)[]} */
+export function describeCard(scene, id) {
+  const { trace, index, names } = scene;
+  if (!trace.header.program || trace.header.payments) return [];
+  const { role, lines, tallies, log, committed } = cardOf(scene, id);
+  const groups = index.faults.groups(scene.t);
+  const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];
+  const nodes = peers.map((peer) => nodeName(names, peer)).join(', ');
+  return [
+    role,
+    ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
+    ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
+    formatOf(trace).hasLog &&
+      t('stage-log', {
+        count: log.length,
+        committed: Math.min(committed, log.length),
+        entries: log.slice(-SPOKEN_MAX).map(entryText).join('; '),
+      }),
+    groups.length > 1 && t('stage-reaches', { count: peers.length, nodes }),
+  ];
+}

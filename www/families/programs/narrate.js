@@ -1,0 +1,86 @@
+// Sentences about changes in the state of a program's node: it takes another role, replaces an entry
+// of its log, or is the first to commit one.
+
+import { t } from '../../i18n/index.js';
+import { upperBound } from '../../trace/binary-search.js';
+import { clipped, dataText, shortText } from '../../trace/fields.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { sentences } from '../../ui/events.js';
+import { cardOf, formatOf, isLeader } from './cards/content.js';
+import { committedBy } from './cards/logs.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Data } from '../../trace/fields.js' */
+
+/** @typedef {{t: number, node: number, kind: string, role?: string, index?: number}} StateEvent */
+
+/** How many leaders a sentence names. */
+const LEADERS_MAX = 2;
+
+/** The changes of a field, each with the node's value before it.
+ * @param {Trace} trace @param {string} name */
+function changesOf(trace, name) {
+  /** @type {Data[]} */
+  const last = [];
+  return (fieldHistory(trace).get(name) ?? []).flatMap(({ t, node, json }) => {
+    const [before, after] = [last[node], (last[node] = JSON.parse(json))];
+    return before === undefined ? [] : { t, node, before, after };
+  });
+}
+
+const eventsOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  /** @type {StateEvent[]} */
+  const events = [];
+  let committed = 0;
+  for (const { t, node, after } of changesOf(trace, 'committed')) {
+    if (after > committed) events.push({ t, node, kind: 'commit', index: (committed = after) });
+  }
+  for (const { t, node, before, after } of changesOf(trace, 'role')) {
+    const role = clipped(shortText(after), 32);
+    if (shortText(before) !== shortText(after)) events.push({ t, node, kind: 'role', role });
+  }
+  for (const { t, node, before, after } of changesOf(trace, 'log')) {
+    const [old, now] = [before, after].map((log) => itemsOf(log).map(dataText));
+    const index = old.findIndex((entry, i) => i < now.length && entry !== now[i]) + 1;
+    if (index > 0) events.push({ t, node, kind: 'replace', index });
+  }
+  events.sort((a, b) => a.t - b.t);
+  return { events, ticks: events.map((event) => event.t) };
+});
+
+/** Who acts as leader and how many nodes it reaches, and how many entries are committed.
+ * @param {import('../../trace/run.js').Run} run of a replicated log @param {number} tick */
+export function logText(run, tick) {
+  const { trace, index } = run;
+  const { n } = trace.header;
+  const { epochName } = formatOf(trace);
+  const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
+  const leaders = up
+    .filter((id) => isLeader(stateAt(trace, tick, id)?.fields.get('role') ?? null))
+    .slice(0, LEADERS_MAX)
+    .map((id) => {
+      const { epoch } = cardOf({ trace, index, t: tick }, id);
+      const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
+      return t('narration-leader', {
+        node: nodeNamesOf(trace.header).name(id),
+        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+        reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
+        count,
+        n,
+      });
+    });
+  return sentences(...leaders, t('narration-log', { count: committedBy(run, tick) }));
+}
+
+/** @param {Trace} trace @param {number} since @param {number} tick
+ * @returns {string | null} about the last change after `since` */
+export function stateChangeText(trace, since, tick) {
+  if (!trace.header.program || trace.header.payments) return null;
+  const { events, ticks } = eventsOf(trace);
+  const event = events[upperBound(ticks, tick) - 1];
+  if (!event || event.t <= since) return null;
+  const { kind, node, role, index } = event;
+  return t(`narration-state.${kind}`, { node: nodeNamesOf(trace.header).name(node), role, index });
+}

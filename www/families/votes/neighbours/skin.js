@@ -1,0 +1,324 @@
+// The stage of a majority among neighbours: the network as in dots/, what one peer hears and what it
+// makes of it, and the table of peers by rounds.
+
+import { roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, overlap, wrapText } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { upperBound } from '../../../trace/binary-search.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { turnAt, turnTicks } from '../turns.js';
+import { valueName } from '../../../trace/votes.js';
+import { nodeName } from '../../../ui/names.js';
+import { countValues } from '../../../ui/values.js';
+import { layOutBelow } from '../../../views/stage/dots/layout.js';
+import { dots } from '../../../views/stage/dots/skin.js';
+import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
+import { faultOf, isCrashed } from '../../../views/stage/scene.js';
+import { drawTable, layOutTable, nodeInTable } from './table.js';
+
+/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Turn } from '../turns.js' */
+/** @import { VoteHistory } from '../../../trace/votes.js' */
+/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
+/** @typedef {{node: number, turn: Turn}} Focus */
+
+/** A smaller network has a caption above it in place of the bubble. */
+const BUBBLE_FROM = { width: 520, height: 280 };
+/** Among more nodes, the bubble would cover some. */
+const BUBBLE_NODES_MAX = 12;
+/** The distance between two votes in the bubble, and how many it shows. */
+const [VOTE, VOTES_MAX] = [24, 12];
+/** The height of a line of the caption. */
+const LINE = 14;
+/** Up to so many arrows have labels. */
+const FEW = 6;
+
+/** @type {Skin<ReturnType<typeof layOut>>} */
+export const neighbours = {
+  ...dots,
+  layOut,
+  drawNodes(pen, frame) {
+    const { focus, bubble } = explanationOf(frame);
+    if (focus) drawHeard(pen, frame, focus);
+    const names = frame.layout.names.map((name) =>
+      bubble && name.box && overlap(name.box, bubble.box) ? { ...name, box: null } : name,
+    );
+    dots.drawNodes(pen, { ...frame, layout: { ...frame.layout, names } });
+    if (focus) drawSenders(pen, frame, focus);
+  },
+  drawMessage(pen, frame, message, box) {
+    const { focus, bubble } = explanationOf(frame);
+    // The next message on a link would cover the arrow, which has the value of an earlier one.
+    const { from, to } = frame.trace.messages;
+    const ends = [from[message.id], to[message.id]];
+    const isOnArrow =
+      focus && ends.includes(focus.node) && focus.turn.heard.some((id) => ends.includes(from[id]));
+    if (isOnArrow || (bubble && overlap(box, bubble.box))) return;
+    dots.drawMessage(pen, frame, message, box);
+  },
+  drawForeground(pen, frame) {
+    if (frame.isThumbnail) return;
+    const { focus, bubble } = explanationOf(frame);
+    drawTable(pen, frame, frame.layout.table, focus);
+    if (bubble) drawBubble(pen, frame, bubble);
+    else if (focus) drawCaption(pen, frame, focus);
+  },
+  targetAt({ layout }, x, y) {
+    const id = nodeInTable(layout.table, x, y);
+    return id === null ? null : { kind: 'node', id };
+  },
+  describe(scene, node) {
+    const turn = isVoting(scene, node) && turnAt(scene.run, scene.t, node);
+    return turn ? sentenceOf(scene, { node, turn }) : '';
+  },
+};
+
+/** @param {Scene} scene @param {Size} size */
+function layOut(scene, size) {
+  const { faulty, schedule, settings } = scene.trace.header;
+  const needsLegend = faulty.length + schedule.length > 0 || settings.stop === 'decided';
+  const hasLegend = needsLegend && size.height >= 330 && !scene.isThumbnail;
+  const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
+  const table = layOutTable(scene, { width: size.width, height });
+  const rest = scene.isThumbnail ? size : table.rest;
+  const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
+  const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
+  const lines = hasBubble || scene.isThumbnail ? 0 : size.width < 640 ? 2 : 1;
+  const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
+  // As in a thumbnail, there is no tally under the network: the table takes its place.
+  const network = layOutBelow({ ...scene, isThumbnail: true }, rest, top);
+  const legend = hasLegend ? { captionY: LINE * (lines + 1) + 2 } : null;
+  return { ...network, size, table, lines, legend };
+}
+
+const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
+  const focus = frame.isThumbnail ? null : focusOf(frame);
+  return { focus, bubble: focus && frame.layout.lines === 0 ? bubbleOf(frame, focus) : null };
+});
+
+/** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
+function isVoting(scene, node) {
+  const { peers, decidedIn, roundAt } = /** @type {VoteHistory} */ (scene.index.votes);
+  const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.t) - 1;
+  const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
+  return node < peers && !hasStopped && !isFaulty;
+}
+
+/**
+ * The peer whose vote is explained: the selected one, or the one whose turn it is. Otherwise one that
+ * changes in this round, or else the one that hears most other values.
+ * @param {Scene} scene @returns {Focus | null}
+ */
+function focusOf(scene) {
+  const { run, t: now, selection, trace } = scene;
+  const { heldAfter, held } = /** @type {VoteHistory} */ (scene.index.votes);
+  const ticks = turnTicks(run);
+  const voters = [...ticks.keys()].filter((node) => isVoting(scene, node));
+  const isInTurn = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
+  /** @param {number} node */
+  const interest = (node) => {
+    const round = upperBound(ticks[node], now);
+    if (isInTurn) return ticks[node][round - 1] ?? -1;
+    const others = trace.header.edges
+      .filter((edge) => edge.includes(node))
+      .filter(([a, b]) => held(now, a) !== held(now, b));
+    const changed = round > 0 && heldAfter(round, node) !== heldAfter(round - 1, node);
+    return changed ? ticks.length : others.length;
+  };
+  const scores = selection?.kind === 'node' ? null : voters.map(interest);
+  const node = scores ? voters[scores.indexOf(Math.max(...scores))] : (selection?.id ?? -1);
+  const turn = voters.includes(node) && turnAt(run, now, node);
+  return turn ? { node, turn } : null;
+}
+
+/** @param {Scene} scene @param {number | null} value */
+const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
+
+/** What a peer heard, and what follows. @param {Scene} scene @param {Focus} focus */
+function textsOf(scene, { node, turn: { round, heard, before, after } }) {
+  const { header, messages } = scene.trace;
+  const values = heard.map((id) => messages.value[id]);
+  const counts = countValues(header, values).sort((a, b) => b.count - a.count);
+  const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
+  const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
+  const isTie = counts.length > 1 && counts[0].count === counts[1].count;
+  const isOutvoted = counts.length > 0 && counts[0].letter !== nameOf(scene, after);
+  const reason =
+    header.settings.rule === 'plurality'
+      ? isTie && t(`neighbours-tie.${header.settings.tie}`)
+      : (isOutvoted || isTie) && t('neighbours-too-few');
+  return {
+    heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
+    votes: list.join(', ') || t('neighbours-nothing'),
+    result:
+      after === null
+        ? ''
+        : t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
+    reason: (after !== null && reason) || '',
+  };
+}
+
+/** @param {Scene} scene @param {Focus} focus */
+function sentenceOf(scene, focus) {
+  const { heading, votes, result, reason } = textsOf(scene, focus);
+  return `${heading} ${votes}${result && `: ${result}`}${reason && ` (${reason})`}`;
+}
+
+/** @param {Pen} pen @param {string} value @param {number} x @param {number} y @param {number} r */
+function drawVote(pen, value, x, y, r) {
+  pen.ellipse(x, y, r).paint(`decided.${value}`);
+  if (r >= 6) pen.text(valueStyle(value).letter, x, y + 0.42 * r, 'peer-letter', { size: 1.2 * r });
+}
+
+/** An arrow from each neighbour, with the value that it sent.
+ * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
+function drawHeard(pen, frame, { node, turn: { heard } }) {
+  const { nodes, r } = frame.layout;
+  const { from, value } = frame.trace.messages;
+  const to = nodes[node];
+  const head = Math.min(14, Math.max(7, r * (heard.length <= FEW ? 0.6 : 0.4)));
+  for (const id of heard) {
+    const [name, start] = [nameOf(frame, value[id]), nodes[from[id]]];
+    const length = Math.hypot(start.x - to.x, start.y - to.y);
+    const [dx, dy] = [(start.x - to.x) / length, (start.y - to.y) / length];
+    /** @param {number} back from the receiver @returns {[number, number]} */
+    const at = (back, aside = 0) => [to.x + dx * back - dy * aside, to.y + dy * back + dx * aside];
+    const tip = 1.3 * r + 3;
+    pen.group({ data: { heard: from[id] } }, () => {
+      pen
+        .move(start.x, start.y)
+        .line(...at(tip + head))
+        .paint(`ripple.${name}`, { width: head / 3.5 });
+      pen
+        .move(...at(tip))
+        .line(...at(tip + head, head / 2))
+        .line(...at(tip + head, -head / 2));
+      pen.close().paint(`dot.${name}`);
+      if (heard.length <= FEW && length > 5 * r)
+        drawVote(pen, name, ...at(length * 0.6), Math.min(11, r * 0.6));
+    });
+  }
+}
+
+/** Marks the peer, and the neighbours that have changed since they sent. If the reader has selected
+ * the peer, all others are pale.
+ * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
+function drawSenders(pen, frame, { node, turn: { heard } }) {
+  const { nodes, r } = frame.layout;
+  const { from, value } = frame.trace.messages;
+  if (frame.selection?.kind === 'node') {
+    const involved = [node, ...heard.map((id) => from[id])];
+    nodes.forEach(({ x, y }, id) => involved.includes(id) || pen.ellipse(x, y, r * 1.3));
+    pen.paint('veil');
+  } else pen.ellipse(nodes[node].x, nodes[node].y, r * 1.3).paint('selected');
+  if (heard.length > FEW || r < 16) return;
+  for (const id of heard) {
+    const { x, y } = nodes[from[id]];
+    if (!isVoting(frame, from[id]) || frame.index.valueHeld(frame.t, from[id]) === value[id])
+      continue;
+    const was = valueStyle(nameOf(frame, value[id])).letter;
+    if (!frame.index.isLie(id)) pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
+  }
+}
+
+/** @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
+function drawCaption(pen, frame, focus) {
+  const { heading, votes, result } = textsOf(frame, focus);
+  const shorter = [`${heading} ${votes}: ${result}`, `${heading} …: ${result}`];
+  const options = [sentenceOf(frame, focus), ...(result ? shorter : [`${heading} …`])].map((text) =>
+    wrapText(text, frame.layout.size.width - 16, 13),
+  );
+  const lines = options.find(({ length }) => length <= frame.layout.lines) ?? [];
+  lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
+}
+
+/** The place around a node that covers least. Its neighbours and their arrows count most.
+ * @param {NeighbourFrame} frame @param {Focus} focus @param {Size} size @returns {Box} */
+function bubbleBox(
+  { layout: { nodes, names, r, table }, trace },
+  { node, turn },
+  { width, height },
+) {
+  const at = nodes[node];
+  const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
+  const arrows = senders.flatMap(({ x, y }) =>
+    [0.3, 0.6].map((share) => ({ x: at.x + share * (x - at.x), y: at.y + share * (y - at.y) })),
+  );
+  const weighted = [
+    { points: [at], weight: 50 },
+    { points: [...senders, ...arrows], weight: 4 },
+    { points: [...nodes, names[node]], weight: 1 },
+  ];
+  const inside = (/** @type {number} */ value, /** @type {number} */ most) =>
+    Math.max(4, Math.min(value, most - 4));
+  const boxes = [1.6 * r + 10, 4 * r, 7 * r].flatMap((gap) =>
+    [0, 4, 2, 6, 1, 7, 3, 5].map((eighth) => {
+      const [dx, dy] = [Math.sin((eighth * Math.PI) / 4), -Math.cos((eighth * Math.PI) / 4)];
+      const x = at.x + dx * gap + ((Math.round(dx) - 1) * width) / 2;
+      const y = at.y + dy * gap + ((Math.round(dy) - 1) * height) / 2;
+      const { rest } = table;
+      return {
+        x: inside(x, rest.width - width),
+        y: inside(y, rest.height - height),
+        width,
+        height,
+      };
+    }),
+  );
+  const costs = boxes.map((box) =>
+    weighted.reduce(
+      (cost, { points, weight }) =>
+        cost + weight * points.filter((point) => overlap(box, boxAround(point, r))).length,
+      0,
+    ),
+  );
+  return boxes[costs.indexOf(Math.min(...costs))];
+}
+
+/** @param {NeighbourFrame} frame @param {Focus} focus */
+function bubbleOf(frame, focus) {
+  const { heading, votes, result, reason } = textsOf(frame, focus);
+  const values = focus.turn.heard.map((id) => nameOf(frame, frame.trace.messages.value[id])).sort();
+  const shown = values.length <= VOTES_MAX ? values : [];
+  const line = result ? `${votes}: ${result}` : votes;
+  const widths = [textWidth(heading, 12), textWidth(line, 15, 700), textWidth(reason, 12)];
+  const row = shown.length > 0 ? 28 : 0;
+  const size = {
+    width: 16 + Math.max(...widths, VOTE * shown.length),
+    height: 50 + row + (reason ? 16 : 0),
+  };
+  return {
+    node: focus.node,
+    box: bubbleBox(frame, focus, size),
+    heading,
+    shown,
+    row,
+    line,
+    reason,
+  };
+}
+
+/** @param {Pen} pen @param {NeighbourFrame} frame @param {ReturnType<typeof bubbleOf>} bubble */
+function drawBubble(
+  pen,
+  { layout: { nodes, r } },
+  { node, box, heading, shown, row, line, reason },
+) {
+  const [at, x] = [nodes[node], box.x + box.width / 2];
+  const angle = Math.atan2(box.y + box.height / 2 - at.y, x - at.x);
+  pen.move(at.x + 1.3 * r * Math.cos(angle), at.y + 1.3 * r * Math.sin(angle));
+  pen.line(x, box.y + box.height / 2).paint('link-related');
+  pen.group({ data: { explains: node } }, () => {
+    roundedRect(pen, box, 8).paint('bubble');
+    pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
+    shown.forEach((value, i) =>
+      drawVote(pen, value, x + VOTE * (i - (shown.length - 1) / 2), box.y + 37, 11),
+    );
+    pen.text(line, x, box.y + 39 + row, 'title-honest', { size: 15 });
+    if (reason) pen.text(reason, x, box.y + 56 + row, 'axis-text', { size: 12 });
+  });
+}

@@ -1,0 +1,41 @@
+// The library: algorithms in Python, one in each folder of content/programs. The build finds them.
+// CONTRIBUTING.md says what a folder contains.
+
+import { has, inEnglish } from '../i18n/index.js';
+import { paramsOf, withParams } from '../trace/scenario.js';
+import folders from '../pkg/library.json' with { type: 'json' };
+
+/**
+ * @typedef {object} LibraryAlgorithm
+ * @property {string} name of its folder, and in links
+ * @property {string} program
+ * @property {string[]} sources
+ * @property {Record<string, string>} defaults settings that differ from those of any program
+ * @property {Record<string, { settings: string, digest: string }>} scenarios
+ */
+
+/** How every scenario with a reader's program starts. */
+export const PROGRAM = 'v=2&alg=program';
+
+export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
+
+/** @param {string | null} name */
+export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
+
+/** @param {LibraryAlgorithm} algorithm @param {string} [key] of a scenario; else the first one */
+export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0]) =>
+  `v=2&alg=${name}&${scenarios[key].settings}`;
+
+/** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
+export const programIn = (scenario) =>
+  paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
+
+/** The scenarios that have a card in the gallery. */
+export const CARDS = LIBRARY.flatMap((algorithm) =>
+  Object.entries(algorithm.scenarios).flatMap(([key, { digest }]) => {
+    const name = `${algorithm.name}-${key}`;
+    if (!has(`card-${name}`)) return [];
+    const title = inEnglish(`card-${name}`);
+    return { name, scenario: withParams(scenarioOf(algorithm, key), { title }), digest };
+  }),
+);

@@ -1,0 +1,156 @@
+// All events of a run, one sentence each, with a search. Only the visible rows are in the page, so
+// a list of hundreds of thousands scrolls like a short one.
+
+import { html } from 'lit';
+import { t } from '../i18n/index.js';
+import { upperBound } from '../trace/binary-search.js';
+import { causalPastOf } from '../trace/causal-past.js';
+import { plainText } from '../ui/values.js';
+import { eventButton, eventWithOutput } from '../ui/events.js';
+import * as icons from '../ui/icons.js';
+import { defineView, inputValue, isHovered } from '../ui/view.js';
+import { whyButton } from '../ui/why.js';
+
+/** @import { Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @typedef {{ query: string, row: number | null, searched: number }} Search `row` matches */
+
+const ROW_PX = 76;
+/** Browsers cannot scroll a much taller box. Beyond it, rows move faster than the scroll bar. */
+const HEIGHT_PX_MAX = 8_000_000;
+/** How many rows are rendered above and below the visible ones. */
+const OVERSCAN = 3;
+/** How many rows one press of a button searches, so that the page never hangs. */
+const SEARCH_ROWS_MAX = 20_000;
+
+/** The height of the list, the rows to render, and the offset of the first one.
+ * @param {number} length @param {number} scrollTop @param {number} viewport its height */
+export function windowOf(length, scrollTop, viewport) {
+  const height = Math.min(length * ROW_PX, HEIGHT_PX_MAX);
+  const scale = height > viewport ? (length * ROW_PX - viewport) / (height - viewport) : 1;
+  const virtual = scrollTop * scale;
+  const first = Math.max(Math.floor(virtual / ROW_PX) - OVERSCAN, 0);
+  const last = Math.min(Math.ceil((virtual + viewport) / ROW_PX) + OVERSCAN, length);
+  return { height, scale, first, last, top: first * ROW_PX - virtual + scrollTop };
+}
+
+/**
+ * Searches forwards or backwards from a row, and continues at the other end.
+ * @param {Run} run @param {string} query
+ * @param {{ from: number, step: 1 | -1, limit?: number }} options
+ */
+export function findEvent(run, query, { from, step, limit = SEARCH_ROWS_MAX }) {
+  const { length } = run.trace.rows;
+  const needle = query.trim().toLowerCase();
+  const count = needle === '' ? 0 : Math.min(length, limit);
+  for (let i = 0; i < count; i++) {
+    const row = (((from + step * i) % length) + length) % length;
+    const sentence = plainText(eventWithOutput(run, row));
+    if (sentence.toLowerCase().includes(needle)) return { row, searched: i + 1 };
+  }
+  return { row: null, searched: count };
+}
+
+/** The match if the playhead is still there, or else the last row up to the playhead.
+ * @param {Store} store @param {number | null} match */
+function currentRow(store, match = null) {
+  const [times, now] = [store.run()?.trace.rows.time ?? [], store.state().t];
+  return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
+}
+
+/** Goes to the next match. @param {Store} store @param {Search} last @param {1 | -1} step
+ * @returns {Search} */
+function continueSearch(store, last, step) {
+  const run = store.run();
+  if (!run) return last;
+  const skipped = last.row === null ? last.searched : 0;
+  const from = currentRow(store, last.row) + step * (1 + skipped);
+  const { row, searched } = findEvent(run, last.query, { from, step });
+  if (row !== null) store.dispatch({ type: 'seek', t: run.trace.rows.time[row] });
+  return { query: last.query, row, searched: skipped + searched };
+}
+
+/** @param {Store} store @param {Search} search @param {(search: Search) => void} onChange */
+function searchBar(store, search, onChange) {
+  const { row, searched } = search;
+  const isComplete = searched >= (store.run()?.trace.rows.length ?? 0);
+  const failure = t(isComplete ? 'events-find.none' : 'events-find.unfinished', { searched });
+  const edit = (/** @type {Event} */ event) =>
+    onChange({ query: inputValue(event), row: null, searched: 0 });
+  const find = (/** @type {1 | -1} */ step) => (/** @type {Event} */ event) => {
+    event.preventDefault();
+    onChange(continueSearch(store, search, step));
+  };
+  return html`<form class="log-find" role="search" @submit=${find(1)}>
+    <input class="field" type="search" maxlength="80" .value=${search.query}
+      aria-label=${t('events-find')} placeholder=${t('events-find')} @input=${edit}>
+    <button class="tool" type="button" data-find="back" aria-label=${t('events-find.previous')}
+      title=${t('events-find.previous')} @click=${find(-1)}>${icons.stepBack}</button>
+    <button class="tool" data-find="on" aria-label=${t('events-find.next')}
+      title=${t('events-find.next')}>${icons.stepForward}</button>
+    <span class="small quiet" role="status">${row === null && searched > 0 ? failure : ''}</span>
+  </form>`;
+}
+
+/** @param {Store} store @param {Run} run @param {number} row @param {number | null} match */
+function eventRow(store, run, row, match) {
+  const past = causalPastOf(run, store.state().why);
+  const current = currentRow(store);
+  const classes = [
+    row === current && 'event-now',
+    row > current && 'event-later',
+    row === match && 'event-found',
+    past && (past.rows[row] ? 'event-lit' : 'event-aside'),
+  ];
+  const options = { classes: classes.filter(Boolean).join(' '), isCurrent: row === current };
+  return html`<li aria-setsize=${run.trace.rows.length} aria-posinset=${row + 1}>
+    ${eventButton(store, run, row, options)}${whyButton(store, run, row)}
+  </li>`;
+}
+
+export const mount = defineView(({ el, store, query, update }) => {
+  /** @type {Search} */
+  let search = { query: '', row: null, searched: 0 };
+  let viewport = 0;
+  function measure() {
+    const { scrollTop = 0, clientHeight = 0 } = query('.log-list') ?? {};
+    return windowOf(store.run()?.trace.rows.length ?? 0, scrollTop, clientHeight);
+  }
+  function scrollToCurrent() {
+    const list = query('.log-list');
+    viewport = list.clientHeight;
+    const middle = (currentRow(store, search.row) + 0.5) * ROW_PX;
+    list.scrollTop = (middle - viewport / 2) / measure().scale;
+    update();
+  }
+  /** @param {Search} next */
+  function setSearch(next) {
+    search = next;
+    if (search.row === null) update();
+    else scrollToCurrent();
+  }
+  return {
+    reads: ['t', 'preview', 'phase', 'why'],
+    responsive: true,
+    render() {
+      const run = store.run();
+      const { first, last } = measure();
+      const rows =
+        run &&
+        Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.row));
+      return html`${searchBar(store, search, setSearch)}
+        <div class="log-list" @scroll=${update}>
+          ${run ? null : html`<p class="quiet pad">${t('inspector-no-run')}</p>`}
+          <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>
+        </div>`;
+    },
+    updated(state, previous) {
+      const { height, top } = measure();
+      query('.log-spacer').style.setProperty('block-size', `${height}px`);
+      query('.log-window').style.setProperty('transform', `translateY(${top}px)`);
+      const moved = state.t !== previous?.t || state.phase !== previous.phase;
+      const resized = query('.log-list').clientHeight !== viewport;
+      if (resized || (moved && !isHovered(el))) scrollToCurrent();
+    },
+  };
+});
