@@ -114,7 +114,7 @@ test.describe('on a touch screen', () => {
 
   test('every control is at least 44 pixels large', async ({ page }) => {
     await open(page, `./?touch#${FOUR}`);
-    await openView(page, 'algorithm');
+    await openView(page, 'code');
     await page.locator('[data-action=more]').click();
     const small = await page
       .locator('button, select, summary, [role=slider], .file-choice')

@@ -34,7 +34,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(step).toHaveAttribute('aria-current', 'step');
   await expect(page).toHaveURL(/schedule=crash/);
   await openView(page, 'spacetime');
-  await openView(page, 'editor');
+  await openView(page, 'code');
   await expect(step).toBeInViewport();
 
   await editor.press('ControlOrMeta+a');
@@ -64,7 +64,7 @@ test('a violated property shows the nodes, and a new program leaves the assignme
   await expect(cases.first()).toContainText("Node 2 then has role='king', term=2.");
   await page.locator('#tab-diagram').click();
   await expect(page.locator('.panel-spacetime')).toBeVisible();
-  await openView(page, 'editor');
+  await openView(page, 'code');
 
   await page.locator('[data-action=program-library]').selectOption('A new program');
   await expect(task).toHaveCount(0);

@@ -76,11 +76,11 @@ const STATES = {
     await page.keyboard.press('g');
   },
   'with how it works, and the menu open': async (page) => {
-    await openView(page, 'algorithm');
+    await openView(page, 'code');
     await page.locator('[data-action=more]').click();
   },
   'with the glossary open': async (page) => {
-    await openView(page, 'algorithm');
+    await openView(page, 'code');
     await page.locator('.algorithm-terms').click();
   },
   'in a lesson with three worlds': async (page) => {
@@ -169,7 +169,7 @@ const STATES = {
     const py = encodeURIComponent(
       'def start(me):\n    print(me.id)\n    me.x = 1 // (me.id - 2)\n',
     );
-    await page.goto(`./?view=editor#v=2&alg=program&n=4&py=${py}`);
+    await page.goto(`./?view=code#v=2&alg=program&n=4&py=${py}`);
     await page.locator('[data-action=search-program]').click();
     await page.locator('[data-action=error-moment]').click();
     await expect(page.locator('.program-variables')).toBeVisible();

@@ -14,9 +14,7 @@ const MODEL = 'up to 1 of 3 nodes may crash and restart, timing is asynchronous'
 
 test('a wrong Paxos is checked, stepped through, repaired and checked again', async ({ page }) => {
   // The first line wins over the settings of the run.
-  await page.goto(
-    `./?view=editor#${scenarioWith({ alg: 'program', n: 4, inputs: 'a.a.a.a', py })}`,
-  );
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, inputs: 'a.a.a.a', py })}`);
   await page.locator('[data-digest]').first().waitFor();
   const button = page.locator('[data-action=check]');
   const status = page.locator('.program-check [role=status]');
@@ -46,7 +44,7 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
   await openView(page, 'spacetime');
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(page.locator('.check-caption')).toContainText(/^\s*2\.\s+At /);
-  await openView(page, 'editor');
+  await openView(page, 'code');
 
   await page.getByRole('textbox', { name: 'Program in Python' }).press('ControlOrMeta+a');
   await page.keyboard.insertText(py.replace('(me.input,', '(max(old)[1] if old else me.input,'));
@@ -95,7 +93,7 @@ test('Check goes on to try every run of a program, and that can be stopped', asy
   /** @param {string} algorithm */
   async function check(algorithm) {
     await page.goto('about:blank');
-    await page.goto(`./?view=editor#v=2&alg=${algorithm}&n=4`);
+    await page.goto(`./?view=code#v=2&alg=${algorithm}&n=4`);
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[name=check-runs]').selectOption('500');
     await button.click();
@@ -118,7 +116,7 @@ test('an error in a property is marked only in the text that has it', async ({ p
   /** @param {Record<string, string>} texts */
   async function open(texts) {
     await page.goto('about:blank');
-    await page.goto(`./?view=editor#${scenarioWith({ alg: 'program', n: 2, ...texts })}`);
+    await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 2, ...texts })}`);
     await expect(error).toContainText('the property “odd” has an error');
     await expect(page.locator('.program-error')).toHaveCount(0);
   }

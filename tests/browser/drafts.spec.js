@@ -89,10 +89,10 @@ test('a program and a line of a lesson outlast every way to leave them', async (
       await expect(page.locator('html')).toHaveAttribute('lang', 'de');
     },
   };
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   await page.reload();
-  await openView(page, 'editor');
+  await openView(page, 'code');
   await expectProgram(page, PROGRAM);
   await follow(page, 'lesson=own-rule.2');
   await lineField(page).fill(LINE);
@@ -102,7 +102,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
 });
 
 test('a deleted draft can be brought back', async ({ page }) => {
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   await press(page, 'show-drafts');
   await press(page, 'delete-draft');
@@ -115,17 +115,17 @@ test('two tabs that change one program each keep their text @firefox', async ({
   page,
   context,
 }) => {
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   const second = await context.newPage();
-  await second.goto(`./?view=editor#${RUN}`);
+  await second.goto(`./?view=code#${RUN}`);
   await expectProgram(second, PROGRAM);
   await typeProgram(second, '# Second');
   await page.bringToFront();
   await typeProgram(page, '# First');
   await second.bringToFront();
   await second.reload();
-  await openView(second, 'editor');
+  await openView(second, 'code');
   await expectProgram(second, '# Second');
   await press(second, 'show-drafts');
   await expect(titles(second)).toHaveText(['First', 'Second']);
@@ -143,7 +143,7 @@ test('without storage the page offers a file, which opens again @firefox', async
       },
     }),
   );
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   await expect(page.locator('#unsaved')).toContainText('Your work is not saved');
   const mayLeave = () =>
@@ -164,7 +164,7 @@ test('without storage the page offers a file, which opens again @firefox', async
 test('a dropped Python file runs, and Export saves it again', async ({ page }) => {
   const program = '# From a file\ndef start(me):\n    me.decide(me.input)\n';
   await watchSaves(page);
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   await page.locator('.cm-content').evaluate(
     (editor, text) => {
@@ -188,7 +188,7 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
 });
 
 test('neither Check nor Share takes the run for a program that has not run', async ({ page }) => {
-  await page.goto(`./?view=editor#${RUN}`);
+  await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, `# bivouac: faults=crash timing=sync problem=consensus\n${PROGRAM}`);
   await press(page, 'check');
   await expect(page.locator('.program-error')).toContainText('line 3');

@@ -48,7 +48,7 @@ test('an old draft comes back, with its first line converted', async ({ page }) 
     (json) => localStorage.setItem('bivouac/python/old', json),
     JSON.stringify(draft),
   );
-  await page.goto('./?view=editor#v=2&alg=program&n=5');
+  await page.goto('./?view=code#v=2&alg=program&n=5');
   await expect(page.locator('.cm-line')).toHaveText(['# bivouac: n=4 trusted=0,1', 'def start(me']);
   const stored = await page.evaluate(() => localStorage.getItem('bivouac/python/old'));
   expect(JSON.parse(stored ?? '').base).toBe('v=2&alg=program&n=4&faulty=2,3');

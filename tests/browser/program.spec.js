@@ -86,7 +86,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
 });
 
 test('Raft opens from the library, and shows its logs', async ({ page }) => {
-  await page.goto('./?view=editor#v=2&alg=program&n=3&faulty=2');
+  await page.goto('./?view=code#v=2&alg=program&n=3&faulty=2');
   const digest = page.locator('[data-digest]').first();
   const before = (await digest.getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=program-library]').selectOption('raft');
@@ -101,7 +101,7 @@ test('Raft opens from the library, and shows its logs', async ({ page }) => {
 test('a program decides about a double spend, and the log shows what it prints', async ({
   page,
 }) => {
-  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
+  await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   await write(page, `${TRUSTING}    print('got', message.value)\n`);
   await expect(page).toHaveURL(/py=def/);
   await page.evaluate(() => {
@@ -117,7 +117,7 @@ test('a program decides about a double spend, and the log shows what it prints',
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-alg').selectOption('majority');
   await expect(page).toHaveURL(/alg=majority/);
-  await openView(page, 'algorithm');
+  await openView(page, 'code');
   await expect(page.locator('#view-editor')).toHaveCount(0);
 });
 
@@ -128,7 +128,7 @@ test('gallery and settings offer the library, and an edit makes a program your o
   await page.locator('[data-action=gallery]').first().click();
   await page.locator('[data-scenario=raft-holds] img').click();
   await expect(page).toHaveURL(/alg=raft&n=5/);
-  await openView(page, 'editor');
+  await openView(page, 'code');
   await expect(page.locator('.cm-content')).toContainText('# Raft');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/alg=program&n=5.*strategy=crash.*py=def/);
@@ -139,7 +139,7 @@ test('gallery and settings offer the library, and an edit makes a program your o
 });
 
 test('the library opens a program with settings that break it', async ({ page }) => {
-  await page.goto('./?view=editor#v=2&alg=program&n=4');
+  await page.goto('./?view=code#v=2&alg=program&n=4');
   await page.locator('[data-action=program-library]').selectOption('leader fails');
   await expect(page).toHaveURL(/#v=2&alg=leader&n=5&faulty=0&strategy=split$/);
   await page.locator('[data-digest]').first().waitFor();
@@ -149,7 +149,7 @@ test('the library opens a program with settings that break it', async ({ page })
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {
-  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
+  await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   const digest = page.locator('[data-digest]').first();
   await digest.waitFor();
   const before = (await digest.getAttribute('data-digest')) ?? '';
@@ -163,14 +163,14 @@ test('a text that is written while a program runs stays', async ({ page }) => {
 });
 
 test('what was written stays while other views and scenarios are open', async ({ page }) => {
-  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
+  await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await hasRun(page);
   await page.keyboard.type('# not run yet');
   await openView(page, 'votes');
-  await openView(page, 'editor');
+  await openView(page, 'code');
   await expect(editor).toContainText('# not run yet');
   await page.evaluate(() => {
     location.hash = 'v=2&alg=om&n=4&t=1';
@@ -183,7 +183,7 @@ test('what was written stays while other views and scenarios are open', async ({
 
 test('a run that ends late does not replace a newer program in the editor', async ({ page }) => {
   await slowEngine(page, 800);
-  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
+  await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   await page.keyboard.insertText('# newer');
@@ -195,7 +195,7 @@ test('a run that ends late does not replace a newer program in the editor', asyn
 
 test('the first run does not replace what was typed while it was computed', async ({ page }) => {
   await slowEngine(page, 2000);
-  await page.goto('./?view=editor#v=2&alg=program&n=4&faulty=0');
+  await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await editor.click();
   await page.keyboard.insertText('# early');
@@ -205,6 +205,6 @@ test('the first run does not replace what was typed while it was computed', asyn
 
 test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.route('**/assets/editor-*.js', (route) => route.abort());
-  await page.goto('./?view=editor#v=2&alg=program&n=4');
+  await page.goto('./?view=code#v=2&alg=program&n=4');
   await expect(page.locator('.program-editor')).toHaveText(t('panel-load-failed'));
 });

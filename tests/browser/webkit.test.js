@@ -74,7 +74,7 @@ test('a program and a typed line are there at the next visit', async () => {
   const find = (/** @type {string} */ selector) => `document.querySelector('${selector}')`;
   const places = [
     [
-      '?view=editor#v=2&alg=program&n=4',
+      '?view=code#v=2&alg=program&n=4',
       `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`,
     ],
     ['#lesson=own-rule.2', find('.missing-line input')],

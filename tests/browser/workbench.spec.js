@@ -38,7 +38,7 @@ test.afterEach(() => expect(blocked).toEqual([]));
 
 /** @param {Page} page @returns the editor, with the cursor at its end */
 async function open(page, query = '') {
-  await page.goto(`./?view=editor${query}#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
+  await page.goto(`./?view=code${query}#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
   await expect(page.locator('.program-error')).toBeVisible();
   const editor = page.locator('.cm-content');
   await expect(editor).toContainText('def share');

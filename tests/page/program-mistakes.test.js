@@ -34,6 +34,12 @@ test('an exception in the library has the traceback of the program', () => {
   );
 });
 
+test('a character that only looks like one of Python is named, with what to write', () => {
+  const sentenceOf = (/** @type {string} */ text) => errorText(parse(scenarioOf(text)).errors[0]);
+  assert.match(sentenceOf('x =\u00a01'), /U\+00A0 is a special space\. Write an ordinary space/);
+  assert.match(sentenceOf('x = ‘a’'), /U\+2018 is a curly quote\. Write ' or "/);
+});
+
 const read = (/** @type {string} */ name) =>
   readFileSync(new URL(`../data/program/${name}`, import.meta.url), 'utf8');
 

@@ -130,7 +130,7 @@ test('the log has each printed line once, also if nothing else happens at its mo
 });
 
 test('beside the editor, a step is one event', () => {
-  const store = storeAt(scenario("me.broadcast('a')", 'n=3'), 1, { view: 'editor' });
+  const store = storeAt(scenario("me.broadcast('a')", 'n=3'), 1, { view: 'code' });
   const run = /** @type {Run} */ (store.run());
   assert.equal(stepFrom(store, -1), run.index.previousTick(run.trace.header.ticks));
 });

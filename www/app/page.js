@@ -29,6 +29,7 @@ import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
 import { t } from '../i18n/index.js';
+import * as check from '../views/check.js';
 import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/narration/view.js';
@@ -102,6 +103,7 @@ function mountParts(store, { commands, lessons, scheduler, documents, href, lang
   selectionLink.mount(byId('selection-link'), store);
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
+  check.mount(byId('find-failure'), store, commands);
   timeline.mount(byId('timeline'), store);
   undo.mount(byId('undo'), store, { commands });
   panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY });

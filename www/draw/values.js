@@ -2,7 +2,7 @@
 // tell colours apart. Generals choose attack or retreat; votes are about a to h, and a proposal can
 // be empty. Other values of programs use the colours of a to h in turn.
 
-import { clipped, programKindOf, valueFieldOf } from '../trace/fields.js';
+import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
 import { isolateName } from '../i18n/given-name.js';
 
@@ -135,12 +135,15 @@ export const KIND_MAX = 24;
 
 /**
  * @param {import('../trace/decode.js').Trace} trace @param {number} id a message
- * @returns {string} the kind that a program gave it, the letter of its value, or both
+ * @returns {string} the kind that a program gave it, the letter of its value, or both. Without
+ *   either, its fields.
  */
 export function messageLabel(trace, id, value = trace.messages.value[id]) {
   const [kind, data] = [programKindOf(trace, id), valueFieldOf(trace, id)];
   const isData = data && value === trace.messages.value[id];
   const name = isData ? `u:${data}` : (valueName(trace.header, value) ?? 'u');
+  const fields = !kind && name === 'u' && trace.header.program && fieldsText(fieldsOf(trace, id));
+  if (fields) return isolateName(clipped(fields, KIND_MAX));
   return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 

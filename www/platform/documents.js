@@ -9,6 +9,7 @@ import { attempt } from './browser.js';
  * @property {string} id changes whenever the draft is saved
  * @property {string} text
  * @property {string} base the scenario that the page showed beside it
+ * @property {boolean} [isFromLink] it began as the program of a link, which anybody may have written
  * @property {number} time when it was saved, in ms since 1970
  */
 /** @typedef {'python' | 'answers' | 'visit'} Kind */
@@ -113,9 +114,11 @@ function createDraftEditor(scope, records) {
   /** The draft in the editor, also after a reload. @returns {Draft | null} */
   const current = () => draftsOf(records, [id])[0] ?? null;
 
+  let isFromLink = current()?.isFromLink;
+
   /** @param {Draft | null} draft null: the next text that is saved is a new draft */
-  function select(draft) {
-    id = draft?.id ?? '';
+  function select(draft, fromLink = false) {
+    [id, isFromLink] = [draft?.id ?? '', draft ? draft.isFromLink : fromLink];
     attempt(() => scope?.sessionStorage.setItem(PREFIX + kind, id));
   }
 
@@ -123,23 +126,28 @@ function createDraftEditor(scope, records) {
   function save(text, base) {
     if (!text.trim()) return records.remove(kind, id);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
-    const draft = { id: random.toString(36), text, base, time: Date.now() };
+    const draft = { id: random.toString(36), text, base, isFromLink, time: Date.now() };
     records.write(kind, draft.id, draft, id);
     return select(draft);
   }
 
+  /** The draft of this tab if it matches, else the newest that does.
+   * @param {(draft: Draft) => boolean} matches */
+  const find = (matches) =>
+    [current(), ...draftsOf(records)].find((draft) => draft && matches(draft)) ?? null;
+
   return {
     select,
     save,
+    find,
     /** Notes what the page shows now beside the draft, if there is one. @param {string} base */
     rebase(base) {
       const draft = current();
       if (draft && draft.base !== base) save(draft.text, base);
     },
-    /** The draft of this tab if it matches, else the newest that does.
-     * @param {(draft: Draft) => boolean} matches */
-    find: (matches) =>
-      [current(), ...draftsOf(records)].find((draft) => draft && matches(draft)) ?? null,
+    /** Prefers the drafts that the reader began. @param {(draft: Draft) => boolean} [matches] */
+    findOwn: (matches = () => true) =>
+      find((draft) => !draft.isFromLink && matches(draft)) ?? find(matches),
   };
 }
 

@@ -4,10 +4,10 @@
 
 import { language } from '../i18n/index.js';
 import { pack, unpack } from '../platform/packed-text.js';
-import { decodeValue } from '../trace/scenario.js';
+import { decodeValue, withParams } from '../trace/scenario.js';
 
 /** @import { Assignment } from '../pkg/types.js' */
-/** @import { State } from './state.js' */
+/** @import { OpenAssignment, State } from './state.js' */
 
 /** Longer texts are damaged or hostile. The core has its own, lower limit. */
 const SOURCE_BYTES_MAX = 1024 * 1024;
@@ -23,9 +23,13 @@ export const sourceAt = async (address, names) =>
 /** @param {State} state @returns {string} empty if the run has no assignment */
 export const addressInRun = ({ preview }) => decodeValue(preview?.valid?.values.assignment ?? '');
 
-/** @param {State} state @returns {Assignment | null} */
+/** @param {State} state @returns {OpenAssignment | null} that of the run */
 export const assignmentOf = (state) =>
-  addressInRun(state) === state.assignment.address ? state.assignment.content : null;
+  addressInRun(state) === state.program.assignment?.address ? state.program.assignment : null;
 
 /** @param {Assignment['title']} texts by language @returns {string} the best one for the reader */
 export const translated = (texts) => texts[language] ?? texts.en ?? Object.values(texts)[0] ?? '';
+
+/** @param {string} scenario @param {OpenAssignment} assignment @returns {string} as a run of it */
+export const within = (scenario, { address, content }) =>
+  withParams(scenario, { assignment: address, title: translated(content.title) });

@@ -11,21 +11,17 @@ import {
   withoutParams,
   withParams,
 } from '../trace/scenario.js';
+import { addressInRun } from './assignment.js';
 import { programOf } from './state.js';
-import { tickOf } from '../trace/time.js';
 
 /** @import { State } from './state.js' */
 
 const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
-/** The keys of a model that have no default. */
-export const REQUIRED = ['faults', 'timing', 'problem'];
 
-/** A counterexample has settings that the checker chose. They must not narrow the next check.
+/** A counterexample has settings that the checker chose. They must not narrow the next run or check.
  * @param {State} state @returns {string} the scenario that the reader set up */
-export function baseScenario({ scenario, check: { opened } }) {
-  const settings = (/** @type {string} */ text) => withoutParams(text, ['py']);
-  return opened && sameRun(settings(opened.scenario), settings(scenario)) ? opened.base : scenario;
-}
+export const baseScenario = ({ scenario, check: { opened } }) =>
+  opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
 /** @param {string} program @returns {Record<string, string> | null} what its first line states */
 export function firstLineOf(program) {
@@ -63,15 +59,14 @@ export function modelOf(state) {
   return { ...own, channels: 'reliable', ...statedModel(state) };
 }
 
-/** The scenario of a built-in algorithm with a value in its model.
- * @param {State} state @param {string} key @param {string} value */
-export const withModel = (state, key, value) =>
-  withParams(baseScenario(state), { ...modelOf(state), [key]: value });
-
-/** The edit of the program that states a value in its first line.
- * @param {State} state @param {string} key @param {string} value empty to remove the key */
-export function firstLineEdit(state, key, value) {
-  const pairs = Object.entries({ ...statedModel(state), [key]: value });
+/** The edit of the program that states values in its first line. A new `f` also replaces `t`.
+ * @param {State} state @param {Record<string, string>} changes */
+export function firstLineEdit(state, changes) {
+  const pairs = Object.entries({
+    ...statedModel(state),
+    ...(changes.f && { t: '', t_max: '' }),
+    ...changes,
+  });
   const words = pairs.filter(([, given]) => given).map((pair) => pair.join('='));
   const to = FIRST_LINE.exec(state.program.text)?.[0].length ?? 0;
   return { from: 0, to, insert: `# bivouac: ${words.join(' ')}\n` };
@@ -79,6 +74,8 @@ export function firstLineEdit(state, key, value) {
 
 /** @param {State} state @returns {string} the scenario for the checker */
 export function checkText(state) {
+  // An assignment has its own models.
+  if (addressInRun(state)) return scenarioWith({ py: state.program.text });
   const given = paramsOf(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
   const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
@@ -100,11 +97,17 @@ export function checkText(state) {
       : choosesInputs
         ? ['inputs']
         : [];
-  if (state.preview?.valid?.algorithm === 'om') chosen.push('order');
   // A single number is the share of nodes that the checker has yet to choose.
   if (!power.includes(',')) chosen.push('power');
   const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
-  const settings = withoutParams(base, [...ofOneRun, ...chosen, 'c', 'shares', 'messengers']);
+  const settings = withoutParams(base, [
+    ...ofOneRun,
+    ...chosen,
+    'c',
+    'order',
+    'shares',
+    'messengers',
+  ]);
   return withParams(settings, { graph_seed, t_max: t, ...model });
 }
 
@@ -112,17 +115,6 @@ export function checkText(state) {
 export const showsCounterexample = ({ scenario, check: { report } }) =>
   !!report?.scenario && sameRun(report.scenario, scenario);
 
-/** @typedef {{ number: number, node: number, t: number, row: number | null }} NumberedStep */
-
-/** Where and when the steps of the counterexample happen, if it is the run on the page. Those about
- * all nodes are left out. @param {State} state @returns {NumberedStep[]} */
-export function numberedSteps(state) {
-  const { story = [], violation } = state.check.report ?? {};
-  if (!violation || !showsCounterexample(state)) return [];
-  const last = { code: 'violation', node: violation.nodes.at(-1), ms: violation.ms, row: null };
-  return [...story, last].flatMap(({ code, node, ms, row }, index) =>
-    node === undefined || ['inputs', 'no_faults'].includes(code)
-      ? []
-      : [{ number: index + 1, node, t: tickOf({ ms }), row }],
-  );
-}
+/** @param {State} state @returns {boolean} whether the last check is about what is on the page */
+export const isChecked = (state) =>
+  state.check.text !== '' && sameRun(state.check.text, checkText(state));

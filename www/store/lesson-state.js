@@ -59,12 +59,13 @@ export const STEP_PARTS = ['ids', 'program', 'tools', 'actions'];
 /** The tables that may stand beside a vote. */
 export const STEP_TABLES = ['inboxes', 'rounds', 'worst-case'];
 
-/** A step that does not say what it shows. Its run cannot be changed. @type {Show} */
+/** A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
+ * because a comment may answer the question. @type {Show} */
 export const SHOW_ALL = {
   view: 'stage',
   follow: null,
   table: '',
-  parts: STEP_PARTS.filter((part) => part !== 'actions'),
+  parts: ['ids', 'tools'],
   worlds: [],
   line: 0,
 };

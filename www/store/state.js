@@ -4,7 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Outcome, Preview, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
@@ -15,14 +15,12 @@ import { decodeValue } from '../trace/scenario.js';
  *   | 'failed'} Phase */
 /** @typedef {{ kind: 'node' | 'message' | 'item', id: number }} Target what is selected or
  *   hovered */
-/** @typedef {import('../trace/time-scale.js').TimeScaleKind} TimeScaleKind */
-/** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time
- *   scale, the zoom, and how many levels of a report tree are folded (null: all) */
+/** @typedef {{ folded: number | null }} ViewSettings how many levels of a report tree are folded */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
-/** @typedef {{ answers?: Reply, reportTree?: ReportTree, programCall?: ProgramCall | null }} Details
+/** @typedef {{ answers?: Reply, reportTree?: ReportTree }} Details
  *   see commands/queries.js */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
@@ -56,7 +54,9 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} text
  * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
  * @property {InputError | null} error why it cannot run
+ * @property {OpenAssignment | null} assignment the one that was read last
  */
+/** @typedef {{ address: string, content: Assignment }} OpenAssignment see assignment.js */
 
 /**
  * What the table of peers and items shows.
@@ -68,28 +68,16 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {{ node: number, item: number } | null} cell that is selected
  */
 /**
- * The check of an algorithm: its progress and its result.
+ * The check of an algorithm, or of the cases of an assignment: its progress and its result.
  * @typedef {object} Check
- * @property {'idle' | 'running'} phase
  * @property {string} text the scenario that is checked
- * @property {number} runs how many are tried at most
- * @property {number} tried @property {boolean} isShrinking
- * @property {number | null} states that the exhaustive search has seen, once it has begun
- * @property {CheckReport | null} report @property {string} message
- * @property {number | null} step of the counterexample that the reader chose last
+ * @property {boolean} isBusy @property {number | null} done the share of the work, if it is known
+ * @property {string} message what it does now, or why it has ended early
+ * @property {CheckReport | null} report
+ * @property {(Grade | null)[]} grades of each case; null until it is known
+ * @property {number} step of the counterexample that the reader chose last
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
  *   last, and the scenario that it replaced
- */
-/**
- * The assignment that was read last, and the grades of a program in its cases.
- * @typedef {object} AssignmentState
- * @property {string} address how links name it: see assignment.js
- * @property {Assignment | null} content
- * @property {'idle' | 'running'} phase
- * @property {string} program the text that is graded
- * @property {number[]} tried the runs of each case so far
- * @property {(Grade | null)[]} grades of each case; null until it is known
- * @property {string} message why the grading has ended early
  */
 /**
  * The settings of the dialog that embeds this run in another page. Sizes are in px.
@@ -154,7 +142,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string[]} recentViews those that were chosen before, the latest first
  * @property {Theme} theme @property {DialogName} dialog
  * @property {string | null} term the glossary's entry to show
- * @property {string | null} explainedAlgorithm the algorithm that is explained, null: the run's
  * @property {boolean} settingsOpen
  * @property {string | null} draft the scenario text in the settings, null until it is edited
  * @property {boolean} autoRun the draft runs by itself when it is cheap
@@ -164,13 +151,11 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Progress | null} progress of the run that is computed
  * @property {Reply | null} answers how the selected general would vote now
  * @property {EditedProgram} program what the editor for programs holds
- * @property {ProgramCall | null} programCall what a peer's program did last
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
  * @property {Sweep} sweep
  * @property {TableSettings} table
  * @property {Check} check @property {MapState} map
- * @property {AssignmentState} assignment
  * @property {EmbedSettings} embed
  * @property {History} history what was opened or made here, step by step
  * @property {boolean} matchesLink false: this is not the run the link asked for
@@ -202,12 +187,10 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName, term?: string }
- *   | { type: 'explainAlgorithm', algorithm: string }
  *   | { type: 'settings', open: boolean }
  *   | { type: 'sweep', change: Partial<Sweep> }
  *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
- *   | { type: 'assignment', change: Partial<AssignmentState> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
@@ -228,30 +211,15 @@ export const DEFAULT_TABLE = Object.freeze({
   cell: null,
 });
 
-/** The numbers of runs that a reader can choose for a check. */
-export const CHECK_RUNS = [500, 5000, 20_000, 200_000];
 /** @type {Check} */
-const NO_CHECK = Object.freeze({
-  phase: 'idle',
+export const NO_CHECK = Object.freeze({
   text: '',
-  runs: 20_000,
-  tried: 0,
-  isShrinking: false,
-  states: null,
+  isBusy: false,
+  done: null,
   report: null,
-  message: '',
-  step: null,
-  opened: null,
-});
-
-/** @type {AssignmentState} */
-export const NO_ASSIGNMENT = Object.freeze({
-  address: '',
-  content: null,
-  phase: 'idle',
-  program: '',
-  tried: [],
   grades: [],
+  step: 0,
+  opened: null,
   message: '',
 });
 
@@ -293,7 +261,7 @@ export const NO_SWEEP = Object.freeze({
 });
 
 /** @type {ViewSettings} */
-const DEFAULT_VIEW_SETTINGS = Object.freeze({ by: 'events', zoom: 0, folded: null });
+const DEFAULT_VIEW_SETTINGS = Object.freeze({ folded: null });
 
 /** What is known of a run; a new run begins with these values. */
 export const NO_RUN = Object.freeze({
@@ -310,8 +278,6 @@ export const NO_RUN = Object.freeze({
   why: null,
   answers: null,
   reportTree: null,
-  programCall: null,
-  explainedAlgorithm: null,
   progress: null,
 });
 
@@ -344,11 +310,10 @@ export const INITIAL_STATE = Object.freeze({
   history: NO_HISTORY,
   unsavedDraft: null,
   stalled: false,
-  program: { text: '', isRestored: false, error: null },
+  program: { text: '', isRestored: false, error: null, assignment: null },
   sweep: NO_SWEEP,
   table: DEFAULT_TABLE,
   check: NO_CHECK,
-  assignment: NO_ASSIGNMENT,
   embed: DEFAULT_EMBED,
   map: NO_MAP,
   lesson: null,

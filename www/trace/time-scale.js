@@ -100,3 +100,18 @@ function linear(times, heights) {
     moment: (height) => across(heights, times, height),
   };
 }
+
+/** Stretches a scale so that some ticks have given heights. Of a tick with several, the last counts.
+ * @param {TimeScale} scale @param {{ t: number, height: number }[]} marks both ascending
+ * @param {number} after the height that follows the last mark @returns {TimeScale} */
+export function stretched(scale, marks, after) {
+  const outer = linear(
+    [-1, ...marks.map(({ t }) => scale.height(t)), scale.length + 1],
+    [0, ...marks.map(({ height }) => height), (marks.at(-1)?.height ?? 0) + after],
+  );
+  return {
+    length: outer.length,
+    height: (t) => outer.height(scale.height(t)),
+    moment: (height) => scale.moment(outer.moment(height)),
+  };
+}

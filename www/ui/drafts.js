@@ -3,7 +3,7 @@
 
 import { html, nothing, render } from 'lit';
 import { fileName, download, isFramed } from '../platform/browser.js';
-import { t } from '../i18n/index.js';
+import { language, t } from '../i18n/index.js';
 import { paramsOf } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -23,14 +23,14 @@ function titleOf({ text, base }) {
 }
 
 /** @param {Draft} draft */
+const timeOf = ({ time }) =>
+  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** @param {Draft} draft */
 const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
 
 /** @param {Draft} draft */
 const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
-
-/** The button that opens the list. @param {Store} store */
-export const draftsButton = (store) => html`<button class="ghost" data-action="show-drafts"
-  @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${t('drafts-title')}</button>`;
 
 /** @param {Store} store @param {DraftServices} services @param {() => void} redraw
  * @returns {() => unknown} the body of the dialog */
@@ -55,13 +55,8 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
   /** @param {Draft} draft */
   const row = (draft) => html`<li>
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${titleOf(draft)}</b><span class="quiet small">${new Date(draft.time).toLocaleString(
-        document.documentElement.lang,
-        {
-          dateStyle: 'medium',
-          timeStyle: 'short',
-        },
-      )}</span></button>
+      <b>${titleOf(draft)}</b><span class="quiet small">${timeOf(draft)}
+        ${draft.isFromLink ? t('drafts-from-link') : nothing}</span></button>
     <button class="ghost" data-action="save-draft"
       aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
       @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>

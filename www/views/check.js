@@ -1,13 +1,60 @@
-// Check for a built-in algorithm. A program has the same section in its editor.
+// The result of a check in one line, and “Find a run that fails”, which stands below the stage.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
+import { exhaustiveTexts, modelText, titleOfProperty } from '../i18n/core.js';
+import { t } from '../i18n/index.js';
+import { isChecked } from '../store/fault-model.js';
+import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
-import { checkSection } from './editor/check.js';
 
+/** @import { CheckReport } from '../pkg/types.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Check } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
-/** @import { ViewServices } from './index.js' */
 
-/** @type {Mount<ViewServices>} */
-export const mount = defineView(({ store }, { commands }) => ({
-  render: () => html`<div class="pad">${checkSection(store, commands, null)}</div>`,
+/** It is not announced, because it changes all the time. @param {Check} check */
+export const progress = ({ isBusy, message, done }) =>
+  isBusy
+    ? html`<label class="check-progress small"><progress value=${done ?? nothing}></progress>
+      ${message}</label>`
+    : nothing;
+
+/** A green or a red line. @param {boolean} isGood @param {string} text */
+export const resultLine = (isGood, text) =>
+  html`<b class=${isGood ? 'check-held' : 'check-violated'}>${
+    icons.verdict[isGood ? 'held' : 'violated']
+  } ${text}</b>`;
+
+/** @param {CheckReport} report */
+function headline({ result, violation, runs, exhaustive }) {
+  const property = violation && titleOfProperty(violation.property);
+  return exhaustive && result !== 'not_found'
+    ? t(`core-exhaustive.${result}`, { property, is_safety_only: `${exhaustive.is_safety_only}` })
+    : t(`core-check.${result}`, { property, runs });
+}
+
+/** The line opens to say what was searched. @param {Check} check */
+export function result({ report, message }) {
+  if (!report) return message;
+  const { violation, model, exhaustive } = report;
+  const notes = [message, modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : [])];
+  return html`<details><summary>${resultLine(!violation, headline(report))}
+    <span class="link small">${t('check-searched')}</span></summary>
+    <p class="small">${notes.join(' ')}</p></details>`;
+}
+
+/** One button starts and stops, so that it keeps the focus. @type {Mount<Commands>} */
+export const mount = defineView((_, { check }) => ({
+  reads: ['check', 'preview', 'lesson'],
+  render(state) {
+    const { isBusy } = state.check;
+    if (state.lesson || !state.preview?.valid) return nothing;
+    return html`<div class="check-result" role="status">${
+      !isBusy && isChecked(state) ? result(state.check) : nothing
+    }</div>${progress(state.check)}
+      <button class="plain link" data-action="find-failure"
+        @click=${() => (isBusy ? check.abort() : check())}>${t(
+          isBusy ? 'check-stop' : 'check-find',
+        )}</button>`;
+  },
 }));

@@ -92,6 +92,13 @@ pub enum Problem {
         /// What stands here.
         found: String,
     },
+    /// A character that word processors and web pages put in place of one of Python.
+    Lookalike {
+        /// Its code point, such as `U+00A0`.
+        code: String,
+        /// What it looks like: `space`, `quote`, `minus` or `nothing`.
+        like: String,
+    },
     /// The line is indented differently from those above it.
     Indentation,
     /// A line that ends with a colon needs indented lines below it.
@@ -433,6 +440,7 @@ impl Problem {
             | Self::NeedsName { .. }
             | Self::NeedsValue { .. }
             | Self::Unexpected { .. }
+            | Self::Lookalike { .. }
             | Self::OpenText
             | Self::NotAssignable
             | Self::OutsideLoop { .. }

@@ -75,6 +75,18 @@ pub(crate) fn tokens_inside(text: &str, location: Location) -> Result<Vec<(Token
     Ok(lexer.tokens)
 }
 
+/// Names the characters that come with copied text, because the reader cannot see what is wrong.
+fn unknown_character(found: char) -> Problem {
+    let like = match found {
+        '\u{2018}'..='\u{201f}' | '\u{b4}' => "quote",
+        '\u{2010}'..='\u{2015}' | '\u{2212}' => "minus",
+        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => "nothing",
+        _ if found.is_whitespace() => "space",
+        _ => return Problem::Unexpected { found: found.into() },
+    };
+    Problem::Lookalike { code: format!("U+{:04X}", u32::from(found)), like: like.into() }
+}
+
 fn closing(bracket: &str) -> &'static str {
     match bracket {
         "(" => ")",
@@ -188,7 +200,7 @@ impl<'a> Lexer<'a> {
 
     fn sign(&mut self, first: char) -> Result<()> {
         let Some(sign) = SYMBOLS.into_iter().find(|sign| self.rest.starts_with(sign)) else {
-            return error(self.location, Problem::Unexpected { found: first.into() });
+            return error(self.location, unknown_character(first));
         };
         match sign {
             "(" | "[" | "{" => self.open.push((sign, self.location)),

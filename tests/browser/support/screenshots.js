@@ -45,7 +45,7 @@ const DIALOGS = {
     }
   },
   glossary: async (page) => {
-    await openView(page, 'algorithm');
+    await openView(page, 'code');
     await page.locator('.algorithm-terms').click();
   },
 };

@@ -29,10 +29,10 @@ export const UNSENT = ['fifteen-ten'];
 /** The part of the diagram around the playhead. @type {Draw} */
 function spacetimePicture(store, size) {
   const run = /** @type {Run} */ (store.run());
-  const { viewSettings, t } = store.state();
-  const whole = layOutSpacetime(run, size, { ...viewSettings, scrolled: 0 });
+  const { t } = store.state();
+  const whole = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled: 0 });
   const scrolled = whole.y(t) - size.height / 2;
-  const layout = layOutSpacetime(run, size, { ...viewSettings, scrolled });
+  const layout = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled });
   return { size, draw: (pen) => drawSpacetime(pen, spacetime.sceneOf(store, run), layout) };
 }
 
@@ -103,7 +103,7 @@ export const KEPT = [
     view: treePicture,
     size: [1000, 620],
     share: 1,
-    change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } },
+    change: { viewSettings: { folded: 1 } },
   },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },

@@ -2,7 +2,6 @@
 ### shows the text and opens term-general.
 
 algorithm-page = So geht es
-    .choose = Algorithmus
     .guarantees = Was er garantiert
     .aims = Was es garantieren soll
     .assumptions = Was er braucht

@@ -111,6 +111,7 @@ drafts-intro =
     Dieser Browser speichert deine Programme, während du tippst. Er kann sie löschen,
     etwa wenn du ein privates Fenster schließt. Speichere Wichtiges auch als Datei.
 drafts-untitled = Programm
+drafts-from-link = (begann als Programm eines Links)
 drafts-none = Du hast keine Entwürfe.
 drafts-removed = „{ $title }“ ist gelöscht.
 drafts-undo = Rückgängig

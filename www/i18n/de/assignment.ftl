@@ -8,14 +8,8 @@ assignment-link = Link für Studierende kopieren
 assignment-save = Aufgabe speichern
 assignment-restart = Startcode öffnen
 assignment-cases = Testfälle
-assignment-grade = Alle Testfälle prüfen
-assignment-submission = Programm zur Abgabe speichern
 assignment-running = Die Testfälle werden geprüft.
-assignment-stopped = Angehalten, bevor alle Testfälle geprüft waren.
-assignment-outdated = Das Programm hat sich seit diesen Ergebnissen geändert.
 assignment-points = Punkte: { $points } von { $max }.
-    .failed = Öffne einen nicht bestandenen Testfall, um sein Gegenbeispiel zu sehen.
-assignment-properties = Die Eigenschaften in Python
 assignment-wrong = Die Aufgabe hat einen Fehler in Zeile { $line }. { $error }
 assignment-task-wrong = Das Markdown dieser Aufgabe hat Fehler, daher steht sie hier als reiner Text.
     Die Zeilen zählen ab dem Anfang der Aufgabenstellung.

@@ -1,24 +1,23 @@
-# Check, in the Code tab. The sentences of its result are in core.ftl.
+# Check, and “Find a run that fails”. The sentences of a result are in core.ftl.
 
 check-start = Prüfen
 check-stop = Anhalten
-check-hint = Sucht in diesem Fehlermodell einen Lauf, der scheitert.
-check-choose = Wählen …
-check-runs = Läufe
+check-hint = Ausführen spielt einen Lauf ab. Prüfen sucht einen, der scheitert.
+check-searched = Was gesucht wurde
+check-find = Einen Lauf finden, der scheitert
 check-progress = { $tried } von { $runs } Läufen
 check-searching = Eine Verletzung wird gesucht.
-check-exhaustive = Keine Verletzung in { $tried } zufälligen Läufen. Jetzt wird jeder Lauf probiert.
-check-states = Zustände: { $states }
-check-exhaustive-stopped = Die vollständige Suche wurde angehalten. Zustände: { $states }.
+check-exhaustive = Jeder Lauf wird probiert. Zustände: { $states }
 check-shrinking = Verletzung gefunden. Fehler, die dafür nicht nötig sind, werden entfernt.
-check-stopped = Ohne Ergebnis angehalten. Läufe: { $tried }.
+check-stopped = Die Suche wurde angehalten.
 check-failed = Der Algorithmus konnte nicht geprüft werden. { $reason }
-check-outdated = Der Algorithmus oder seine Einstellungen wurden seit der letzten Prüfung geändert.
 check-counterexample = Gegenbeispiel
-check-previous = Voriger Schritt
-check-next = Nächster Schritt
-check-open = Diesen Lauf zeigen
-check-run-violates = Im gezeigten Lauf verletzt: { $property }.
+check-violated = { CAPITALIZE($property) } ist verletzt
+check-choice =
+    .n = { $n } Knoten
+    .crash = bis zu { $f } mit Absturz
+    .restart = bis zu { $f } mit Neustart
+    .byzantine = bis zu { $f } byzantinisch
 check-model = Fehlermodell
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)
@@ -42,17 +41,16 @@ check-model-problem = Problem
     .log = repliziertes Log
     .custom = eigene Eigenschaften
 check-model-channels = Kanäle
-    .reliable = zuverlässig
-    .lossy = verlustbehaftet
+    .reliable = zuverlässige Kanäle
+    .lossy = Kanäle mit Verlust
 check-model-signatures = Signaturen
     .off = aus
     .on = an
 
 # What each choice of the fault model means.
-check-meaning = Was bedeuten diese Angaben?
+check-meaning = Was das Fehlermodell bedeutet
     .counts = Geprüft wird mit n Knoten. Bis zu f davon sind fehlerhaft, und das Programm liest
         diese Zahl als me.f.
-    .faulty = Bis zu t Knoten sind fehlerhaft.
     .guide = Die Anleitung zu Fehlermodellen und Eigenschaften (auf Englisch)
 check-meaning-faults =
     .crash = Ein fehlerhafter Knoten hält für immer an, vielleicht mitten in einem Broadcast.

@@ -140,6 +140,12 @@ core-allowed =
     .no_block = IndentationError: Nach einer Zeile, die mit „:“ endet, muss die nächste Zeile
         eingerückt sein
     .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
+    .lookalike = SyntaxError: Das Zeichen { $code } ist { $like ->
+            [space] ein besonderes Leerzeichen. Schreibe ein gewöhnliches Leerzeichen
+            [quote] ein typografisches Anführungszeichen. Schreibe ' oder "
+            [minus] ein Gedankenstrich. Schreibe das Minuszeichen -
+           *[nothing] unsichtbar. Lösche es
+        }
     .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
     .unsupported =
         Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->

@@ -2,16 +2,18 @@
 
 editor-run = Ausführen
 editor-editor = Programm in Python
-editor-keys = Strg+Eingabe. Escape und Tab verlassen den Editor.
-editor-library = Programm öffnen
-editor-new = Ein neues Programm
+editor-keys = Strg+Eingabe führt das Programm aus, Strg+F sucht darin. Escape und dann Tab verlassen
+    den Editor.
+editor-exercise =
+    Knoten 0 sendet einen Befehl, und einer von vier Knoten darf lügen. Alle ehrlichen Knoten müssen
+    gleich entscheiden. Wähle Prüfen, um zu sehen, wie dieses Programm scheitert. Ersetze dann „pass“
+    durch die fehlende Zeile.
 editor-uncalled =
     Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
     und show auf.
 editor-variables = Variablen: { $who }
 editor-changed = geändert
 editor-printed = Ausgabe
-editor-failing = Mit Einstellungen, bei denen es scheitert
 editor-help =
     .title = Was ein Programm verwenden kann
     .lesson = Eine Lektion: Schritt für Schritt ein Programm schreiben
@@ -63,7 +65,6 @@ editor-error =
     .moment = Zu diesem Moment
     .line = Zu Zeile { $line }
     .traceback = Traceback, letzter Aufruf zuletzt
-editor-search = Suchen
 # CodeMirror ersetzt $ durch eine Zahl.
 editor-phrase =
     .find = Suchen

@@ -15,14 +15,12 @@ view-inspector = Details
 view-graph = Ausführungsgraph
 view-votes = Stimmen
 view-table = Tabelle
-view-editor = Programm
+view-code = Code
 view-spacetime = Raum-Zeit
 view-tree = Wer sagte wem
 view-sweep = Fälle vergleichen
 view-map = Karte
 view-log = Ereignisse
-view-algorithm = So geht es
-view-check = Prüfen
 
 ## Around the views.
 

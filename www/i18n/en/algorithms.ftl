@@ -2,7 +2,6 @@
 ### shows the text and opens term-general.
 
 algorithm-page = How it works
-    .choose = Algorithm
     .guarantees = What it guarantees
     .aims = What it should guarantee
     .assumptions = What it needs

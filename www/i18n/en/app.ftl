@@ -116,6 +116,7 @@ drafts-intro =
     This browser saves your programs while you type. It can delete them, for example
     when you close a private window. Save important work as a file, too.
 drafts-untitled = Program
+drafts-from-link = (began as the program of a link)
 drafts-none = You have no drafts.
 drafts-removed = “{ $title }” is deleted.
 drafts-undo = Undo

@@ -8,14 +8,8 @@ assignment-link = Copy link for students
 assignment-save = Save assignment
 assignment-restart = Open starting code
 assignment-cases = Cases
-assignment-grade = Check all cases
-assignment-submission = Save program to hand in
 assignment-running = Checking the cases.
-assignment-stopped = Stopped before all cases were checked.
-assignment-outdated = The program has changed since these results.
 assignment-points = Points: { $points } of { $max }.
-    .failed = Open a failed case to see its counterexample.
-assignment-properties = The properties in Python
 assignment-wrong = The assignment has a mistake in line { $line }. { $error }
 assignment-task-wrong = The Markdown of this task has mistakes, so it is shown as plain text. Lines
     count from the start of the task.

@@ -1,24 +1,26 @@
-# Check, in the Code tab. The sentences of its result are in core.ftl.
+# Check, and “Find a run that fails”. The sentences of a result are in core.ftl.
 
 check-start = Check
 check-stop = Stop
-check-hint = Searches this fault model for a run that fails.
-check-choose = Choose…
-check-runs = Runs
+check-hint = Run plays one run. Check searches for one that fails.
+check-searched = What was searched
+check-find = Find a run that fails
 check-progress = { $tried } of { $runs } runs
 check-searching = Searching for a violation.
-check-exhaustive = No violation in { $tried } random runs. Now trying every run.
-check-states = States: { $states }
-check-exhaustive-stopped = The exhaustive search was stopped. States: { $states }.
+check-exhaustive = Trying every run. States: { $states }
 check-shrinking = Found a violation. Removing the faults that it does not need.
-check-stopped = Stopped without a result. Runs: { $tried }.
+check-stopped = The search was stopped.
 check-failed = The algorithm could not be checked. { $reason }
-check-outdated = The algorithm or its settings have changed since the last check.
 check-counterexample = Counterexample
-check-previous = Previous step
-check-next = Next step
-check-open = Show this run
-check-run-violates = Violated in the run on the page: { $property }.
+check-violated = { CAPITALIZE($property) } is violated
+check-choice =
+    .n = { $n } { $n ->
+            [one] node
+           *[other] nodes
+        }
+    .crash = { $f } may crash
+    .restart = { $f } may restart
+    .byzantine = { $f } may lie
 check-model = Fault model
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)
@@ -42,17 +44,16 @@ check-model-problem = Problem
     .log = replicated log
     .custom = own properties
 check-model-channels = Channels
-    .reliable = reliable
-    .lossy = lossy
+    .reliable = reliable channels
+    .lossy = lossy channels
 check-model-signatures = Signatures
     .off = off
     .on = on
 
 # What each choice of the fault model means.
-check-meaning = What do these choices mean?
+check-meaning = What the fault model means
     .counts = The checker runs n nodes. Up to f of them are faulty, and the program reads this
         number as me.f.
-    .faulty = Up to t nodes are faulty.
     .guide = The guide to fault models and properties
 check-meaning-faults =
     .crash = A faulty node stops for good, perhaps after only some messages of a broadcast.

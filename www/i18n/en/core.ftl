@@ -131,6 +131,12 @@ core-allowed =
     .indentation = IndentationError: this line must begin in the same column as the lines above it
     .no_block = IndentationError: after a line that ends with “:”, the next line must be indented
     .tab = TabError: the indentation mixes tabs and spaces. Use only one of them
+    .lookalike = SyntaxError: the character { $code } is { $like ->
+            [space] a special space. Write an ordinary space
+            [quote] a curly quote. Write ' or "
+            [minus] a dash. Write the minus sign -
+           *[nothing] invisible. Delete it
+        }
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
             [yield] Write “y = yield x” as a statement before this one

@@ -2,16 +2,16 @@
 
 editor-run = Run
 editor-editor = Program in Python
-editor-keys = Ctrl+Enter. Escape and Tab leave the editor.
-editor-library = Open a program
-editor-new = A new program
+editor-keys = Ctrl+Enter runs the program, and Ctrl+F searches it. Escape and then Tab leave the editor.
+editor-exercise =
+    Node 0 sends an order, and one of four nodes may lie. All honest nodes must decide the same. Choose
+    Check to see how this program fails. Then write the missing line in place of “pass”.
 editor-uncalled =
     Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
     show.
 editor-variables = Variables: { $who }
 editor-changed = changed
 editor-printed = Printed
-editor-failing = With settings that break it
 editor-help =
     .title = What a program can use
     .lesson = A lesson: write a program step by step
@@ -63,7 +63,6 @@ editor-error =
     .moment = Go to this moment
     .line = Go to line { $line }
     .traceback = Traceback, most recent call last
-editor-search = Search
 # CodeMirror replaces $ by a number.
 editor-phrase =
     .find = Find

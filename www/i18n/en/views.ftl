@@ -15,14 +15,12 @@ view-inspector = Details
 view-graph = Execution graph
 view-votes = Votes
 view-table = Table
-view-editor = Program
+view-code = Code
 view-spacetime = Space-time
 view-tree = Who told whom
 view-sweep = Compare cases
 view-map = Map
 view-log = Events
-view-algorithm = How it works
-view-check = Check
 
 ## Around the views.
 

@@ -1,67 +1,120 @@
-// Checks the algorithm on the page or the program in the editor, and shows the steps of its counterexample.
+// Checks the algorithm on the page, or grades the program of an assignment, and opens the
+// counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { runCheck, runExhaustive } from '../../worker/checker.js';
-import { baseScenario, checkText, showsCounterexample } from '../fault-model.js';
-import { programOf } from '../state.js';
-import { createTask } from './task.js';
 import { tickOf } from '../../trace/time.js';
+import { runCheck, runExhaustive } from '../../worker/checker.js';
+import { assignmentOf, within } from '../assignment.js';
+import { baseScenario, checkText, isChecked, showsCounterexample } from '../fault-model.js';
+import { NO_CHECK, programOf } from '../state.js';
+import { latest } from './task.js';
 
-/** @import { InputError } from '../../pkg/types.js' */
+/** @import { Grade, InputError } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
-/** @import { Check } from '../state.js' */
+/** @import { Check, OpenAssignment } from '../state.js' */
 /** @import { Store } from '../store.js' */
 /** @import { OpenRun } from './open-run.js' */
-/** @import { Failure, TaskContext } from './task.js' */
+
+/** @typedef {{ pool: Pool, signal: AbortSignal, update: (change: Partial<Check>) => void }} Work */
+
+/** How many random runs are tried at most, as in the command. */
+const RUNS = 20_000;
+
+/** Random runs, and then every run of a program. If the second search is stopped, the first result
+ * stays. @param {Work} work @param {string} text */
+async function search({ pool, signal, update }, text) {
+  const report = await runCheck(pool, text, RUNS, {
+    signal,
+    onProgress: ({ tried, isShrinking }) =>
+      update({
+        message: isShrinking ? t('check-shrinking') : t('check-progress', { tried, runs: RUNS }),
+        done: tried / RUNS,
+      }),
+  });
+  update({ report });
+  // Only programs have a problem.
+  if (report.violation || !report.model.problem) return;
+  const onProgress = ({ states = 0 }) =>
+    update({ message: t('check-exhaustive', { states }), done: null });
+  onProgress({});
+  update({ report: await runExhaustive(pool, text, report.runs, { signal, onProgress }) });
+}
+
+/** The counterexample is that of the first case that fails.
+ * @param {Work} work @param {OpenAssignment} assignment @param {string} program */
+async function grade({ pool, signal, update }, assignment, program) {
+  const { source, cases } = assignment.content;
+  const sum = (/** @type {number[]} */ all) => all.reduce((total, one) => total + one);
+  const [runs, tried] = [sum(cases.map((one) => one.runs)), cases.map(() => 0)];
+  /** @type {(Grade | null)[]} */
+  let grades = cases.map(() => null);
+
+  /** @param {number} index */
+  async function gradeCase(index) {
+    const onProgress = (/** @type {number} */ count) => {
+      tried[index] = count;
+      update({ message: t('assignment-running'), done: sum(tried) / runs });
+    };
+    const request = { grade: { source, case: index, program } };
+    /** @type {Grade[]} */
+    const [result] = await pool.run([request], { signal, onProgress });
+    if (result.report?.scenario)
+      result.report.scenario = within(result.report.scenario, assignment);
+    onProgress(cases[index].runs);
+    grades = grades.with(index, result);
+    update({ grades, report: grades.find((one) => one?.report)?.report ?? null });
+  }
+  // If a worker fails at one case, the others go on.
+  const outcomes = await Promise.allSettled(cases.map((_, index) => gradeCase(index)));
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+}
+
+/** @param {any} failure of a worker @returns {string} */
+function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) }) {
+  if (code === 'STOPPED') return t('check-stopped');
+  return t('check-failed', { reason: errors.map(errorText).join(' ') || message });
+}
 
 /** @param {Store} store @param {Pool} pool @param {OpenRun} openRun
- * @param {(scenario: string) => Promise<void>} runProgram */
-export function createCheck(store, pool, openRun, runProgram) {
-  const { dispatch } = store;
+ * @param {() => Promise<void>} runProgram */
+export function createCheck({ state, dispatch, subscribe }, pool, openRun, runProgram) {
+  /** @param {Partial<Check>} change */
+  const set = (change) => dispatch({ type: 'check', change });
 
-  /** @param {TaskContext<Check>} context */
-  async function check({ signal, update }) {
-    const state = store.state();
-    const text = checkText(state);
-    update({ text, report: null, tried: 0, isShrinking: false, states: null, step: null });
-    dispatch({ type: 'editProgram', change: { error: null } });
-    const options = { signal, onProgress: update };
-    const report = await runCheck(pool, text, state.check.runs, options);
-    update({ report });
-    // Only programs have a problem. If the second search is stopped, the first result stays.
-    if (report.violation || !report.model.problem) return;
-    update({ states: 0 });
-    update({ report: await runExhaustive(pool, text, report.runs, options) });
-  }
-
-  /** @param {Failure & { errors?: InputError[] }} failure */
-  function onFailure({ code, message, errors = [] }) {
-    const { tried, states } = store.state().check;
-    if (code === 'STOPPED' && states !== null) {
-      return { message: t('check-exhaustive-stopped', { states }) };
-    }
-    if (code === 'STOPPED') return { message: t('check-stopped', { tried }) };
-    const error = errors.find(({ key }) => key === 'py');
-    if (error) dispatch({ type: 'editProgram', change: { error } });
-    return { message: t('check-failed', { reason: errors.map(errorText).join(' ') || message }) };
-  }
-
-  /** Opens the counterexample at a step. @param {number} step after the story comes the violation */
+  /** Opens the counterexample at a step.
+   * @param {number} [step] after the story comes the violation, which is the default */
   async function showCounterexample(step) {
-    const state = store.state();
-    const { scenario, story = [], violation } = state.check.report ?? {};
+    const { scenario, story = [], violation } = state().check.report ?? {};
     if (!scenario || !violation) return;
-    if (!showsCounterexample(state) || state.phase !== 'ready') {
-      dispatch({ type: 'check', change: { opened: { scenario, base: baseScenario(state) } } });
-      await (programOf(state) ? runProgram(scenario) : openRun(scenario, { from: 'settings' }));
-      if (!showsCounterexample(store.state())) return;
+    if (!showsCounterexample(state()) || state().phase !== 'ready') {
+      set({ opened: { scenario, base: baseScenario(state()) } });
+      if (!(await openRun(scenario, { from: 'settings', confirmed: true }))) return;
     }
-    const id = story.at(step)?.node ?? violation.nodes.at(-1);
+    step ??= story.length;
+    const last = story.findLast(({ node }) => violation.nodes.includes(node));
+    const id = (story.at(step) ?? last)?.node ?? violation.nodes.at(-1);
     dispatch({ type: 'seek', t: tickOf(story.at(step) ?? violation) });
     dispatch({ type: 'select', target: id === undefined ? null : { kind: 'node', id } });
-    dispatch({ type: 'check', change: { step } });
+    set({ step });
   }
 
-  return { check: createTask(store, 'check', check, onFailure), showCounterexample };
+  const check = latest(async (signal) => {
+    set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
+    // An edited program runs first, so that the stage is about the program that is checked.
+    if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
+    const [text, assignment] = [checkText(state()), assignmentOf(state())];
+    set({ text });
+    /** @type {Work} */
+    const work = { pool, signal, update: (change) => signal.aborted || set(change) };
+    const result = assignment ? grade(work, assignment, state().program.text) : search(work, text);
+    set({ message: await result.then(() => '', failureText), isBusy: false });
+    // The reader may have stopped it, or be writing again.
+    if (!signal.aborted && isChecked(state())) await showCounterexample();
+  });
+
+  subscribe((now, before) => {
+    if (now.preview !== before.preview && now.check.text && !isChecked(now)) check.abort();
+  });
+  return { check, showCounterexample };
 }

@@ -1,21 +1,26 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
-import { firstLineOf } from '../fault-model.js';
+import { unpack } from '../../platform/packed-text.js';
+import { baseScenario, firstLineOf } from '../fault-model.js';
 import { stepShows } from '../lesson-state.js';
+import { LINK_MAX } from '../link.js';
 import { programOf } from '../state.js';
-import { paramsOf, withParams } from '../../trace/scenario.js';
-import { CARDS, programIn, PROGRAM } from '../library.js';
+import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
+import { CARDS, programIn } from '../library.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
-/** @import { Opened, EditedProgram } from '../state.js' */
+/** @import { EditedProgram, Opened, State } from '../state.js' */
 /** @import { Store } from '../store.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Draft, DraftEditor } from '../../platform/documents.js' */
 /** @import { OpenRun } from './open-run.js' */
 
-/** The program that a visitor begins with: the first one, among four peers. */
-const FIRST = withParams(PROGRAM, { n: 4, faulty: [0] });
+/** What a reader without a draft begins with. */
+export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
+
+/** The exercise keeps its task as long as it keeps its first comment. @param {string} program */
+export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
 
 /** The title of a card of the library does not fit another program. A new problem in the first line
  * replaces that of the scenario, unless an assignment sets it.
@@ -32,39 +37,70 @@ function withProgramText(scenario, py) {
   });
 }
 
+/** A link has the text of the editor, also if that cannot run. @param {State} state */
+export const scenarioToShare = (state) =>
+  [programOf(state), state.program.text].includes('') || programOf(state) === state.program.text
+    ? state.scenario
+    : withParams(withProgramText(state.scenario, state.program.text), { d: null });
+
+/** A new size in the first line replaces that of the scenario.
+ * @param {string} scenario @param {string} text of the program */
+function withSizeOf(scenario, text) {
+  const [now, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
+  const resizes = now.n && now.n !== before.n && now.n !== paramsOf(scenario).n;
+  const sized = resizes
+    ? withParams(withoutSize(scenario), { n: now.n, schedule: null })
+    : scenario;
+  return now.f && (resizes || now.f !== before.f) ? withParams(sized, { f: now.f }) : sized;
+}
+
 /** @param {Store} store @param {DraftEditor} drafts @param {OpenRun} openRun */
 function followRuns(store, drafts, openRun) {
   /** The last run with a program. */
   let [scenario, program] = ['', ''];
-  /** The same, without the runs of lessons that do not show their program. */
-  let lastShown = '';
   /** @type {Opened | null} */
   let openedByEditor = null;
 
-  /** Puts another document into the editor. @param {Draft | null} draft @param {string} [text] */
-  function show(draft, text = draft?.text ?? program) {
-    drafts.select(draft);
+  /** Puts another document into the editor. @param {Draft | null} draft */
+  function show(draft, text = draft?.text ?? program, isFromLink = false) {
+    drafts.select(draft, isFromLink);
     const change = { text, isRestored: draft !== null, error: null };
     store.dispatch({ type: 'editProgram', change });
   }
 
   function follow() {
     const state = store.state();
-    if (state.scenario === scenario || !programOf(state)) return;
+    if (baseScenario(state) === scenario || !programOf(state)) return;
     const isTypedEarly = !program && state.program.text !== '';
     const keepsText =
       isTypedEarly || programOf(state) === program || state.opened === openedByEditor;
-    [scenario, program] = [state.scenario, programOf(state)];
-    if (stepShows(state, 'program')) lastShown = scenario;
-    if (keepsText) drafts.rebase(scenario);
-    else show(drafts.find(({ base }) => programIn(base) === programIn(scenario)));
+    [scenario, program] = [baseScenario(state), programOf(state)];
+    if (keepsText) return drafts.rebase(scenario);
+    const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
+    return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in paramsOf(scenario));
   }
-  store.subscribe(follow);
+
+  /** The core leaves out a program with an error. Its sender may be asking for help with it.
+   * @param {State} state */
+  async function showRefused({ opened, preview }) {
+    const error = preview?.errors.find(({ key }) => key === 'py');
+    if (!error || opened?.from !== 'link') return;
+    const { z } = paramsOf(opened.text);
+    const { py } = paramsOf(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
+    if (!py || store.state().opened !== opened) return;
+    show(null, py, true);
+    store.dispatch({ type: 'editProgram', change: { error } });
+    store.dispatch({ type: 'view', view: 'code' });
+  }
+
+  store.subscribe((state, before) => {
+    follow();
+    if (state.preview !== before.preview) showRefused(state);
+  });
 
   return {
     show,
-    scenario: () => scenario || FIRST,
-    lastShown: () => lastShown,
+    scenario: () => scenario || 'v=2&alg=program&n=4',
     /** Opens a run, and leaves the text as it is. @param {string} text
      * @param {Opened['from']} from */
     async open(text, from, play = false) {
@@ -91,7 +127,7 @@ export function createEditProgram(store, client, openRun, drafts) {
 
   function showEditor() {
     // The reader may have opened another run in the meantime.
-    if (programOf(store.state())) store.dispatch({ type: 'view', view: 'editor' });
+    if (programOf(store.state())) store.dispatch({ type: 'view', view: 'code' });
   }
 
   /** @param {Draft} draft @param {Opened['from']} [from] */
@@ -117,21 +153,17 @@ export function createEditProgram(store, client, openRun, drafts) {
     /** Opens a scenario with the reader's latest draft, if any.
      * @param {string} scenario @param {Opened['from']} from */
     async openWithDraft(scenario, from) {
-      const draft = drafts.find(() => true);
+      const draft = drafts.findOwn();
       await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
       showEditor();
     },
-    /** Shows the program of the run on the page, else the last one, or one to begin with. A program
-     * that a lesson does not show does not count. */
+    /** Opens the program that a lesson shows, else the reader's draft, else the exercise. */
     async openProgram() {
-      if (programOf(store.state()) && stepShows(store.state(), 'program')) {
+      const [state, draft] = [store.state(), drafts.findOwn()];
+      if (state.lesson && programOf(state) && stepShows(state, 'program')) {
         store.dispatch({ type: 'lesson', change: null });
-        return showEditor();
-      }
-      const draft = runs.lastShown() ? null : drafts.find(() => true);
-      if (draft) return openProgramDraft(draft);
-      await openRun(runs.lastShown() || FIRST);
-      return showEditor();
+      } else await (draft ? openProgramDraft(draft) : openRun(EXERCISE));
+      showEditor();
     },
     showEditor,
     /** Shows the program of the run in place of the draft, which stays stored. */
@@ -153,10 +185,13 @@ export function createEditProgram(store, client, openRun, drafts) {
       if (store.state().program.text === text) update({ error });
       return error;
     },
-    /** Runs a scenario with the text of the editor. */
-    async runProgram(scenario = store.state().scenario, { play = false } = {}) {
-      const withProgram = withProgramText(scenario, store.state().program.text);
-      const error = await errorIn(withProgram);
+    /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
+    async runProgram({ play = false } = {}) {
+      const [base, { text }] = [baseScenario(store.state()), store.state().program];
+      const sized = withProgramText(withSizeOf(base, text), text);
+      const fits = (await client.parse(sized, true).catch(() => null))?.ok;
+      const withProgram = fits ? sized : withProgramText(base, text);
+      const error = fits ? null : await errorIn(withProgram);
       update({ error, isRestored: false });
       if (!error) await runs.open(withProgram, 'settings', play);
     },

@@ -36,7 +36,7 @@ export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
   const { openRun, stopRun } = createOpenRun(store, client, loadFamily);
   const program = createEditProgram(store, client, openRun, programDrafts);
-  const assignments = createAssignments(store, { client, pool, openRun, programDrafts, program });
+  const assignments = createAssignments(store, { client, openRun, programDrafts, program });
   return {
     openRun,
     /** @param {OpenedFile} file */

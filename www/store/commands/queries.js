@@ -3,7 +3,6 @@
 
 import { followedNode } from '../lesson-state.js';
 import { latest } from './task.js';
-import { tickOf } from '../../trace/time.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
 /** @import { Client } from '../../worker/client.js' */
@@ -82,16 +81,15 @@ export function createQueries(store, client, sleep) {
       const node = run && lieutenantOf(store.state(), run);
       if (node !== null) tree({ report_tree: { t, node } }, (reportTree) => ({ reportTree }));
     },
-    /** The last call of the selected node's program, or of any node's. */
-    loadProgramCall() {
-      const { run, t, node } = now();
-      if (!run) return;
-      // The timeline ends with the last event, and a timer may fail after that.
-      const until = Math.max(
-        t,
-        t < store.state().ticks ? 0 : tickOf(run.report.output?.error ?? { ms: 0 }),
-      );
-      call({ program_call: { t: until, node } }, (programCall) => ({ programCall }));
+    /** The last call of a node's program, or of any node's.
+     * @param {{ t: number, node: number | null }} moment
+     * @param {(call: import('../../pkg/types.js').ProgramCall | null) => void} show */
+    loadProgramCall(moment, show) {
+      if (!now().run) return;
+      call({ program_call: moment }, (answer) => {
+        show(answer);
+        return {};
+      });
     },
   };
 }

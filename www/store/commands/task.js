@@ -46,7 +46,7 @@ export function latest(work) {
 /**
  * Long work whose progress is in one part of the state. The `phase` of this part is `running` until
  * the work ends, fails or is cancelled.
- * @template {'assignment' | 'check' | 'sweep' | 'map'} K
+ * @template {'sweep' | 'map'} K
  * @template {any[]} A
  * @param {Store} store @param {K} key of the part
  * @param {(context: TaskContext<State[K]>, ...args: A) => Promise<unknown>} work

@@ -5,7 +5,6 @@ import { html, nothing } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
-import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/sources.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
@@ -15,9 +14,6 @@ import { libraryAlgorithm } from '../../store/library.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { ViewServices } from '../index.js' */
-/** @import { Mount } from '../../ui/view.js' */
-
-const ALGORITHMS = suffixesOf('about-');
 
 /** Each question is shown `on` the pages of some algorithms, and opens a scenario of the gallery. */
 const QUESTIONS = [
@@ -44,32 +40,6 @@ const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix
 const bulletList = (prefix, store) =>
   html`<ul>${sentencesOf(prefix).map(([, text]) => html`<li>${withGlossaryLinks(text, store)}</li>`)}</ul>`;
 
-/** @param {State} state @param {Store} store */
-function shownIn(state, store) {
-  const run = store.run();
-  const own = state.preview?.valid?.algorithm ?? ALGORITHMS[0];
-  const at =
-    run && state.phase === 'ready'
-      ? algorithmStepAt(run, state.t, state.description?.algorithms ?? [])
-      : null;
-  const algorithm = state.explainedAlgorithm ?? own;
-  return { algorithm, step: at?.algorithm === algorithm ? at.step : null, own };
-}
-
-/** @param {string} algorithm @param {Store} store */
-const choice = (algorithm, store) => html`<label class="algorithm-choice">
-  <span class="unseen">${t('algorithm-page.choose')}</span><select class="field" @change=${(
-    /** @type {Event} */ { target },
-  ) =>
-    store.dispatch({
-      type: 'explainAlgorithm',
-      algorithm: /** @type {HTMLSelectElement} */ (target).value,
-    })}>${ALGORITHMS.map(
-    (name) => html`<option
-    value=${name} .selected=${name === algorithm}>${algorithmTitle(name)}</option>`,
-  )}
-  </select></label>`;
-
 /** @param {string} algorithm @param {string | null} now @param {Store} store */
 const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</h3>
   <ol class="steps">${sentencesOf(`about-${builtInName(algorithm)}.step-`).map(
@@ -93,19 +63,20 @@ const questions = (algorithm, { commands, galleryEntries }) =>
 
 /** @param {State} state @param {Store} store @param {ViewServices} services */
 export function algorithmPage(state, store, services) {
-  const { algorithm, step, own } = shownIn(state, store);
+  const [valid, run] = [state.preview?.valid, state.phase === 'ready' && store.run()];
+  if (!valid) return nothing;
+  const { algorithm } = valid;
+  const step = run ? algorithmStepAt(run, state.t, state.description?.algorithms ?? []) : null;
   const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
-  const valid = algorithm === own ? state.preview?.valid : null;
   const answers = questions(algorithm, services);
-  return html`<article class="card algorithm"><h2>${t('algorithm-page')}</h2>
-    ${choice(algorithm, store)}
+  return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
-    ${steps(algorithm, step, store)}
+    ${steps(algorithm, step?.step ?? null, store)}
     <h3>${t(algorithm === 'program' ? 'algorithm-page.aims' : 'algorithm-page.guarantees')}</h3>
     ${bulletList(`about-${algorithm}.guarantee-`, store)}
     <h3>${t('algorithm-page.assumptions')}</h3>
     ${bulletList(`about-${algorithm}.assumption-`, store)}
-    ${valid?.conditions.length ? html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}` : nothing}
+    ${valid.conditions.length ? html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}` : nothing}
     ${
       answers.length > 0
         ? html`<h3>${t('algorithm-page.questions')}</h3>
@@ -118,9 +89,3 @@ export function algorithmPage(state, store, services) {
       store.dispatch({ type: 'dialog', dialog: 'glossary' })}>
       ${t('algorithm-page.glossary')}</button></article>`;
 }
-
-/** @type {Mount<ViewServices>} */
-export const mount = defineView(({ store }, services) => ({
-  reads: ['t', 'phase', 'preview', 'description', 'explainedAlgorithm'],
-  render: (state) => algorithmPage(state, store, services),
-}));

@@ -11,7 +11,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
-import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
+import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import {
   Decoration,
@@ -232,7 +232,6 @@ export function createEditor(el, { label, run, typed, lint }) {
   const scrollTo = (/** @type {number} */ position) =>
     EditorView.scrollIntoView(position, { y: 'nearest', yMargin: 60 });
   return {
-    search: () => openSearchPanel(view),
     /** Scrolls to a line. @param {number} line */
     reveal: (line) => view.dispatch({ effects: scrollTo(positionOf(view.state, line)) }),
     /** Puts the cursor there. @param {number} line @param {number} [column] */

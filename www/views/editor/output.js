@@ -9,7 +9,7 @@ import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
 
-/** @import { InputError, RunError } from '../../pkg/types.js' */
+/** @import { InputError, ProgramCall, RunError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -62,21 +62,14 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
 /** `me.disk` has the program's own data. @param {{ name: string }} variable */
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
-/** The program's own variables come first. @param {State} state @param {Run} run */
-export function variables({ programCall }, run) {
-  if (!programCall) return nothing;
-  const { node, variables: all } = programCall;
-  const rows = (/** @type {typeof all} */ some) =>
-    some.map(
-      ({ name, value, changed }) =>
-        html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
-        <td><code>${value}</code>${
-          changed ? html` <span class="quiet">${t('editor-changed')}</span>` : nothing
-        }</td></tr>`,
-    );
+/** The program's own variables come first. @param {ProgramCall} call @param {Run} run */
+export function variables({ node, variables: all }, run) {
+  const sorted = all.toSorted((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
   return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
-    <table class="program-variables"><tbody>${rows(all.filter((one) => !isBuiltIn(one)))}</tbody>
-      <tbody class="quiet">${rows(all.filter(isBuiltIn))}</tbody></table>`;
+    <dl class="program-variables">${sorted.map(
+      ({ name, value, changed }) => html`<div class=${changed ? 'changed' : ''}><dt>me.${name}</dt>
+        <dd>${value}${changed ? html` <b>${t('editor-changed')}</b>` : nothing}</dd></div>`,
+    )}</dl>`;
 }
 
 /** How many lines the program has printed up to the playhead.

@@ -1,89 +1,69 @@
-// The tools around the editor: Run, the library, Check, and the reference.
+// What stands above the editor: the task, the fault model, Run and Check, and the result.
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { LIBRARY, libraryAlgorithm, scenarioOf, PROGRAM } from '../../store/library.js';
-import { withParams } from '../../trace/scenario.js';
-import { draftsButton } from '../../ui/drafts.js';
-import { API, membersOf } from './api.js';
-import { assignmentCases, assignmentTask } from './assignment.js';
-import { checkSection } from './check.js';
+import { assignmentOf } from '../../store/assignment.js';
+import { isExercise } from '../../store/commands/edit-program.js';
+import { firstLineEdit, isChecked } from '../../store/fault-model.js';
+import { programOf } from '../../store/state.js';
+import * as icons from '../../ui/icons.js';
+import { algorithmPage } from '../algorithm/view.js';
+import { progress, result } from '../check.js';
+import { assignmentTask, points } from './assignment.js';
+import { modelRow } from './model.js';
 
-/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Group } from './api.js' */
+/** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
-/** What a new program begins with. Its nodes do not agree yet. */
-const NEW_PROGRAM = {
-  scenario: withParams(PROGRAM, { n: 4, f: 1 }),
-  text: `# bivouac: n=4 f=1 faults=crash timing=sync problem=consensus
-def start(me):
-    me.broadcast(me.input)
-
-def receive(me, message):
-    pass
-
-def end_round(me, round):
-    me.decide(me.value)
-`,
-};
-
-/** @param {Commands} commands */
-function library({ openProgramText }) {
-  const open = (/** @type {Event} */ { target }) => {
-    const choice = /** @type {HTMLSelectElement} */ (target);
-    const [name, key] = choice.value.split(' ');
-    const algorithm = libraryAlgorithm(name);
-    choice.value = '';
-    if (name === 'new') openProgramText(NEW_PROGRAM.text, NEW_PROGRAM.scenario);
-    if (!algorithm) return;
-    openProgramText(algorithm.program, scenarioOf(algorithm, key));
-  };
-  const options = (ending = '') =>
-    LIBRARY.map(
-      ({ name }) => html`<option value=${name + ending}>${algorithmTitle(name)}</option>`,
-    );
-  return html`<select class="field" data-action="program-library" aria-label=${t('editor-library')}
-    @change=${open}><option value="">${t('editor-library')}</option>
-    <option value="new">${t('editor-new')}</option>${options()}
-    <optgroup label=${t('editor-failing')}>${options(' fails')}</optgroup></select>`;
+/** A program without a task has “How it works” in its place.
+ * @param {Store} store @param {ViewServices} services */
+function task(store, services) {
+  const state = store.state();
+  const assignment = assignmentOf(state);
+  if (assignment) return assignmentTask(assignment, store, services.commands);
+  if (isExercise(programOf(state))) {
+    return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
+      <p>${t('editor-exercise')}</p></details>`;
+  }
+  return html`<details class="task"><summary>${t('algorithm-page')}</summary>
+    ${algorithmPage(state, store, services)}</details>`;
 }
 
-/**
- * @param {Store} store @param {Commands} commands
- * @param {{ editor: Editor, run: () => void, isRun: boolean }} program  `isRun`:
- *   whether the text is that of the run
- */
-export function tools(store, commands, { editor, run, isRun }) {
-  const { isRestored, error } = store.state().program;
-  const draft = html`<p>${t('drafts-restored')}
-    <button class="plain link" data-action="close-draft"
-      @click=${commands.closeProgramDraft}>${t('drafts-restored.original')}</button></p>`;
-  return {
-    above: html`${assignmentTask(store, commands)}<p class="program-tools"><button class="primary" data-action="run-program"
-      @click=${() => run()}>${t('editor-run')}</button>${library(commands)}
-      ${draftsButton(store)}
-      <button class="ghost" data-action="search-program"
-        @click=${editor.search}>${t('editor-search')}</button>
-      <span class="quiet">${t('editor-keys')}</span></p>${isRestored && !isRun ? draft : nothing}`,
-    // Nothing appears above the editor while the reader types, because that would move the text.
-    below: html`<div class="program-more">${error && !isRestored && !isRun ? draft : nothing}
-      ${assignmentCases(store, commands) ?? checkSection(store, commands, editor)}${help()}</div>`,
-  };
+/** @param {State} state */
+function status(state) {
+  const { check } = state;
+  const assignment = assignmentOf(state);
+  if (check.isBusy) return nothing;
+  if (!isChecked(state)) return html`<span class="small quiet">${t('check-hint')}</span>`;
+  return assignment ? points(assignment, check) : result(check);
 }
 
-const GROUPS = /** @type {Group[]} */ (Object.keys(API));
-
-const help = () => html`<details class="program-help"><summary>${t('editor-help.title')}</summary>
-  ${GROUPS.map(
-    (group) => html`<h3>${t(`editor-api-${group}`)}</h3>
-    <dl>${membersOf(group).map(
-      (member) => html`<div><dt><code>${member.code}</code></dt><dd>${member.help}</dd></div>`,
-    )}</dl>`,
-  )}
-  <p>${t('editor-help.own')}</p>
-  <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
-  <p><a href="./docs/programs.html" target="_blank" rel="noopener">${t('editor-help.guide')}</a></p>
-  </details>`;
+/** @param {Store} store @param {ViewServices} services @param {Editor | null} editor
+ * @param {() => void} run */
+export function tools(store, services, editor, run) {
+  const [state, { commands }] = [store.state(), services];
+  const { isBusy } = state.check;
+  /** @param {Record<string, string>} changes */
+  function changeModel(changes) {
+    editor?.change(firstLineEdit(store.state(), changes));
+    commands.runProgram();
+  }
+  /** One button starts and stops, so that it keeps the focus. @param {Event} event */
+  function check(event) {
+    event.preventDefault();
+    const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
+    if (isBusy) commands.check.abort();
+    else if (form?.reportValidity()) commands.check();
+  }
+  return html`${task(store, services)}<form>
+    ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
+    <div class="workbench-row">
+      <button type="button" data-action="run-program" @click=${run}>${icons.play}${t('editor-run')}</button>
+      <button class="primary" data-action="check"
+        @click=${check}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
+      <div class="workbench-status">${progress(state.check)}
+        <div class="check-result" role="status">${status(state)}</div></div></div></form>`;
+}

@@ -1,15 +1,26 @@
-// The program that all peers run: an editor, the lines that ran last at the moment shown, and the
-// variables of the peer that ran them.
+// The tab Code. For a program it is the workbench: the editor, the lines that ran last at the moment
+// shown, and the variables of the node that ran them. For a built-in algorithm it is “How it works”.
 
 import { html, nothing, render } from 'lit';
+import { violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { assignmentOf } from '../../store/assignment.js';
+import { showsCounterexample } from '../../store/fault-model.js';
 import { programOf } from '../../store/state.js';
+import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
+import { algorithmPage } from '../algorithm/view.js';
+import * as spacetime from '../spacetime/view.js';
 import { API } from './api.js';
+import { assignmentCases } from './assignment.js';
+import { help } from './help.js';
 import { failure, locationOf, printed, printedCount, refusal, variables } from './output.js';
 import { tools } from './tools.js';
 
+/** @import { ProgramCall } from '../../pkg/types.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
@@ -27,27 +38,63 @@ export function uncalledFunctions(program) {
   );
 }
 
-/** A sentence for each of them. @param {string} program */
-const uncalled = (program) =>
-  uncalledFunctions(program).map(
-    (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
-  );
+/** What is wrong with the text, or went wrong in its run. It stands below the editor, because
+ * nothing may move the text while the reader types.
+ * @param {Store} store @param {Commands} commands @param {Editor | null} editor */
+function problems(store, { closeProgramDraft }, editor) {
+  const [program, run] = [programOf(store.state()), store.run()];
+  const { text, error, isRestored } = store.state().program;
+  const { output, property_error: ofProperty } = run?.report ?? {};
+  return [
+    error
+      ? refusal(error, editor)
+      : run && output?.error && failure(output.error, run, store, editor),
+    ofProperty &&
+      html`<p class="program-error"
+        data-property-error=${ofProperty.property}>${violationText(ofProperty)}</p>`,
+    (isRestored || error) && text !== program
+      ? html`<p class="small">${t('drafts-restored')} <button class="plain link"
+        data-action="close-draft" @click=${closeProgramDraft}>${t('drafts-restored.original')}</button></p>`
+      : nothing,
+    uncalledFunctions(program).map(
+      (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
+    ),
+  ];
+}
 
 /** @type {Mount<ViewServices>} */
-export const mount = defineView(({ el, store, update, signal }, { commands }) => {
-  const container = document.createElement('div');
-  container.className = 'program-editor';
+export const mount = defineView(({ el, store, update, signal }, services) => {
+  const { commands } = services;
+  const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
+  const reference = help();
   let editor = /** @type {Editor | null} */ (null);
+  let call = /** @type {ProgramCall | null} */ (null);
+  let hideCounterexample = /** @type {(() => void) | null} */ (null);
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
   let printedBefore = 0;
-  let hadEditor = false;
+  let isLoading = false;
 
-  /** @param {string} [scenario] */
-  async function run(scenario) {
-    await commands.runProgram(scenario, { play: true });
+  async function run() {
+    await commands.runProgram({ play: true });
     marks = '';
+    update();
+  }
+
+  /** @param {string} text */
+  function typed(text) {
+    shown = text;
+    commands.typeProgram(text);
+  }
+
+  async function loadEditor() {
+    isLoading = true;
+    const module = await import('./editor.js').catch(() => null);
+    if (!module) render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container);
+    if (!module || signal.aborted) return;
+    const options = { label: t('editor-editor'), run, typed, lint: commands.lintProgram };
+    editor = module.createEditor(container, options);
     update();
   }
 
@@ -59,30 +106,13 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // The properties of an assignment are another text.
     const fault = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
-    const now = { ran: state.programCall?.lines ?? [], fault };
+    const now = { ran: call?.lines ?? [], fault };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);
     editor.mark(now);
+    const last = now.ran.at(-1);
+    if (last && hideCounterexample && !state.playing) editor.reveal(last);
   }
-
-  /** @param {string} text */
-  function typed(text) {
-    shown = text;
-    commands.typeProgram(text);
-  }
-
-  import('./editor.js')
-    .then(({ createEditor }) => {
-      if (signal.aborted) return;
-      editor = createEditor(container, {
-        label: t('editor-editor'),
-        run,
-        typed,
-        lint: commands.lintProgram,
-      });
-      update();
-    })
-    .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container));
 
   /** Scrolls to the last line that was printed before the playhead. @param {State} state */
   function followPrints(state) {
@@ -94,33 +124,56 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     list?.scrollTo(0, last ? last.offsetTop + last.offsetHeight - list.clientHeight : 0);
   }
 
+  /** Beside the editor, a counterexample takes the place of the stage. @param {boolean} isShown */
+  function showCounterexample(isShown) {
+    const place = /** @type {HTMLElement} */ (document.getElementById('counterexample'));
+    if (isShown === (hideCounterexample !== null)) return;
+    hideCounterexample?.();
+    hideCounterexample = isShown ? spacetime.mount(place, store, services) : null;
+    // On a phone, the stage is above the visible part of the page.
+    if (isShown) place.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Asks for the last call of the selected node's program, or of any node's. @param {State} state */
+  function loadCall({ t: now, ticks, selection }) {
+    const node = selection?.kind === 'node' ? selection.id : null;
+    // The timeline ends with the last event, and a timer may fail after that.
+    const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
+    commands.loadProgramCall({ t: Math.max(now, failed), node }, (answer) => {
+      call = answer;
+      update();
+    });
+  }
+
   return {
     render(state) {
-      const { text, error } = state.program;
+      if (!programOf(state)) return algorithmPage(state, store, services);
+      const [{ text }, result, assignment] = [state.program, store.run(), assignmentOf(state)];
+      if (!result) call = null;
       if (editor && text !== shown) {
         [shown, marks] = [text, ''];
         editor.replace(text);
       }
-      const [program, result] = [programOf(state), store.run()];
-      const fault = result?.report.output?.error;
-      const around = editor && tools(store, commands, { editor, run, isRun: text === program });
-      return html`<div class="program ${fault ? 'program-failed' : ''}">${around?.above}${container}
-        ${error ? refusal(error, editor) : fault ? failure(fault, result, store, editor) : nothing}
-        ${uncalled(program)}
-        <div class="program-columns">
-          <div class="program-state">${
-            result ? [printed(state, result), variables(state, result)] : nothing
-          }</div>${around?.below}</div></div>`;
+      return html`<div class="workbench">${tools(store, services, editor, run)}${container}
+        ${problems(store, commands, editor)}</div>
+        <div class="workbench-more">
+          ${assignment && assignmentCases(assignment, store, commands)}
+          ${result && [printed(state, result), call && variables(call, result)]}${reference}
+          <p><button class="plain link" data-action="show-drafts"
+            @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${t('drafts-title')}</button></p>
+        </div>`;
     },
     updated(state) {
+      showCounterexample(programOf(state) !== '' && showsCounterexample(state));
+      if (!programOf(state)) return;
+      if (!isLoading) loadEditor();
       markLines(state);
       followPrints(state);
-      // Whoever comes back from another tab goes on at the same step of a counterexample.
-      if (editor && !hadEditor)
-        el.querySelector('.check-steps [aria-current]')?.scrollIntoView({ block: 'center' });
-      hadEditor = editor !== null;
-      commands.loadProgramCall();
+      loadCall(state);
     },
-    dispose: () => editor?.destroy(),
+    dispose() {
+      showCounterexample(false);
+      editor?.destroy();
+    },
   };
 });

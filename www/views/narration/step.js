@@ -1,7 +1,7 @@
 // Finds the next or the previous moment at which the sentence above the animation changes.
 
 import { startOf } from '../../trace/playback-speed.js';
-import { activeView } from '../index.js';
+import { programOf } from '../../store/state.js';
 import { narrationOf } from './view.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -23,7 +23,7 @@ export function stepFrom(store, by) {
     return sentence;
   };
   // Beside the editor every event of the program is a step, because it runs other lines.
-  const isEditing = activeView(state).name === 'editor';
+  const isEditing = state.view === 'code' && programOf(state) !== '';
   // The sentence above worlds tells no events.
   const isNews = (/** @type {number} */ t) =>
     Boolean(state.lesson?.runs.length) ||

@@ -11,7 +11,6 @@ import { valueName } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { NumberedStep } from '../../store/fault-model.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -26,8 +25,7 @@ import { timeText } from '../../ui/names.js';
  * @property {Target | null} selection
  * @property {Target | null} hover
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
- * @property {NumberedStep[]} [steps] of a counterexample
- * @property {Set<number>} [told] the messages in its sentences
+ * @property {Set<number>} [told] the messages in the sentences of a counterexample
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
 
@@ -37,8 +35,8 @@ const ARROWS_MAX = 700;
 const LANE_MIN = 3;
 const BANDS_MAX = 400;
 const MANY = 150;
-/** The height of a step's number. */
-const STEP_SIZE = 20;
+/** The radius of a step's number. */
+const STEP_RADIUS = 11;
 
 /**
  * @param {Pen} pen
@@ -59,7 +57,7 @@ export function drawSpacetime(pen, scene, layout) {
   }
   drawPlayhead(pen, scene, layout);
   drawLabels(pen, { ...scene, many }, layout, shown);
-  drawSteps(pen, scene, layout);
+  drawSteps(pen, layout);
   drawHead(pen, scene, layout);
   drawFoot(pen, scene, layout, ids);
 }
@@ -125,7 +123,7 @@ function drawBands(pen, { index }, layout) {
  */
 function drawLifelines(pen, { trace: { header }, past }, layout) {
   const [top, bottom] = [
-    Math.max(layout.head, layout.y(0)),
+    Math.max(layout.head, layout.steps[0]?.y ?? layout.y(0)),
     Math.min(layout.size.height - layout.foot, layout.y(header.ticks) + 6),
   ];
   for (let node = 0; node < header.n; node++) {
@@ -154,7 +152,10 @@ function drawMarks(pen, scene, layout) {
       const value = valueName(header, rows.value[row]);
       if (value === null || kind === 'silence') continue;
       const faint = (past && !past.rows[row]) || rows.time[row] > tick;
-      const at = { x: layout.x(node), y: layout.y(rows.time[row]), opacity: faint ? 0.3 : 1 };
+      // The number of a step is on the lifeline, so its mark stands beside it.
+      const step = layout.steps.find((one) => one.row === row);
+      const x = layout.x(node) + (step ? STEP_RADIUS + r + 3 : 0);
+      const at = { x, y: step?.y ?? layout.firstY(rows.time[row]), opacity: faint ? 0.3 : 1 };
       pen.group(at, () => drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62));
     }
   }
@@ -176,31 +177,19 @@ function drawMark(pen, kind, value, r) {
   pen.paint(`dot.${value}`);
 }
 
-/** Writes the numbers of a counterexample's steps beside the lifelines. Steps that would overlap
- * share a label. @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawSteps(pen, { steps = [], trace: { header }, t: tick }, layout) {
-  /** @type {{ node: number, y: number, t: number, numbers: number[] }[]} */
-  const labels = [];
-  for (const { number, node, t: moment } of steps) {
-    const t = Math.min(moment, header.ticks);
-    const y = layout.y(t);
-    const near = labels.find((label) => label.node === node && Math.abs(label.y - y) < STEP_SIZE);
-    if (near) near.numbers.push(number);
-    else labels.push({ node, y, t, numbers: [number] });
-  }
-  for (const { node, y, t, numbers } of labels) {
-    if (y < layout.head - STEP_SIZE || y > layout.size.height) continue;
-    const text = numbers.join(', ');
-    const width = Math.max(textWidth(text, 11.5, 600) + 10, STEP_SIZE);
-    const left = Math.max(layout.x(node) - 12 - width, 2);
-    pen.rect(left, y - STEP_SIZE / 2, width, STEP_SIZE).paint(t === tick ? 'step-now' : 'step');
-    pen.text(text, left + width / 2, y + 4, 'label-strong');
-  }
+/** Writes the numbers of a counterexample's steps on the lifelines.
+ * @param {Pen} pen @param {SpacetimeLayout} layout */
+function drawSteps(pen, { steps, x }) {
+  steps.forEach(({ node, y, isCurrent }, index) => {
+    if (node === null) return;
+    pen.ellipse(x(node), y, STEP_RADIUS).paint(isCurrent ? 'step-now' : 'step');
+    pen.text(String(index + 1), x(node), y + 4, 'label-strong');
+  });
 }
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawPlayhead(pen, { t: tick }, { size, head, foot, y }) {
-  const at = y(tick);
+function drawPlayhead(pen, { t: tick }, { size, head, foot, y, steps }) {
+  const at = steps.find((step) => step.isCurrent && step.t === tick)?.y ?? y(tick);
   if (at < head - 1 || at > size.height - foot + 1) return;
   pen.move(0, at).line(size.width, at).paint('playhead', { width: 1.6 });
   pen.text(timeText(tick), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
@@ -305,18 +294,18 @@ const ASIDE = 0.1;
  * @param {number} id
  * @returns {Line}  of a whole message
  */
-export function lineOf({ trace: { messages } }, layout, id) {
+export function lineOf({ trace: { messages } }, { x, y, firstY, steps }, id) {
+  const [departed, arrived] = [messages.departed[id], messages.arrived[id]];
+  // One tick may have several steps. A message leaves or arrives at the one that tells of it.
+  const stepAt = (/** @type {number} */ tick) =>
+    steps.find(({ message, t }) => message === id && t === tick);
   return {
-    x1: layout.x(messages.from[id]),
-    y1: layout.y(messages.departed[id]),
-    x2: layout.x(messages.to[id]),
-    y2: layout.y(messages.arrived[id]),
+    x1: x(messages.from[id]),
+    y1: stepAt(departed)?.y ?? y(departed),
+    x2: x(messages.to[id]),
+    y2: stepAt(arrived)?.y ?? firstY(arrived),
   };
 }
-
-/** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether it is drawn as a
- * lie */
-const isVisibleLie = ({ index }, id) => index.isLie(id);
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether the message, its
  * sender or its receiver is selected */
@@ -336,8 +325,7 @@ const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
 /** @param {SpacetimeScene} scene @param {number} id @returns {number} */
 function opacityOf(scene, id) {
   if (scene.past && !scene.past.messages[id]) return ASIDE;
-  if (scene.told?.size && !scene.past)
-    return scene.told.has(id) || isSelected(scene, id) ? 1 : LATER;
+  if (scene.told?.size && !scene.past) return scene.told.has(id) || isSelected(scene, id) ? 1 : 0.4;
   if (scene.trace.messages.departed[id] > scene.t) return LATER;
   return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
 }
@@ -347,7 +335,7 @@ function opacityOf(scene, id) {
  * @param {number[]} ids
  */
 function drawMessages(pen, scene, layout, ids) {
-  const isEmphasized = (/** @type {number} */ id) => isVisibleLie(scene, id) || isNear(scene, id);
+  const isEmphasized = (/** @type {number} */ id) => scene.index.isLie(id) || isNear(scene, id);
   const ordered = [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)];
   for (const id of ordered) {
     const opacity = opacityOf(scene, id);
@@ -364,13 +352,13 @@ function drawMessage(pen, scene, layout, id) {
   const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
   const value = valueName(header, messages.value[id]) ?? 'u';
   const selected = isSelected(scene, id);
-  const isHighlighted = selected || (scene.past !== null && scene.past.messages[id] === 1);
+  const isHighlighted = selected || scene.told?.has(id) || scene.past?.messages[id] === 1;
   if (selected) {
     pen.move(x1, layout.y(messages.queued[id])).line(x1, y1).paint('relay-path', { width: 5 });
     pen.move(x1, y1).line(x2, y2).paint('relay-path', { width: 7 });
   }
   pen.move(x1, y1).line(x2, y2);
-  if (isVisibleLie(scene, id)) pen.paint(isHighlighted ? 'lie-strong' : 'lie');
+  if (scene.index.isLie(id)) pen.paint(isHighlighted ? 'lie-strong' : 'lie');
   else pen.paint(`ride.${value}`, { width: isHighlighted ? 2 : scene.many ? 0.7 : 1.1 });
   const failure = failureOf(scene, id);
   if (failure !== null) {
@@ -424,7 +412,7 @@ function drawWithheld(pen, scene, layout) {
     const [x1, x2, y] = [
       layout.x(messages.from[id]),
       layout.x(messages.to[id]),
-      layout.y(messages.queued[id]),
+      layout.steps.find(({ message }) => message === id)?.y ?? layout.y(messages.queued[id]),
     ];
     const reach = x1 + (x2 - x1) * 0.82;
     const opacity = messages.queued[id] > tick ? LATER : 1;
@@ -475,7 +463,7 @@ function drawLabels(pen, scene, layout, ids) {
     if (clash || (repeats && kinds.includes(id))) continue;
     taken.push({ x: middle, y, width, text });
     pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
-    pen.text(text, middle, y + 3.5, isVisibleLie(scene, id) ? 'label-lie' : 'label-strong');
+    pen.text(text, middle, y + 3.5, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
   }
 }
 
@@ -492,5 +480,5 @@ function labelOf(scene, id, whole) {
   const failure = failureOf(scene, id);
   if (failure !== null)
     return `${path}: ${value}, ${has(`spacetime-failures.${failure}`) ? t(`spacetime-failures.${failure}`) : failure}`;
-  return `${path}: ${isVisibleLie(scene, id) ? t('spacetime-lie', { held: letter(messages.held[id]), value }) : value}`;
+  return `${path}: ${scene.index.isLie(id) ? t('spacetime-lie', { held: letter(messages.held[id]), value }) : value}`;
 }

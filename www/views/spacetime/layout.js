@@ -1,12 +1,13 @@
 // Places the space-time diagram: one lane for each node, and time downward. The whole run may be
 // much higher than the panel, so only the visible window is laid out.
 
-import { timeScaleOf } from '../../trace/time-scale.js';
+import { stretched, timeScaleOf } from '../../trace/time-scale.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { TimeScaleKind } from '../../trace/time-scale.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
+/** @import { Step } from './steps.js' */
 
 /**
  * @typedef {Object} SpacetimeLayout
@@ -17,9 +18,11 @@ import { timeScaleOf } from '../../trace/time-scale.js';
  * @property {number} lane    the width of a lane
  * @property {(node: number) => number} x
  * @property {(t: number) => number} y   in the window, below 0 or beyond its size too
+ * @property {(t: number) => number} firstY  `y` is that of a tick's last step, and this of its first
  * @property {(y: number) => number} moment
  * @property {number} from    the first visible tick
  * @property {number} until   the last one
+ * @property {(Step & { y: number })[]} steps of a counterexample
  * @property {number} tall    the height of the whole run
  */
 /**
@@ -27,6 +30,8 @@ import { timeScaleOf } from '../../trace/time-scale.js';
  * @property {TimeScaleKind} by
  * @property {number} zoom      powers of two
  * @property {number} scrolled  how much of the whole lies above the window
+ * @property {(Step & { top: number })[]} [steps] with the places of their sentences in the whole.
+ *   They take the place of `by` and `zoom`.
  */
 
 /** The height of a step without zoom. The scale "time" has one step, and the run is twice as high
@@ -44,17 +49,22 @@ export const ZOOM_MAX = 7;
  * @param {LayoutRequest} request
  * @returns {SpacetimeLayout}
  */
-export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
+export function layOutSpacetime(run, size, { by, zoom, scrolled, steps = [] }) {
   const { n } = run.trace.header;
-  const scale = timeScaleOf(run, by);
+  const marks = steps.map(({ t, top }) => ({ t, height: top - HEAD - PAD }));
+  const isStory = steps.length > 0;
+  const scale = isStory ? stretched(timeScaleOf(run, 'events'), marks, PAD) : timeScaleOf(run, by);
   const available = windowHeight(size);
-  const tall = Math.max(available, scale.length * STEP[by](available) * 2 ** zoom + 2 * PAD);
-  const unit = (tall - 2 * PAD) / scale.length;
+  const height = scale.length * (isStory ? 1 : STEP[by](available) * 2 ** zoom);
+  const tall = Math.max(available, height + 2 * PAD);
+  const unit = isStory ? 1 : (tall - 2 * PAD) / scale.length;
   const above = Math.min(Math.max(scrolled, 0), tall - available);
   const left = size.width < 420 ? 44 : 60;
   const lane = (size.width - left - RIGHT) / n;
   const moment = (/** @type {number} */ y) =>
     Math.min(Math.max(scale.moment((y - HEAD - PAD + above) / unit), 0), run.trace.header.ticks);
+  const y = (/** @type {number} */ t) => HEAD + PAD - above + scale.height(t) * unit;
+  const placed = steps.map((step) => ({ ...step, y: step.top - above }));
   return {
     size,
     head: HEAD,
@@ -63,8 +73,10 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
     lane,
     tall,
     moment,
+    steps: placed,
     x: (node) => left + lane * (node + 0.5),
-    y: (t) => HEAD + PAD - above + scale.height(t) * unit,
+    y,
+    firstY: (t) => placed.find((step) => step.t === t)?.y ?? y(t),
     from: moment(HEAD),
     until: moment(size.height - FOOT),
   };

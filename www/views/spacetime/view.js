@@ -1,25 +1,25 @@
 // The space-time view: a canvas that stays in place while a tall empty box scrolls under it, so
-// that a run of any length scrolls like a page.
+// that a run of any length scrolls like a page. A counterexample has its steps beside it.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { numberedSteps } from '../../store/fault-model.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
-import { stepCaption } from '../editor/check.js';
 import { drawSpacetime, lineOf, messagesIn } from './draw.js';
 import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
+import { heading, stepList, stepsOf } from './steps.js';
 
-/** @import { Size } from '../../draw/pen.js' */
 /** @import { Target, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Line, SpacetimeScene } from './draw.js' */
-/** @import { SpacetimeLayout } from './layout.js' */
+/** @import { LayoutRequest, SpacetimeLayout } from './layout.js' */
+
+/** @typedef {Pick<LayoutRequest, 'by' | 'zoom'>} Scale */
 
 /** Stands for the size of the box until the diagram is painted. */
 const FIRST_SIZE = { width: 900, height: 1200 };
@@ -30,12 +30,7 @@ const SCROLL_HEIGHT_MAX = 8_000_000;
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 export function sceneOf(store, run) {
   const { t: tick, selection, hover, why } = store.state();
-  const steps = numberedSteps(store.state());
-  const { rows, messages } = run.trace;
-  // The row of a decision has no message, but its cause may have one.
-  const messageOf = (/** @type {number} */ row) =>
-    rows.message[row] < messages.length ? rows.message[row] : rows.message[rows.cause[row]];
-  const told = steps.flatMap(({ row }) => (row === null ? [] : [messageOf(row)]));
+  const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
   return {
     trace: run.trace,
     index: run.index,
@@ -43,95 +38,67 @@ export function sceneOf(store, run) {
     selection,
     hover,
     past: causalPastOf(run, why),
-    steps,
-    told: new Set(told.filter((id) => id < messages.length)),
+    told: new Set(told),
   };
 }
 
-/** @param {Store} store @param {Size} size */
-function tools(store, size) {
-  const { by, zoom } = store.state().viewSettings;
-  const run = store.run();
-  const least = run ? zoomToFit(run, size, by) : 0;
-  const changeView = (/** @type {Partial<State['viewSettings']>} */ change) => () =>
-    store.dispatch({ type: 'viewSettings', change });
-  return html`<fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
+/** @param {Scale} scale @param {number} least zoom @param {(change: Partial<Scale>) => void} set */
+function tools({ by, zoom }, least, set) {
+  /** @param {string} label @param {unknown} icon @param {number} to */
+  const button = (label, icon, to) => html`<button class="icon-only" aria-label=${label}
+    title=${label} ?disabled=${to === zoom || to < least || to > ZOOM_MAX}
+    @click=${() => set({ zoom: to })}>${icon}</button>`;
+  return html`<div class="canvas-tools">
+    <fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
     ${TIME_SCALES.map(
       (scale) => html`<label><input type="radio" name="spacetime-by" value=${scale}
-      .checked=${scale === by} @change=${changeView({ by: scale, zoom: 0 })}><span>${t(
-        `spacetime-scale.${scale}`,
-      )}</span></label>`,
+        .checked=${scale === by} @change=${() => set({ by: scale, zoom: 0 })}>
+        <span>${t(`spacetime-scale.${scale}`)}</span></label>`,
     )}</fieldset>
-    <span class="zooms">
-      <button class="icon-only" aria-label=${t('spacetime-zoom-out')} title=${t('spacetime-zoom-out')}
-        ?disabled=${zoom <= least} @click=${changeView({ zoom: zoom - 1 })}>${icons.minus}</button>
-      <button class="icon-only" aria-label=${t('spacetime-zoom-in')} title=${t('spacetime-zoom-in')}
-        ?disabled=${zoom >= ZOOM_MAX}
-        @click=${changeView({ zoom: zoom + 1 })}>${icons.plus}</button>
-      <button class="icon-only" aria-label=${t('spacetime-whole')} title=${t('spacetime-whole')}
-        ?disabled=${zoom <= least}
-        @click=${changeView({ zoom: least })}>${icons.fit}</button></span>`;
+    <span class="zooms">${button(t('spacetime-zoom-out'), icons.minus, zoom - 1)}
+      ${button(t('spacetime-zoom-in'), icons.plus, zoom + 1)}
+      ${button(t('spacetime-whole'), icons.fit, least)}</span></div>`;
 }
 
-/** @param {Element} box @returns {Size} */
-const sizeOf = (box) => ({ width: box.clientWidth, height: Math.max(box.clientHeight, 1) });
-
 /** Lays out the part of the run that is scrolled into the box. `stretch` says how much faster time
- * moves than the scroll bar. @param {Element} box @param {Run} run @param {State} state */
-function viewportOf(box, run, { viewSettings: { by, zoom } }) {
-  const size = sizeOf(box);
-  const { tall } = layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
+ * moves than the scroll bar.
+ * @param {Element} box @param {Run} run @param {State} state @param {Scale} scale */
+function viewportOf(box, run, state, scale) {
+  const width = box.lastElementChild?.clientWidth ?? 0;
+  const size = { width, height: Math.max(box.clientHeight, 1) };
+  const items = box.querySelectorAll('li');
+  const steps = stepsOf(state, run).map((step, i) => ({
+    ...step,
+    top: items[i].offsetTop + items[i].offsetHeight / 2,
+  }));
+  const { tall } = layOutSpacetime(run, size, { ...scale, steps, scrolled: 0 });
   const visible = windowHeight(size);
   const scrollable = Math.min(tall, SCROLL_HEIGHT_MAX);
   const stretch = scrollable > visible ? (tall - visible) / (scrollable - visible) : 1;
-  const layout = layOutSpacetime(run, size, { by, zoom, scrolled: box.scrollTop * stretch });
+  const layout = layOutSpacetime(run, size, { ...scale, steps, scrolled: box.scrollTop * stretch });
   return {
     layout,
     scrollHeight: scrollable + size.height - visible,
     /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
      * scrolls only if the tick is not visible. */
     scrollTo(tick, position) {
-      const y = layout.y(tick) - layout.head;
+      const step = layout.steps.find((one) => one.isCurrent && one.t === tick);
+      const y = (step?.y ?? layout.y(tick)) - layout.head;
       if (position === undefined && y > visible * 0.08 && y < visible * 0.85) return;
       box.scrollTop += (y - visible * (position ?? 0.5)) / stretch;
     },
   };
 }
 
-/** Up and down select the next message; plus and minus zoom.
- * @param {KeyboardEvent} event @param {Store} store @param {Element} box */
-function onKey(event, store, box) {
-  const run = store.run();
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const zoomStep = { '+': 1, '=': 1, '-': -1 }[event.key];
-  if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoomStep)) return;
-  event.preventDefault();
-  event.stopPropagation();
-  if (zoomStep) {
-    const { by, zoom } = store.state().viewSettings;
-    const next = Math.min(Math.max(zoom + zoomStep, zoomToFit(run, sizeOf(box), by)), ZOOM_MAX);
-    store.dispatch({ type: 'viewSettings', change: { zoom: next } });
-    return;
-  }
-  const id = nextMessage(sceneOf(store, run), step ?? 1);
-  if (id === null) return;
-  store.dispatch({ type: 'select', target: { kind: 'message', id } });
-  viewportOf(box, run, store.state()).scrollTo(run.trace.messages.departed[id]);
-}
-
-/** Scrolls to the event whose causes are shown, or with the playhead. Zooming keeps the middle.
- * @param {Element} box @param {Run} run @param {State} state @param {State | null} previous
- * @param {SpacetimeLayout | null} painted */
-function follow(box, run, state, previous, painted) {
-  const { scrollTo } = viewportOf(box, run, state);
+/** Scrolls to the event whose causes are shown, or with the playhead.
+ * @param {ReturnType<typeof viewportOf>} viewport @param {Run} run @param {State} state
+ * @param {State | null} previous @param {boolean} isHeld the reader scrolls */
+function follow({ scrollTo }, run, state, previous, isHeld) {
   if (state.why !== null && state.why !== previous?.why) {
     scrollTo(run.trace.rows.time[state.why], 0.85);
-  } else if (painted && state.viewSettings !== previous?.viewSettings) {
-    const { from, until } = painted;
-    scrollTo(state.t >= from && state.t <= until ? state.t : (from + until) / 2, 0.5);
   } else if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
     scrollTo(state.t);
-  } else if (state.t !== previous.t && !isHovered(box)) {
+  } else if ((state.t !== previous.t || state.check !== previous.check) && !isHeld) {
     scrollTo(state.t);
   }
 }
@@ -141,8 +108,36 @@ export const mount = defineView((host, { commands }) => {
   const { store, query, update } = host;
   /** @type {SpacetimeLayout | null} */
   let painted = null;
+  /** @type {Scale} */
+  let scale = { by: 'events', zoom: 0 };
   const box = () => query('.canvas-scroll');
+  const viewport = (/** @type {Run} */ run) => viewportOf(box(), run, store.state(), scale);
+  const leastZoom = (/** @type {Run} */ run) =>
+    zoomToFit(run, painted?.size ?? FIRST_SIZE, scale.by);
 
+  /** Keeps the playhead in sight, or else the middle. @param {Partial<Scale>} change */
+  function setScale(change) {
+    const [run, { t: now }] = [store.run(), store.state()];
+    if (!run || !painted) return;
+    const { from, until } = painted;
+    scale = { ...scale, ...change };
+    update();
+    viewport(run).scrollTo(now >= from && now <= until ? now : (from + until) / 2, 0.5);
+  }
+  /** Up and down select the next message; plus and minus zoom. @param {KeyboardEvent} event */
+  function onKey(event) {
+    const run = store.run();
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const zoom = { '+': 1, '=': 1, '-': -1 }[event.key];
+    if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoom)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (zoom) setScale({ zoom: Math.min(Math.max(scale.zoom + zoom, leastZoom(run)), ZOOM_MAX) });
+    const id = step ? nextMessage(sceneOf(store, run), step) : null;
+    if (id === null) return;
+    store.dispatch({ type: 'select', target: { kind: 'message', id } });
+    viewport(run).scrollTo(run.trace.messages.departed[id]);
+  }
   /** @param {MouseEvent} event */
   function targetAt({ target, offsetX, offsetY }) {
     const run = store.run();
@@ -161,20 +156,24 @@ export const mount = defineView((host, { commands }) => {
   trackHover(host, targetAt);
   return {
     responsive: true,
-    render: (state) => html`<div class="spacetime">
-      <div class="canvas-tools">${tools(store, painted?.size ?? FIRST_SIZE)}
-        ${stepCaption(state, commands)}</div>
-      <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
-        <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}
-          @keydown=${(/** @type {KeyboardEvent} */ event) => onKey(event, store, box())}
-          aria-label="${t('spacetime-title')}. ${t('spacetime-keys')}"></canvas></div></div></div>`,
+    render(state) {
+      const run = store.run();
+      const steps = stepsOf(state, run);
+      const violation = steps.length > 0 && state.check.report?.violation;
+      return html`<div class="spacetime">
+        ${violation ? heading(violation) : tools(scale, run ? leastZoom(run) : 0, setScale)}
+        <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
+          ${run && violation ? stepList(steps, run, commands.showCounterexample) : nothing}
+          <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"
+            aria-label="${t('spacetime-title')}. ${t('spacetime-keys')}"
+            @click=${onClick} @keydown=${onKey}></canvas></div></div></div>`;
+    },
     updated(state, previous) {
       const run = store.run();
       if (!run || box().clientWidth < 40) return;
-      const { scrollHeight } = viewportOf(box(), run, state);
-      query('.canvas-tall').style.setProperty('block-size', `${scrollHeight}px`);
-      follow(box(), run, state, previous, painted);
-      const { layout } = viewportOf(box(), run, state);
+      query('.canvas-tall').style.setProperty('block-size', `${viewport(run).scrollHeight}px`);
+      follow(viewport(run), run, state, previous, isHovered(box()));
+      const { layout } = viewport(run);
       const scene = sceneOf(store, run);
       paint(query('canvas'), {
         size: layout.size,

@@ -140,23 +140,22 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   });
 }
 
-/** An envelope shows the answer or the value, if there is one and nothing covers it.
- * @param {Pen} pen @param {CardFrame} frame */
+/** An envelope shows the answer or the value, if there is one. Where a label or another envelope
+ * would cover it, the arrow must do. @param {Pen} pen @param {CardFrame} frame */
 export function drawDots(pen, frame) {
-  const taken = [
-    ...withTags(frame.layout),
-    ...frame.messages.map((message) => message.box ?? boxAround(message, 6)),
-  ];
-  for (const { id, x, y, box, opacity, isHighlighted } of frame.messages) {
-    if (box || (!isHighlighted && isStopped(frame, frame.layout, id))) continue;
+  const taken = frame.messages.flatMap(({ box }) => box ?? []);
+  for (const { id, x, y, box, opacity } of frame.messages) {
+    const own = boxAround({ x, y }, 10, 7.5);
+    if (box || isStopped(frame, frame.layout, id) || taken.some((one) => overlap(own, one)))
+      continue;
+    taken.push(own);
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
+    const isFree =
+      value && !withTags(frame.layout).some((card) => overlap(boxAround({ x, y }, 6), card));
     pen.group({ x, y, opacity, data: { message: id } }, () => {
-      if (isHighlighted) pen.ellipse(0, 0, 15).paint('halo');
-      const own = boxAround({ x, y }, 6);
-      const isFree = taken.filter((other) => overlap(own, other)).length === 1;
-      drawEnvelope(pen, hue, answer === null && !(value && isFree));
+      drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
-      else if (value && isFree)
+      else if (isFree)
         pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
     });
   }

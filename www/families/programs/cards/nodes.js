@@ -27,6 +27,8 @@ const INNER = WIDTH - 2 * PADDING;
 const DISC = { x: PADDING + 25, y: PADDING + 21, r: 19 };
 /** Where the lines beside the disc begin, and how many there are. */
 const BESIDE = { x: PADDING + 60, lines: CARD.beside };
+/** The longest name that takes the place of the id, and where a longer one begins. */
+const [NAME_MAX, NAME_X] = [2, 52];
 const FOOT = 26;
 /** The space for the word before the entries of a log. */
 const LOG_TITLE = 26;
@@ -36,9 +38,20 @@ const SEGMENTS = 48;
 const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
 
+/** A program may show any text. Capitals and digits are wider than the usual letter, and the
+ * characters of East Asia much wider. @param {string} text @param {number} size */
+function widthOf(text, size, weight = 400) {
+  const count = (/** @type {RegExp} */ pattern) => text.match(pattern)?.length ?? 0;
+  const extra = 0.1 * count(/[\p{Lu}\d]/gu) + 0.35 * count(/[MWmw\u2e80-\u{10ffff}]/gu);
+  return textWidth(text, size, weight) + extra * size;
+}
+
 /** @param {string} text @param {number} width @param {number} size @returns {string} what fits */
-const fitted = (text, width, size, weight = 400) =>
-  clipped(text, Math.max(1, Math.floor(width / textWidth('x', size, weight))));
+function fitted(text, width, size, weight = 400) {
+  let most = Math.max(1, Math.floor(width / textWidth('x', size, weight)));
+  while (most > 3 && widthOf(clipped(text, most), size, weight) > width) most--;
+  return clipped(text, most);
+}
 
 /** @param {Pen} pen @param {CardFrame} frame */
 export function drawCards(pen, frame) {
@@ -104,11 +117,13 @@ export function drawTimer(pen, r, left) {
 /** @param {Pen} pen @param {CardFrame} frame @param {number} id @param {Card} card */
 function drawName(pen, { trace, names, layout }, id, { timer }) {
   const name = nodeName(names, id);
-  const size = name.length <= 2 ? 18 : 11;
+  const isShort = name.length <= NAME_MAX;
+  // A longer name stands above the card, to the right of a crown.
+  if (!isShort) pen.text(fitted(name, WIDTH - NAME_X, 12), NAME_X, -5, 'note', { size: 12 });
   pen.group({ x: DISC.x, y: DISC.y }, () => {
     if (timer) drawTimer(pen, DISC.r, timer.left);
     else pen.ellipse(0, 0, DISC.r).paint('timer-track', { width: 1.5 });
-    pen.text(clipped(name, 6), 0, 0.36 * size, 'card-name', { size });
+    pen.text(isShort ? name : String(id), 0, 6.5, 'card-name', { size: 18 });
     if (timer && timer.name !== formatOf(trace).longTimer && layout.lines >= BESIDE.lines)
       pen.text(clipped(timer.name, 11), 0, DISC.r + 14, 'card-note');
   });
@@ -145,15 +160,15 @@ function drawLines(pen, { trace, layout }, { lines, hue }) {
     }
     const space = right - left - 4;
     // A word that fits only without its name, such as a phase, is clearer whole.
-    const isCrowded = textWidth(name, 11) + textWidth(text, 10.5, 700) > space;
-    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, 12, 700) <= space) {
+    const isCrowded = widthOf(name, 11) + widthOf(text, 10.5, 700) > space;
+    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && widthOf(text, 12, 700) <= space) {
       pen.text(text, right, y, 'card-field.u', { size: 12 });
       return;
     }
-    const size = textWidth(name, 11) + textWidth(text, 12, 700) <= space ? 12 : 10.5;
-    const forValue = Math.max(space / 2, space - textWidth(name, 11));
+    const size = widthOf(name, 11) + widthOf(text, 12, 700) <= space ? 12 : 10.5;
+    const forValue = Math.max(space / 2, space - widthOf(name, 11));
     const shown = fitted(text, forValue, size, 700);
-    pen.text(fitted(name, space - textWidth(shown, size, 700), 11), left, y, 'note', { size: 11 });
+    pen.text(fitted(name, space - widthOf(shown, size, 700), 11), left, y, 'note', { size: 11 });
     pen.text(shown, right, y, `card-field.${value ?? 'u'}`, { size });
   });
 }

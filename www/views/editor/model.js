@@ -1,0 +1,64 @@
+// The fault model in one row of menus. They show the first line of the program, and change it.
+
+import { html, nothing } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { suffixesOf, t } from '../../i18n/index.js';
+import { modelOf } from '../../store/fault-model.js';
+import { paramsOf } from '../../trace/scenario.js';
+import { inputValue } from '../../ui/view.js';
+
+/** @import { State } from '../../store/state.js' */
+/** @typedef {[pairs: string, label: string]} Choice the pairs are such as `f=1&faults=crash` */
+
+/** The menus offer no more nodes. The first line may. */
+const NODES_MAX = 10;
+
+/** @param {number} from @param {number} to @param {string} given
+ * @returns {number[]} the numbers between them, and the given one */
+const numbers = (from, to, given) =>
+  [
+    ...new Set([...Array.from({ length: to - from + 1 }, (_, i) => from + i), Number(given)]),
+  ].filter(Number.isInteger);
+
+/** @param {string} key */
+const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
+
+/** The model is never guessed: a menu stays empty until the reader chooses.
+ * @param {State} state @param {(changes: Record<string, string>) => void} change */
+export function modelRow(state, change) {
+  const model = modelOf(state);
+  const faulty = model.t ?? model.f;
+  /** @param {string} key @param {string} now the pairs of the model @param {Choice[]} choices */
+  const menu = (key, now, choices) => html`<select class="field" name="check-${key}" required
+    aria-label=${t(`check-model-${key}`)}
+    @change=${(/** @type {Event} */ event) => change(paramsOf(inputValue(event)))}>
+    ${
+      choices.some(([pairs]) => pairs === now)
+        ? nothing
+        : html`<option value="" selected>${t(`check-model-${key}`)}?</option>`
+    }
+    ${choices.map(
+      ([pairs, label]) =>
+        html`<option value=${pairs} .selected=${live(pairs === now)}>${label}</option>`,
+    )}</select>`;
+  /** @param {string} key */
+  const list = (key) =>
+    menu(
+      key,
+      `${key}=${model[key]}`,
+      valuesOf(key).map((value) => [`${key}=${value}`, t(`check-model-${key}.${value}`)]),
+    );
+  /** @type {Choice[]} */
+  const sizes = numbers(2, NODES_MAX, model.n).map((n) => [`n=${n}`, t('check-choice.n', { n })]);
+  /** @type {Choice[]} */
+  const faults = valuesOf('faults').flatMap((faults) =>
+    numbers(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
+      (f) =>
+        /** @type {Choice} */ ([`f=${f}&faults=${faults}`, t(`check-choice.${faults}`, { f })]),
+    ),
+  );
+  return html`<div class="workbench-row" role="group" aria-label=${t('check-model')}>
+    ${menu('n', `n=${model.n}`, sizes)}
+    ${menu('faults', `f=${faulty}&faults=${model.faults}`, faults)}
+    ${['timing', 'channels', 'problem'].map(list)}</div>`;
+}

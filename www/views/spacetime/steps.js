@@ -1,0 +1,81 @@
+// The steps of a counterexample, as a list beside the space-time diagram. The browser lays out the
+// sentences, and the diagram then stretches time, so that each step happens beside its sentence.
+
+import { html } from 'lit';
+import { storyText, titleOfProperty, violationText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { showsCounterexample } from '../../store/fault-model.js';
+import { timeScaleOf } from '../../trace/time-scale.js';
+import { tickOf } from '../../trace/time.js';
+import { resultLine } from '../check.js';
+
+/** @import { Violation } from '../../pkg/types.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * @typedef {object} Step
+ * @property {string} text
+ * @property {number} t
+ * @property {number | null} node null if it is about several nodes
+ * @property {number | null} row
+ * @property {number | null} message that it tells of
+ * @property {boolean} isCurrent it is the last one up to the playhead
+ */
+
+/** The space between two sentences for each event between them, and the most, in px. */
+const GAP = { event: 14, most: 130 };
+
+/** @param {Violation} violation */
+const titleOf = ({ property }) => t('check-violated', { property: titleOfProperty(property) });
+
+/** @param {Run} run @param {number | null} row */
+function messageOf({ trace: { rows, messages } }, row) {
+  // The row of a decision has no message, but its cause may have one.
+  const ids = row === null ? [] : [rows.message[row], rows.message[rows.cause[row]]];
+  return ids.find((id) => id < messages.length) ?? null;
+}
+
+/** @param {State} state @param {Run | null} run
+ * @returns {Step[]} none unless the run on the page is the counterexample */
+export function stepsOf(state, run) {
+  const { report, step: chosen } = state.check;
+  if (!run || !report?.violation || !showsCounterexample(state)) return [];
+  const { story, violation } = report;
+  const ticks = [...story, violation].map((one) => Math.min(tickOf(one), run.trace.header.ticks));
+  // Several steps may have the same tick.
+  const current =
+    ticks[chosen] === state.t ? chosen : ticks.findLastIndex((tick) => tick <= state.t);
+  return ticks.map((tick, index) => {
+    const step = story.at(index);
+    return {
+      text: step ? storyText(step) : titleOf(violation),
+      t: tick,
+      node: step && !['inputs', 'no_faults'].includes(step.code) ? step.node : null,
+      row: step?.row ?? null,
+      message: step?.message ? messageOf(run, step.row) : null,
+      isCurrent: index === current,
+    };
+  });
+}
+
+/** @param {Violation} violation */
+export const heading = (violation) => html`<div class="check-heading" tabindex="0">
+  <h2>${resultLine(false, titleOf(violation))}</h2><p>${violationText(violation)}</p>
+  ${violation.states.map(
+    ({ node, fields }) =>
+      html`<p class="small">${t('core-violation.state', { node, fields: fields.join(', ') })}</p>`,
+  )}</div>`;
+
+/** @param {Step[]} steps @param {Run} run @param {(step: number) => void} show */
+export function stepList(steps, run, show) {
+  const { height } = timeScaleOf(run, 'events');
+  /** @param {Step} step @param {number} index */
+  function item({ text, t: tick, isCurrent }, index) {
+    const events = height(tick) - height(steps[index - 1]?.t ?? 0);
+    return html`<li .style=${`margin-block-start: ${Math.min(GAP.event * events, GAP.most)}px`}>
+      <button aria-current=${isCurrent ? 'step' : 'false'} @click=${() => show(index)}>
+        <b>${index + 1}</b><span>${text}</span></button></li>`;
+  }
+  return html`<ol class="check-steps" aria-label=${t('check-counterexample')}>${steps.map(item)}</ol>`;
+}
