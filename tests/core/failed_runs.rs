@@ -61,9 +61,9 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));
 
-    let parts = [50..100, 0..50].map(|runs| bivouac::sweep::sample(&sometimes(), runs));
-    let outcome = bivouac::sweep::outcome(&sometimes(), &parts);
-    assert_eq!((outcome.errors, &outcome.seeds["error"]), (errors as u64, &seeds[0]));
+    let runs = bivouac::sweep::sample(&sometimes(), "agreement", 0..100).into_iter();
+    let failed = runs.filter_map(|(seed, value)| (value == "error").then_some(seed));
+    assert_eq!(failed.collect::<Vec<_>>(), seeds);
 }
 
 #[test]

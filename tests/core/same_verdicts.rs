@@ -4,9 +4,9 @@
 
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
-use bivouac::sweep::{outcome, sample};
+use bivouac::sweep::{Grid, results};
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario, Verdict, Violation, ViolationReason, questions};
+use bivouac::{Run, Scenario, Violation, ViolationReason, questions};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -63,14 +63,12 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
 
 /// A sweep draws its own seeds. So its one run is compared with the run that has that seed.
 fn compare_sweep(text: &str) {
-    let swept = outcome(text, &[sample(text, 0..1)]);
-    let seed = swept.distributions["messages"].bins[0].seed.as_ref().unwrap();
-    let scenario = Scenario::parse(text).unwrap().with_seed(seed.parse().unwrap()).unwrap();
-    let verdicts = Run::of(scenario, Record::Everything).unwrap().finish().report().verdict.0;
-    let judged = verdicts.iter().filter(|(_, verdict)| *verdict != Verdict::Vacuous);
-    let mut expected: Vec<_> = judged.map(|(name, it)| format!("{name}_{}", it.name())).collect();
-    expected.sort();
-    assert_eq!(swept.verdicts.into_keys().collect::<Vec<_>>(), expected, "{text}, seed {seed}");
+    let grid = Grid::new(text, &[], 1).unwrap();
+    let swept = results(&grid, &grid.block(0)).remove(0).unwrap();
+    let seed = grid.seed(&grid.cells()[0], 0);
+    let scenario = Scenario::parse(text).unwrap().with_seed(seed).unwrap();
+    let report = Run::of(scenario, Record::Everything).unwrap().finish().report();
+    assert_eq!(swept.verdict, report.verdict, "{text}, seed {seed}");
 }
 
 fn compare(name: &str, runs: &[Checked]) {

@@ -90,29 +90,26 @@ fn a_wrong_grid_is_refused_with_what_is_allowed() {
     }
 }
 
-/// The page counts a cell of its map in chunks. The sums equal those of the command, and the seed
-/// that the page names for a verdict is that of the first run with it.
+/// The page counts a cell in parts. Its runs and its share are those of the command.
 #[test]
-fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
-    let cell = "v=2&alg=neighbours&n=15&graph=random&t=3";
-    let chunks = [150..200, 0..150].map(|seeds| bivouac::sweep::sample(cell, seeds));
-    let outcome = bivouac::sweep::outcome(cell, &chunks);
+fn a_cell_on_the_page_is_a_sweep_of_its_text() {
+    let (cell, fact) = ("v=2&alg=neighbours&n=15&graph=random&t=3", "convergence");
+    let runs = [0..150, 150..200].map(|runs| bivouac::sweep::sample(cell, fact, runs)).concat();
+    let set = bivouac::sweep::RunSet::new(cell, fact, Some("held".into()), runs);
     let swept = |more: &[&str]| {
         let asked = ["sweep", cell, "--seeds", "200", "--format", "json"];
         call(&[&asked, more].concat(), "").out
     };
     let table: serde_json::Value = serde_json::from_str(&swept(&[])).expect("a table");
     // Numbers are compared as they are read from text, like those of the table.
-    let outcome = serde_json::to_string(&outcome).expect("an outcome");
-    let outcome: serde_json::Value = serde_json::from_str(&outcome).expect("JSON");
-    assert_eq!(outcome["verdicts"], table[0]["verdicts"]);
-    assert_eq!(outcome["runs"], 200);
-    let rows = swept(&["--each", "run"]);
-    let rows = rows.lines().map(|line| serde_json::from_str(line).expect("a row"));
-    let rows: Vec<serde_json::Value> = rows.collect();
-    for word in ["held", "violated"] {
-        let first = rows.iter().find(|row| row["convergence"] == word).expect(word);
-        assert_eq!(outcome["seeds"][format!("convergence_{word}")], first["seed"].to_string());
+    let share = serde_json::to_string(&set.share).expect("a share");
+    let share: serde_json::Value = serde_json::from_str(&share).expect("JSON");
+    assert_eq!(share, table[0]["verdicts"]["convergence_held"]);
+    assert_eq!(set.seeds.len(), 200);
+    for (index, line) in swept(&["--each", "run"]).lines().enumerate() {
+        let row: serde_json::Value = serde_json::from_str(line).expect("a row");
+        assert_eq!(row["seed"].to_string(), set.seeds[index]);
+        assert_eq!(row[fact], set.values[index]);
     }
 }
 

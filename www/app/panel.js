@@ -55,7 +55,7 @@ const mountFailure = defineView(() => ({
 }));
 
 /** @type {Mount<ViewServices>} */
-export const mount = defineView(({ el, store }, services) => {
+export const mount = defineView(({ store }, services) => {
   const body = Object.assign(document.createElement('div'), { id: 'panel-body', tabIndex: 0 });
   /** @type {{ view: ViewEntry, unmount?: () => void } | null} */
   let current = null;
@@ -79,7 +79,7 @@ export const mount = defineView(({ el, store }, services) => {
   }
 
   return {
-    reads: ['view', 'preview', 'why', ({ map }) => map.fullWidth],
+    reads: ['view', 'preview', 'why'],
     render(state) {
       const active = activeView(state);
       return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, active)}
@@ -88,7 +88,6 @@ export const mount = defineView(({ el, store }, services) => {
     },
     updated(state) {
       const active = activeView(state);
-      el.parentElement?.classList.toggle('page-map', state.map.fullWidth && active.name === 'map');
       if (active !== current?.view) open(active);
     },
     dispose: () => current?.unmount?.(),

@@ -83,7 +83,7 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
 /** Whether the run has the view and the node that a step names, and its worlds can be drawn.
  * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
 async function problemsOfShow({ scenario, show, trial }, preview) {
-  const { view, follow, table, worlds, line } = show;
+  const { view, follow, worlds, line } = show;
   if (line === 0) return [];
   const plain = await unpacked(scenario, { preview });
   const { valid } = await preview(withoutMoment(plain).plain);
@@ -92,9 +92,6 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
   const problems = [];
   if (!viewNamed(view).applies(valid))
     problems.push({ line, problem: t('lesson-problem-view', { view }) });
-  const { proposals, has_program: editable } = valid;
-  if (table && (editable || !proposals))
-    problems.push({ line, problem: t('lesson-problem-table') });
   if (follow !== null && follow >= valid.n) {
     const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
     problems.push({ line, problem: t('lesson-problem-value', wrong) });

@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { until } from 'lit/directives/until.js';
 import { formatNumber, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
@@ -14,7 +15,6 @@ import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
 import { LESSONS } from './list.js';
-import { runsPart } from './runs.js';
 import * as unplaced from './unplaced.js';
 import { amountOf, decodeValue } from '../trace/scenario.js';
 
@@ -295,6 +295,16 @@ function foot({ step, phase, guess }, steps, control, store) {
     ${last && !next ? nothing : forward}</footer>`;
 }
 
+/** The runs behind an answer. Their charts are loaded when they are needed.
+ * @param {LessonState['runSets']} sets @param {State} state @param {LessonControl} control */
+function runsPart(sets, { opened }, { watch }) {
+  if (sets.length === 0) return nothing;
+  const part = import('../views/many-runs/runs.js').then(({ questionRuns }) =>
+    questionRuns(sets, opened?.text ?? '', watch),
+  );
+  return html`<div class="lesson-runs">${until(part)}</div>`;
+}
+
 /** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
@@ -322,7 +332,7 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : program}
       ${question ? questionPart(question, lesson, control, store) : nothing}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
-      ${runsPart(lesson.runSets, state.scenario, control.watch)}
+      ${runsPart(lesson.runSets, state, control)}
       ${trial ? trialPart(trial, store, lesson, control) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };

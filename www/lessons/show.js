@@ -2,7 +2,7 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
-import { SHOW_ALL, STEP_PARTS, STEP_TABLES } from '../store/lesson-state.js';
+import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { VIEWS } from '../views/index.js';
 import { withSettings } from './tasks.js';
@@ -22,7 +22,7 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 
 /** @type {Record<string, string[]>} */
 const ATTRIBUTES = {
-  show: ['view', 'follow', 'table', 'parts'],
+  show: ['view', 'follow', 'parts'],
   world: ['with', 'groups-of'],
   remark: ['node', 'rows', 'tally', 'liars', 'with', 'from', 'until'],
 };
@@ -91,7 +91,6 @@ export function withDirective(step, node, report) {
       ...show,
       view: oneOf('view', given.view ?? 'stage', STEP_VIEWS),
       follow: given.follow ? number('follow', given.follow) : null,
-      table: given.table ? oneOf('table', given.table, STEP_TABLES) : '',
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }

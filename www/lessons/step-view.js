@@ -1,12 +1,11 @@
 // Shows what a step chooses: its worlds or its view in place of the animation, or beside it the
-// inbox of the followed general or a table of votes.
+// inbox of the followed general.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
 import * as inbox from '../families/generals/inbox.js';
 import { viewNamed, viewTitle } from '../views/index.js';
-import * as table from '../families/votes/tables.js';
 import * as worlds from '../views/worlds/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -19,12 +18,11 @@ function chosenView({ lesson, preview }) {
   const { view, follow, worlds: all } = lesson.show;
   if (all.length > 0) return 'worlds';
   if (view !== 'stage' && lesson.phase !== 'asking') return view;
-  if (lesson.show.table) return 'table-of-votes';
   return follow !== null && preview?.valid?.algorithm === 'om' ? 'inbox' : '';
 }
 
 /** @type {Record<string, { mount: Mount<any> } | undefined>} */
-const OWN_VIEWS = { worlds, inbox, 'table-of-votes': table };
+const OWN_VIEWS = { worlds, inbox };
 
 /** @type {Mount<Commands>} */
 export const mount = defineView(({ el, store, signal }, commands) => {

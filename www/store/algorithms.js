@@ -12,32 +12,9 @@ import {
 } from '../trace/scenario.js';
 import { withoutStaleLabels } from './history.js';
 
-/** @import { Algorithm, Description, Param } from '../pkg/types.js' */
+/** @import { Description, Param } from '../pkg/types.js' */
 /** @import { State } from './state.js' */
 /** @import { Changes } from '../trace/scenario.js' */
-
-/** @param {Description | null} description @param {string | undefined} name
- * @returns {Algorithm | null} null until the core has described its algorithms */
-const algorithmNamed = (description, name) =>
-  description?.algorithms.find((algorithm) => algorithm.name === name) ?? null;
-
-/** @param {Pick<State, 'description' | 'preview'>} state @returns {Algorithm | null} the algorithm
- * of the scenario on the page */
-export const algorithmIn = ({ description, preview }) =>
-  algorithmNamed(description, preview?.valid?.algorithm);
-
-/** What faulty participants can do in all runs of a text, and what they do.
- * @param {Pick<State, 'preview' | 'description'>} state @param {string} text
- * @returns {{ choices: string[], now: string }} */
-export function behaviourOf({ preview, description }, text) {
-  const param = description?.params.find(
-    ({ key, algorithms }) =>
-      key === 'strategy' && algorithms.includes(preview?.valid?.algorithm ?? ''),
-  );
-  const choices = param?.kind.type === 'choice' ? param.kind.values : [];
-  const usual = param?.default.type === 'value' ? param.default.text : '';
-  return { choices, now: paramsOf(text).strategy ?? usual };
-}
 
 /**
  * @param {Description | null} description @param {string} algorithm

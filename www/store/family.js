@@ -4,6 +4,27 @@
 /**
  * @typedef {object} Family
  * @property {import('../pkg/types.js').Family} name
+ * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
+ */
+
+/**
+ * What the tab Many runs offers for a scenario. Every property can be shown, too.
+ * @typedef {object} ManyRuns
+ * @property {string} question the algorithm's own
+ * @property {ManyRunsChoice} first the chart that answers it
+ * @property {{ label: string, at: (value: number) => number }} [baseline] a line in that chart
+ * @property {string[]} measures `name` for its mean, `name=1` for the share of runs with this value
+ * @property {Axis[]} axes
+ * @property {import('../trace/scenario.js').Changes} [fixed] settings that all runs get
+ * @property {number} runs of each cell
+ */
+/** @typedef {{ show: string, keys: string[] }} ManyRunsChoice what is shown against which axes */
+/**
+ * A setting that can vary.
+ * @typedef {object} Axis
+ * @property {string} key @property {string} label
+ * @property {number[]} values @property {'share' | 'ms'} [unit]
+ * @property {import('../trace/scenario.js').Changes} [needs] settings without which it has no effect
  */
 
 export {};

@@ -13,7 +13,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} Show
  * @property {string} view the name of a view; the stage shows a question until it is answered
  * @property {number | null} follow the node whose messages are shown
- * @property {string} table one of `STEP_TABLES`, or empty
  * @property {readonly string[]} parts those of `STEP_PARTS` that are not hidden
  * @property {readonly World[]} worlds runs side by side, in place of the view
  * @property {number} line where the lesson says so
@@ -56,15 +55,11 @@ import { decodeValue } from '../trace/scenario.js';
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions'];
 
-/** The tables that may stand beside a vote. */
-export const STEP_TABLES = ['inboxes', 'rounds', 'worst-case'];
-
 /** A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
  * because a comment may answer the question. @type {Show} */
 export const SHOW_ALL = {
   view: 'stage',
   follow: null,
-  table: '',
   parts: ['ids', 'tools'],
   worlds: [],
   line: 0,

@@ -75,7 +75,6 @@ const CHANGES = {
     selection: selectionAfterEdit(state),
     history: historyWith(state, scenario),
     table: { ...DEFAULT_TABLE, show: state.table.show },
-    sweep: { ...state.sweep, strategy: null },
     names: (preview.valid?.names ?? []).map(isolateName),
     // A newer draft stays.
     ...(state.draft === state.opened?.text ? { draft: null, draftPreview: null } : {}),
@@ -142,9 +141,7 @@ const CHANGES = {
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog, term = null }) => ({ dialog, term, playing: false }),
   settings: (_, { open }) => ({ settingsOpen: open }),
-  sweep: (state, { change }) => ({ sweep: { ...state.sweep, ...change } }),
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
-  map: (state, { change }) => ({ map: { ...state.map, ...change } }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
   lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),

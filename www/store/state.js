@@ -4,9 +4,8 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { CheckReport, InputError, Outcome, Preview, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Preview, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
-/** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
@@ -87,38 +86,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {'on' | 'off'} moment start at the playhead
  * @property {'on' | 'off'} autoplay @property {'play' | 'hold'} slide
  */
-/**
- * The sweep over a list of cases.
- * @typedef {object} Sweep
- * @property {string | null} cases as the reader wrote them; null: the page chooses some
- * @property {string} runs how many of each case, as the reader wrote it
- * @property {string | null} strategy what the faulty do; null: what they do in the scenario
- * @property {'idle' | 'running'} phase
- * @property {string} text the part of the scenario that all cases share
- * @property {SweepRow[]} rows @property {string} message
- */
-/**
- * A case and its result.
- * @typedef {object} SweepRow
- * @property {Record<string, string>} cell the settings that vary: `n` and `t`
- * @property {string} scenario
- * @property {Outcome | null} outcome
- * @property {InputError | null} [fault] the error with which a reader's program ended
- */
-/**
- * The map over two settings.
- * @typedef {object} MapState
- * @property {'idle' | 'running'} phase
- * @property {boolean} autoUpdate it is drawn again when its scenario changes
- * @property {MapRequest | null} request null until the reader changes it: the page chooses what
- *   fits the algorithm
- * @property {Plan | null} plan what was drawn
- * @property {MapCell[]} cells row by row @property {number} left cells without a result
- * @property {string | null} show which property or measure; null: the usual one
- * @property {string} bars the measure whose histogram is shown
- * @property {number} selectedCell the index of the cell whose details are shown
- * @property {boolean} fullWidth it fills the whole page @property {string} message
- */
 
 /**
  * @typedef {object} State
@@ -153,9 +120,8 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {EditedProgram} program what the editor for programs holds
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
- * @property {Sweep} sweep
  * @property {TableSettings} table
- * @property {Check} check @property {MapState} map
+ * @property {Check} check
  * @property {EmbedSettings} embed
  * @property {History} history what was opened or made here, step by step
  * @property {boolean} matchesLink false: this is not the run the link asked for
@@ -188,11 +154,9 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName, term?: string }
  *   | { type: 'settings', open: boolean }
- *   | { type: 'sweep', change: Partial<Sweep> }
  *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
- *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
  *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
  *   | { type: 'notice', notice: Notice } | { type: 'linkMismatch', notice: Notice }
@@ -233,31 +197,6 @@ const DEFAULT_EMBED = Object.freeze({
   moment: 'off',
   autoplay: 'off',
   slide: 'play',
-});
-/** @type {MapState} */
-const NO_MAP = Object.freeze({
-  phase: 'idle',
-  autoUpdate: false,
-  request: null,
-  plan: null,
-  cells: [],
-  left: 0,
-  show: null,
-  bars: 'rounds',
-  selectedCell: 0,
-  fullWidth: false,
-  message: '',
-});
-
-/** @type {Sweep} */
-export const NO_SWEEP = Object.freeze({
-  cases: null,
-  runs: '10',
-  strategy: null,
-  phase: 'idle',
-  text: '',
-  rows: [],
-  message: '',
 });
 
 /** @type {ViewSettings} */
@@ -311,11 +250,9 @@ export const INITIAL_STATE = Object.freeze({
   unsavedDraft: null,
   stalled: false,
   program: { text: '', isRestored: false, error: null, assignment: null },
-  sweep: NO_SWEEP,
   table: DEFAULT_TABLE,
   check: NO_CHECK,
   embed: DEFAULT_EMBED,
-  map: NO_MAP,
   lesson: null,
 });
 

@@ -189,7 +189,3 @@ export function withoutLies(text, node) {
     ...(strategy === 'honest' && !rest.some(lieIn) ? { strategy: null } : {}),
   };
 }
-
-/** @param {string} text @returns {string} without its labels and its schedule, which fit one run */
-export const forManyRuns = (text) =>
-  withoutParams(withParams(text, withoutLies(text)), ['c', 'schedule', ...keysOf('label')]);

@@ -64,8 +64,7 @@ export const VIEWS = [
   ),
   view('code', 'code', () => import('./editor/view.js')),
   view('log', 'events', () => import('./events.js')),
-  view('map', 'runs', () => import('./map/view.js')),
-  view('sweep', 'runs', () => import('./sweep.js')),
+  view('many-runs', 'runs', () => import('./many-runs/view.js')),
 ];
 
 /** @typedef {ReturnType<typeof view>} ViewEntry */

@@ -29,8 +29,8 @@ mod facts;
 use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use crate::check::{self, CheckReport, CheckResult, Checker};
 use crate::plain_text;
+use crate::sweep::{ERROR, RunSet};
 use bivouac_protocols::PARAMS;
-use bivouac_protocols::payments::formulas::Formula;
 use bivouac_protocols::protocol::Scenario;
 use bivouac_protocols::protocol::run::Run;
 use bivouac_scenario::params::Role;
@@ -45,8 +45,6 @@ const MEGABYTES: u32 = 20;
 /// The values among which the smallest is sought.
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 
-/// The answer if a run has an error.
-const ERROR: &str = "error";
 /// The answer if there is no decision, or no smallest value.
 const NONE: &str = "none";
 
@@ -65,7 +63,7 @@ const SUBJECTS: &[&str] = &[
 ];
 
 /// The answer to a question.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct QuestionAnswer {
     /// The answer: a value, a verdict, a number, yes or no.
@@ -75,26 +73,6 @@ pub struct QuestionAnswer {
     /// The runs behind an answer about many runs. `is less` has two sets: without the changes, and
     /// with them.
     pub runs: Vec<RunSet>,
-}
-
-/// Runs of one scenario with different seeds, and one fact about each.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct RunSet {
-    /// The scenario, without a seed.
-    pub scenario: String,
-    /// The seed of each run, in decimal digits.
-    pub seeds: Vec<String>,
-    /// The name of the fact: a property, `rounds`, `messages` or a measure.
-    pub fact: String,
-    /// Its value in each run.
-    pub values: Vec<String>,
-    /// What is asked about the values: `percent`, `greatest` or `mean`.
-    pub statistic: &'static str,
-    /// The value that `percent` counts, or the greatest one.
-    pub marked: Option<String>,
-    /// What theory expects of the statistic. For `percent` it is a share, not a percentage.
-    pub formula: Option<Formula>,
 }
 
 impl QuestionAnswer {

@@ -13,7 +13,8 @@ mod table;
 pub use bivouac_protocols::protocol::run_result::RunResult;
 pub use columns::{Columns, csv, quoted};
 pub use grid::{Block, Cell, Grid};
-pub use sample::{Bin, Distribution, Firsts, Outcome, Sample, outcome, sample};
+pub(crate) use sample::{ERROR, fact, sample_by};
+pub use sample::{RunSet, sample};
 pub use sums::Sums;
 pub use table::{Row, Share, Summary, rows};
 

@@ -1,6 +1,5 @@
 //! What the page can ask of the core. `crate/wasm` answers.
 
-use crate::sweep::Sample;
 use serde::Deserialize;
 
 /// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
@@ -34,14 +33,12 @@ pub enum Request {
     ReportTree { t: f64, node: u32 },
     /// What a peer's program did in its last call up to a moment. Null stands for any peer.
     ProgramCall { t: f64, node: Option<u32> },
-    /// Runs with the seeds numbered from `from` up to, not including, `to`.
-    Sample { text: String, from: u64, to: u64 },
-    /// The results of all parts together. Their order does not matter.
-    Outcome {
-        text: String,
-        #[cfg_attr(feature = "types", ts(type = "unknown[]"))]
-        parts: Vec<Sample>,
-    },
+    /// The scenarios of the cells of a sweep. An axis is a text such as `n=4,7,10`.
+    Cells { text: String, axes: Vec<String> },
+    /// The seed and the value of a fact for the runs from `from` up to, not including, `to`.
+    Sample { text: String, fact: String, from: u32, to: u32 },
+    /// Sums up such runs: as the share of the value `marked`, or else as their mean.
+    RunSet { text: String, fact: String, marked: Option<String>, runs: Vec<(String, String)> },
     /// A question of a lesson about a scenario.
     Question { question: String, text: String },
     /// A new seed.

@@ -1,6 +1,5 @@
 //! The messages between a page and its worker, as types in Rust and in TypeScript.
 
-use bivouac::sweep::Sample;
 use bivouac::{InputError, Request};
 use js_sys::ArrayBuffer;
 use serde::{Deserialize, Serialize};
@@ -20,10 +19,10 @@ pub(crate) struct Message {
 /// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, InputError, Outcome, Preview, ProgramCall, Progress, QuestionAnswer, Reply,
+import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer, Reply,
   Report, ReportTree, Request, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
 
-import type { Assignment, AssignmentError, Grade } from './types.js';
+import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
 
 export type { Request };
 
@@ -41,8 +40,9 @@ export interface Answers {
   answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
-  sample: SamplePart;
-  outcome: Outcome;
+  cells: string[];
+  sample: [seed: string, value: string][];
+  run_set: RunSet;
   question: QuestionAnswer;
   /** 64 random bits, as text. */
   random_seed: string;
@@ -53,9 +53,6 @@ export type AnswerTo<R> = R extends unknown ? Answers[keyof R & keyof Answers] :
 
 /** The trace, see www/trace/decode.js, and the report. */
 export type RunAnswer = { buffer: ArrayBuffer, report: Report };
-
-/** Sums in a form that only the core reads. */
-export type SamplePart = { readonly sums: unknown };
 
 /** `errors` says what is wrong with a scenario's text, if that is the reason. */
 export type EngineFailure = { code: string, message: string, errors: InputError[] };
@@ -140,10 +137,4 @@ impl From<InputError> for Failure {
 /// types have numbers above 2^53 as text already.
 pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).expect("the core's types have plain forms")
-}
-
-/// The sums of some runs. Their maps have numbers as keys, and the numbers may need all 64 bits.
-pub(crate) fn sample_to_js(sample: &Sample) -> JsValue {
-    let exact = Serializer::new().serialize_large_number_types_as_bigints(true);
-    sample.serialize(&exact).expect("sums have an exact form")
 }

@@ -1,7 +1,7 @@
 //! The state of an instance: its run, and the run or search in progress. Short requests are
 //! answered at once, a run or a search advances step by step.
 
-use crate::messages::{Failure, RunAnswer, sample_to_js, to_js};
+use crate::messages::{Failure, RunAnswer, to_js};
 use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
@@ -100,8 +100,16 @@ impl Session {
             Request::ProgramCall { t, node } => {
                 to_js(&program::last_call(self.run()?.scenario(), t as u64, node))
             }
-            Request::Sample { text, from, to } => sample_to_js(&sweep::sample(&text, from..to)),
-            Request::Outcome { text, parts } => to_js(&sweep::outcome(&text, &parts)),
+            Request::Cells { text, axes } => {
+                let grid = sweep::Grid::new(&text, &axes, 1)?;
+                to_js(&grid.cells().iter().map(sweep::Cell::text).collect::<Vec<_>>())
+            }
+            Request::Sample { text, fact, from, to } => {
+                to_js(&sweep::sample(&text, &fact, from.into()..to.into()))
+            }
+            Request::RunSet { text, fact, marked, runs } => {
+                to_js(&sweep::RunSet::new(&text, &fact, marked, runs))
+            }
             Request::Question { question, text } => to_js(&questions::answer(&question, &text)?),
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;

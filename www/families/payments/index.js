@@ -1,6 +1,9 @@
 // Gossip and the lottery.
 
+import { manyRuns } from './many-runs.js';
+
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'payments',
+  manyRuns,
 };

@@ -1,6 +1,9 @@
 // Algorithms in Python: the library's and the reader's.
 
+import { manyRuns } from './many-runs.js';
+
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'programs',
+  manyRuns,
 };

@@ -1,6 +1,9 @@
 // Majority among all, majority among neighbours, and Ben-Or.
 
+import { manyRuns } from './many-runs.js';
+
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'votes',
+  manyRuns,
 };

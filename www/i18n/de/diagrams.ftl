@@ -86,26 +86,6 @@ tree-pivotal =
     }
 tree-pivotal-subtrees = { tree-pivotal } Hervorgehoben: die Mehrheiten, die entscheiden.
 
-## The votes.
-
-votes-chart-title =
-    Stimmen: wie viele ehrliche Knoten welchen Wert halten, und der Wert jedes Knotens nach jeder Runde
-votes-chart-chart =
-    Werte von { $loyal } { $loyal ->
-        [one] ehrlichen Knoten
-       *[other] ehrlichen Knoten
-    }
-votes-chart-strip = Der Wert jedes Knotens nach jeder Runde
-votes-chart-seek = Klicke, um dorthin zu gehen
-votes-chart-start = Anfang
-votes-chart-faulty = umrandet: fehlerhaft
-votes-chart-later = blass: später
-votes-chart-decided = Balken: entschieden
-votes-chart-coin = Kreis: Wert von seiner Münze
-votes-chart-proposal = davor: sein Vorschlag, ? für keinen
-votes-chart-peers-thinned = jeder { $every }. Knoten
-votes-chart-rounds-thinned = jede { $every }. Runde
-
 ## The table of payments.
 
 table-title = Welcher Knoten hat welche Version?

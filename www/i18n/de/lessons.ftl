@@ -51,28 +51,3 @@ lesson-pause = Pause
 
 lesson-lies-count = Deine Lügen: { $lies }.
 
-## The runs behind a question about many runs. $fact is the name of a measure.
-
-runs-heading = { $count } Läufe
-    .hint = Wähle einen, um ihn zu sehen.
-runs-square = Lauf { $run }: { $result }
-runs-result = { $fact }: { $value }
-    .shipped_lost-0 = der Händler verliert nicht
-    .shipped_lost-1 = der Händler verliert
-runs-status =
-    .held = erfüllt
-    .violated = verletzt
-    .open = offen
-    .vacuous = verlangt nichts
-runs-count = { $count } von { $all }
-runs-statistic =
-    .mean = { $fact }, im Mittel
-    .greatest = { $fact }, höchstens
-runs-formula = nach der Formel
-    .rosenfeld =
-        Rosenfeld (2014). Wie in diesen Läufen beginnt der Angreifer mit einem Block Vorsprung und
-        hat Zeit aufzuholen.
-    .eyal-sirer =
-        Eyal und Sirer (2014), Gleichung 8, mit der Rechenleistung und den Gleichständen dieser Läufe.
-    .power = Der Anteil eines ehrlichen Miners an den Blöcken ist sein Anteil an der Rechenleistung.
-runs-compared = Zum Vergleich, mit { $changes }: { $figure }

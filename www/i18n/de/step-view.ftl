@@ -3,7 +3,6 @@
 lesson-view =
     .worlds = Läufe nebeneinander
     .inbox = Posteingang
-    .table-of-votes = Tabelle der Stimmen
 lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
     .fails = versagt
@@ -85,62 +84,12 @@ inbox-note =
         einer Lüge, unverändert weitergegeben.
     .flat-deep = Jede Nachricht ist eine Stimme. Ein Feld zählt die Nachrichten mehrerer Wege.
 
-## Tabellen neben einer Abstimmung.
-
-votes-table-inboxes = Was jeder ehrliche Knoten zählt
-    .proposals = Vorschlag von Knoten
-votes-table-count = Anzahl
-votes-table-needed = { $needed } gleiche nötig
-votes-table-decides = wählt
-votes-table-coin = eine Münze
-votes-table-rounds = Werte der ehrlichen Knoten nach jeder Runde
-    .round = Runde
-    .node = Knoten
-votes-table-event =
-    { $count ->
-        [0] keine Münze
-        [one] 1 Münze
-       *[other] { $count } Münzen
-    }
-    .common = Münze
-    .others = aber { $count } ×
-    .same = alle gleich
-    .decide =
-        { $count ->
-            [one] einer entscheidet
-           *[other] { $count } Knoten entscheiden
-        }
-    .rest = der Rest entscheidet
-    .all = alle entscheiden
-votes-table-note =
-    .proposals = Das sind die Vorschläge der Runde, in der der Knoten entscheidet. Gestrichelt: eine
-        Lüge. Leer: nicht angekommen. ?: kein Vorschlag.
-    .rounds = Kreis: Kein Wert hatte genug Stimmen, darum warf der Knoten eine Münze. Quadrat: Er nahm
-        einen Wert, der in der Zeile darüber genug hatte, vielleicht mit Stimmen von Lügnern. Haken: Er
-        entscheidet, weil genug Knoten genug Stimmen gesehen haben.
-votes-worst = Das Schlimmste, was ein Knoten hören kann
-    .nodes = { $n } Knoten
-    .result = { $sure } wahr, { $needed } nötig
-    .note = Ein Knoten wartet nicht auf { $f ->
-            [one] den letzten
-           *[other] die letzten { $f }
-        }, denn ein Lügner kann schweigen. Er braucht { $needed } gleiche Vorschläge: Zwei Gruppen
-        dieser Größe teilen einen ehrlichen Knoten.
-votes-worst-box =
-    .true = wahr
-    .lie = Lüge
-    .late = spät
-votes-chance = Wenn alle { $count } werfen: die Chance auf mindestens { $least } gleiche Werte
-    .local = { $count } eigene Münzen
-    .common = eine Münze für alle
-
 ## Fehler im Text einer Lektion.
 
 lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
 lesson-problem-rows = Nur der Posteingang eines Generals hat Zeilen. Folge einem General mit ::show.
 lesson-problem-tally = In ::remark braucht „liars“ auch „tally“, und „tally“ braucht „node“.
-lesson-problem-table = Nur Läufe mit alg=ben-or haben diese Tabelle.
 lesson-problem-view = Dieser Lauf hat die Ansicht „{ $view }“ nicht.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.

@@ -18,8 +18,7 @@ view-table = Tabelle
 view-code = Code
 view-spacetime = Raum-Zeit
 view-tree = Wer sagte wem
-view-sweep = Fälle vergleichen
-view-map = Karte
+view-many-runs = Viele Läufe
 view-log = Ereignisse
 
 ## Around the views.

@@ -82,26 +82,6 @@ tree-pivotal =
     }
 tree-pivotal-subtrees = { tree-pivotal } Highlighted: the majorities that decide.
 
-## The votes.
-
-votes-chart-title =
-    Votes: how many honest nodes hold each value, and the value of each node after each round
-votes-chart-chart =
-    Values of the { $loyal } { $loyal ->
-        [one] honest node
-       *[other] honest nodes
-    }
-votes-chart-strip = The value of each node after each round
-votes-chart-seek = click to go there
-votes-chart-start = start
-votes-chart-faulty = outlined: faulty
-votes-chart-later = pale: later
-votes-chart-decided = bar: decided
-votes-chart-coin = circle: value from its coin
-votes-chart-proposal = before it: its proposal, ? for none
-votes-chart-peers-thinned = every { $every }th node
-votes-chart-rounds-thinned = every { $every }th round
-
 ## The table of payments.
 
 table-title = Which node has which version?

@@ -50,27 +50,3 @@ lesson-pause = Pause
 
 lesson-lies-count = Your lies: { $lies }.
 
-## The runs behind a question about many runs. $fact is the name of a measure.
-
-runs-heading = { $count } runs
-    .hint = Choose one to watch it.
-runs-square = Run { $run }: { $result }
-runs-result = { $fact }: { $value }
-    .shipped_lost-0 = the merchant does not lose
-    .shipped_lost-1 = the merchant loses
-runs-status =
-    .held = held
-    .violated = violated
-    .open = open
-    .vacuous = demands nothing
-runs-count = { $count } of { $all }
-runs-statistic =
-    .mean = { $fact }, on average
-    .greatest = { $fact }, at most
-runs-formula = by the formula
-    .rosenfeld =
-        Rosenfeld (2014). As in these runs, the attacker starts one block ahead and has time to
-        catch up.
-    .eyal-sirer = Eyal and Sirer (2014), equation 8, with the hash power and the ties of these runs.
-    .power = An honest miner’s share of the blocks is its share of the hash power.
-runs-compared = For comparison, with { $changes }: { $figure }

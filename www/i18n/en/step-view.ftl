@@ -3,7 +3,6 @@
 lesson-view =
     .worlds = Runs side by side
     .inbox = Inbox
-    .table-of-votes = Table of votes
 lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
     .fails = fails
@@ -85,62 +84,12 @@ inbox-note =
         as it was heard.
     .flat-deep = Every message is one vote. A cell counts the messages of several ways.
 
-## Tables beside a vote.
-
-votes-table-inboxes = What each honest node counts
-    .proposals = Proposal from node
-votes-table-count = count
-votes-table-needed = { $needed } equal needed
-votes-table-decides = decides
-votes-table-coin = a coin
-votes-table-rounds = Values of the honest nodes after each round
-    .round = round
-    .node = node
-votes-table-event =
-    { $count ->
-        [0] no coin
-        [one] 1 coin
-       *[other] { $count } coins
-    }
-    .common = one coin
-    .others = but { $count } ×
-    .same = all equal
-    .decide =
-        { $count ->
-            [one] one node decides
-           *[other] { $count } nodes decide
-        }
-    .rest = the rest decide
-    .all = all decide
-votes-table-note =
-    .proposals = These are the proposals of the round in which the node decides. Dashed: a lie.
-        Empty: the node has not got it. ?: no proposal.
-    .rounds = Circle: no value had enough votes, so the node tossed a coin. Square: it took a value
-        that had enough in the row above, perhaps with votes of liars. Tick: it decides, because
-        enough nodes have seen enough votes.
-votes-worst = The worst that one node can hear
-    .nodes = { $n } nodes
-    .result = { $sure } true, { $needed } needed
-    .note = A node does not wait for the last { $f ->
-            [one] proposal
-           *[other] { $f } proposals
-        }, because a liar may stay silent. It needs
-        { $needed } equal ones: any two groups of that size share an honest node.
-votes-worst-box =
-    .true = true
-    .lie = lie
-    .late = late
-votes-chance = If all { $count } toss: the chance of { $least } or more equal values
-    .local = { $count } coins, one each
-    .common = one coin for all
-
 ## Mistakes in the text of a lesson.
 
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
 lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
-lesson-problem-table = Only runs with alg=ben-or have this table.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.

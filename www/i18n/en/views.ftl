@@ -18,8 +18,7 @@ view-table = Table
 view-code = Code
 view-spacetime = Space-time
 view-tree = Who told whom
-view-sweep = Compare cases
-view-map = Map
+view-many-runs = Many runs
 view-log = Events
 
 ## Around the views.

@@ -6,12 +6,11 @@ import { createCheck } from './check.js';
 import { createEditDraft } from './edit-draft.js';
 import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
-import { createDrawMap } from './map.js';
 import { createOpenRun } from './open-run.js';
-import { createSweep } from './sweep.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
 import { sleep } from '../../platform/browser.js';
+import { runSweep } from '../../worker/sweep.js';
 
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Pool } from '../../worker/pool.js' */
@@ -55,8 +54,7 @@ export function createCommands(parts) {
     ...assignments,
     computeRuns: createComputeRuns(otherClient),
     ...createCheck(store, pool, openRun, program.runProgram),
-    sweep: createSweep(store, pool),
-    ...createDrawMap(store, pool),
+    sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /** @param {string} question as docs/lessons.md describes it
      * @param {string} text the scenario that it is about */

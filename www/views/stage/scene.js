@@ -63,7 +63,7 @@ const COLUMNS_MAX = 60;
 
 /** Whether the stage has the table of peers by rounds. @param {Run} run */
 export const hasRoundTable = ({ trace: { header } }) =>
-  header.algorithm === 'neighbours' && header.n <= COLUMNS_MAX;
+  ['majority', 'neighbours', 'ben-or'].includes(header.algorithm) && header.n <= COLUMNS_MAX;
 
 /** @param {Run} run @param {Pick<State, 'layout'>} state */
 export const showsBlockTree = ({ index }, { layout }) =>

@@ -29,7 +29,8 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
     render(state) {
       const run = store.run();
       if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
-      if (hasRoundTable(run)) return state.lesson ? nothing : tools(run);
+      if (hasRoundTable(run))
+        return state.lesson || run.trace.header.algorithm !== 'neighbours' ? nothing : tools(run);
       if (!run.index.items) return nothing;
       const items = isTree(state) ? [] : run.index.items.list;
       return html`${layoutButtons(store, run, isTree(state))}${itemMenu(store, items)}`;

@@ -1,6 +1,6 @@
 // The worlds of a lesson's step: runs side by side at the same moment, each with its verdict. Three
 // generals are a triangle with their inboxes under it; any other run is a small stage, with
-// the votes of the followed general or a table of votes under it.
+// the votes of the followed general under it.
 
 import { html, nothing } from 'lit';
 import { titleOfProperty } from '../../i18n/core.js';
@@ -13,7 +13,6 @@ import { decisionText, valueChip } from '../../families/generals/inbox.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
 import { hasRoundTable, sceneOf } from '../stage/scene.js';
 import { definitionText, reasonText, verdicts } from '../verdicts.js';
-import { voteTable } from '../../families/votes/tables.js';
 import { hasSameInbox, isTriangle, violationIn } from './facts.js';
 import {
   drawTriangle,
@@ -97,8 +96,7 @@ function sceneIn(state, { run, tick }) {
 function card(state, world, i, hasInboxes) {
   const { run, tick, label, triangle } = world;
   const scene = sceneIn(state, world);
-  const table = state.lesson?.show.table;
-  const hasOneVerdict = triangle || scene.generals || table || hasRoundTable(run);
+  const hasOneVerdict = triangle || scene.generals || hasRoundTable(run);
   const described =
     hasInboxes && world.groupSize === 1 ? 0 : Math.min(run.trace.header.n, DESCRIBED_MAX);
   const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
@@ -112,9 +110,7 @@ function card(state, world, i, hasInboxes) {
     ${
       hasInboxes
         ? html`<div class="world-inboxes">${LIEUTENANTS.map((id) => inboxOf(world, id))}</div>`
-        : table
-          ? voteTable(table, run, tick)
-          : votesPart(scene)
+        : votesPart(scene)
     }</li>`;
 }
 
@@ -178,9 +174,9 @@ export const mount = defineView(({ el, store }) => {
     responsive: true,
     render(state) {
       const worlds = worldsOf(state);
-      const isWide =
-        Boolean(state.lesson?.show.table) ||
-        worlds.some(({ run, triangle }) => !triangle && run.trace.header.commander !== null);
+      const isWide = worlds.some(
+        ({ run, triangle }) => !triangle && run.trace.header.commander !== null,
+      );
       const cards = worlds.map((world, i) => card(state, world, i, haveInboxes(worlds)));
       return html`<div class="worlds" data-count=${worlds.length} ?data-wide=${isWide}><ol>${cards}</ol>
         ${sameInboxes(worlds, state.lesson?.show.follow ?? null)}</div>`;

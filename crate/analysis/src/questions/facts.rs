@@ -2,10 +2,7 @@
 
 use super::expected::Answers;
 use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question};
-use crate::sweep::Grid;
-use bivouac_protocols::MEASURES;
-use bivouac_protocols::payments::formulas::formula;
-use bivouac_protocols::protocol::monitor::Verdict;
+use crate::sweep::{Share, fact, sample_by};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::run_result::RunResult;
 use bivouac_protocols::protocol::{Scenario, rounding};
@@ -25,22 +22,6 @@ pub(super) fn of_run(name: &str, text: &str) -> Result<QuestionAnswer, Vec<Input
     Ok(QuestionAnswer::new(fact(&result, name).ok_or_else(|| unknown(&result, name))?, text))
 }
 
-/// `None` if the run has no such fact.
-fn fact(result: &RunResult, name: &str) -> Option<String> {
-    let has_error = result.error.is_some();
-    if let Some(verdict) = result.verdict.get(name) {
-        let is_known = !has_error || verdict == Verdict::Violated;
-        return Some(if is_known { verdict.name() } else { ERROR }.into());
-    }
-    let number = match name {
-        "rounds" => Some(result.rounds.into()),
-        "messages" => Some(result.sent),
-        _ if MEASURES.iter().any(|it| it.name == name) => result.measures.get(name).copied(),
-        _ => return None,
-    };
-    if has_error { Some(ERROR.into()) } else { number.map(|it: u64| it.to_string()) }
-}
-
 /// The error that lists all that can be asked about this run.
 fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
     let properties = result.verdict.0.iter().map(|(name, _)| &**name);
@@ -58,14 +39,13 @@ pub(super) fn percent(question: &str, text: &str) -> Result<QuestionAnswer, Vec<
     let (runs, condition) =
         question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
-    let mut runs = RunSet::of("percent", name, runs, text)?;
+    let runs = sample(name, runs, text)?;
     let expected = Answers::of(name, &Scenario::parse(text)?).exactly(expected)?;
-    // The mean of a measure is the share of the runs with 1 if it is never more than 1.
-    runs.formula = runs.formula.filter(|formula| formula.name == "rosenfeld" && expected == "1");
-    let count = runs.values.iter().filter(|value| **value == expected).count();
-    let percent = rounding::scaled(count as u64, runs.values.len() as u64, 100);
-    let shown = runs.values.iter().position(|value| *value == expected);
-    runs.marked = Some(expected);
+    let count = runs.iter().filter(|(_, value)| *value == expected).count() as u64;
+    let shown = runs.iter().position(|(_, value)| *value == expected);
+    let percent = rounding::scaled(count, runs.len() as u64, 100);
+    let share = Some(Share::with_interval(count, runs.len() as u64));
+    let runs = RunSet { share, ..RunSet::new(text, name, Some(expected), runs) };
     Ok(runs.into_answer(percent, shown.unwrap_or(0)))
 }
 
@@ -95,41 +75,23 @@ fn numbers(
 ) -> Result<(RunSet, Vec<u64>), Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
     let (name, runs) = runs.ok_or_else(|| no_question(question))?;
-    let runs = RunSet::of(statistic, name, runs, text)?;
+    let runs = RunSet { statistic, ..RunSet::new(text, name, None, sample(name, runs, text)?) };
     let number = |value: &String| if value == ERROR { Some(0) } else { value.parse().ok() };
     let numbers: Option<_> = runs.values.iter().map(number).collect();
     Ok((runs, numbers.ok_or_else(|| no_question(name))?))
 }
 
-impl RunSet {
-    /// Computes the runs. Those that lack the fact are left out; at least one remains.
-    fn of(
-        statistic: &'static str,
-        name: &str,
-        runs: &str,
-        text: &str,
-    ) -> Result<Self, Vec<InputError>> {
-        let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
-        let indices = 0..runs.ok_or_else(|| no_question(name))?;
-        // The first run finds out what is wrong with the text or with the name.
-        of_run(name, text)?;
-        let grid = Grid::new(text, &[], indices.end).map_err(|error| vec![error])?;
-        let cell = &grid.cells()[0];
-        let scenarios = grid.scenarios(0, indices.clone());
-        let (seeds, values): (Vec<_>, Vec<_>) = indices
-            .zip(scenarios)
-            .filter_map(|(index, scenario)| {
-                Some((grid.seed(cell, index).to_string(), fact(&RunResult::of(scenario?)?, name)?))
-            })
-            .unzip();
-        if values.is_empty() {
-            return Err(no_question(name));
-        }
-        let formula = formula(&Scenario::parse(text)?, name);
-        let (scenario, fact) = (cell.text().into(), name.into());
-        Ok(Self { scenario, seeds, fact, values, statistic, marked: None, formula })
-    }
+/// The seed and the value of each run. Those that lack the fact are left out; at least one remains.
+fn sample(name: &str, runs: &str, text: &str) -> Result<Vec<(String, String)>, Vec<InputError>> {
+    let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
+    let indices = 0..runs.ok_or_else(|| no_question(name))?;
+    // The first run finds out what is wrong with the text or with the name.
+    of_run(name, text)?;
+    let runs = sample_by(text, indices, |result| fact(result, name));
+    if runs.is_empty() { Err(no_question(name)) } else { Ok(runs) }
+}
 
+impl RunSet {
     fn run(&self, index: usize) -> String {
         format!("{}&seed={}", self.scenario, self.seeds[index])
     }

@@ -2,17 +2,16 @@
 
 use bivouac_protocols::protocol::monitor::Verdict;
 use bivouac_protocols::protocol::run_result::RunResult;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// How often each whole number occurred.
 pub(crate) type Histogram = BTreeMap<u64, u64>;
 
 /// Something for each verdict, in the order of [`Verdict::ALL`].
-pub(crate) type ByVerdict<T> = [T; Verdict::ALL.len()];
+type ByVerdict<T> = [T; Verdict::ALL.len()];
 
 /// The sums of some runs.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sums {
     /// How many runs there were.
     pub runs: u64,
@@ -87,7 +86,7 @@ impl Sums {
 }
 
 /// The numbers of a run that distributions count: its rounds, its messages and its measures.
-pub(super) fn numbers(result: &RunResult) -> impl Iterator<Item = (&'static str, u64)> {
+fn numbers(result: &RunResult) -> impl Iterator<Item = (&'static str, u64)> {
     let rounds = result.terminated.then_some(("rounds", result.rounds.into()));
     let measures = result.measures.iter().map(|(&name, &value)| (name, value));
     let all = rounds.into_iter().chain([("messages", result.sent)]).chain(measures);
@@ -96,7 +95,7 @@ pub(super) fn numbers(result: &RunResult) -> impl Iterator<Item = (&'static str,
 
 /// The entry with this name. The name is copied only if the entry is new, because few names are
 /// used very often.
-pub(super) fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
+fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
     if !map.contains_key(name) {
         map.insert(name.into(), V::default());
     }

@@ -72,7 +72,7 @@ pub struct Summary {
 const Z: f64 = 1.959_963_984_540_054;
 
 /// The verdicts that have a share.
-pub(super) const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
+const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
 
 impl Row {
     /// The share with this name, also if it is 0.
@@ -101,7 +101,7 @@ impl Share {
     }
 
     /// The shares that are not 0, by name.
-    pub(super) fn all(sums: &Sums) -> BTreeMap<String, Self> {
+    fn all(sums: &Sums) -> BTreeMap<String, Self> {
         let shares = sums.verdicts.iter().flat_map(|(property, counts)| {
             let counts = SHARED.map(|verdict| counts[verdict as usize]);
             let shares = counts.map(|count| Self::with_interval(count, counts.iter().sum()));
@@ -110,7 +110,7 @@ impl Share {
         shares.filter(|(_, share)| share.count > 0).collect()
     }
 
-    fn with_interval(count: u64, of: u64) -> Self {
+    pub(crate) fn with_interval(count: u64, of: u64) -> Self {
         let (n, share) = (of as f64, count as f64 / of as f64);
         let (middle, variance) = (share + Z * Z / (2.0 * n), share * (1.0 - share) / n);
         let reach = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
@@ -122,7 +122,7 @@ impl Share {
 }
 
 impl Summary {
-    pub(super) fn of(histogram: &Histogram) -> Self {
+    fn of(histogram: &Histogram) -> Self {
         let n: u64 = histogram.values().sum();
         let sum: u128 =
             histogram.iter().map(|(&value, &count)| u128::from(value) * u128::from(count)).sum();

@@ -30,13 +30,7 @@ impl Condition {
 
 /// The conditions of a scenario's protocol. Nodes that the schedule
 /// makes faulty count as faulty.
-pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
+pub fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let scenario = &scenario.with_faulty(&scenario.made_faulty());
     scenario.protocol.conditions(scenario)
-}
-
-/// Whether all conditions hold; `None` where there are none.
-pub fn conditions_hold(scenario: &Scenario) -> Option<bool> {
-    let conditions = conditions(scenario);
-    (!conditions.is_empty()).then(|| conditions.iter().all(|condition| condition.holds))
 }

@@ -1,5 +1,5 @@
-// The stage of a majority among neighbours: the network as in dots/, what one peer hears and what it
-// makes of it, and the table of peers by rounds.
+// The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours it
+// also shows what one node hears, and what it makes of it.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -16,7 +16,7 @@ import { layOutBelow } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
-import { drawTable, layOutTable, nodeInTable } from './table.js';
+import { drawTable, layOutTable, nodeInTable } from '../table.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -63,7 +63,7 @@ export const neighbours = {
   drawForeground(pen, frame) {
     if (frame.isThumbnail) return;
     const { focus, bubble } = explanationOf(frame);
-    drawTable(pen, frame, frame.layout.table, focus);
+    drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     else if (focus) drawCaption(pen, frame, focus);
   },
@@ -72,7 +72,7 @@ export const neighbours = {
     return id === null ? null : { kind: 'node', id };
   },
   describe(scene, node) {
-    const turn = isVoting(scene, node) && turnAt(scene.run, scene.t, node);
+    const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.t, node);
     return turn ? sentenceOf(scene, { node, turn }) : '';
   },
 };
@@ -87,7 +87,8 @@ function layOut(scene, size) {
   const rest = scene.isThumbnail ? size : table.rest;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  const lines = hasBubble || scene.isThumbnail ? 0 : size.width < 640 ? 2 : 1;
+  const lines =
+    hasBubble || scene.isThumbnail || !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
   const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
   // As in a thumbnail, there is no tally under the network: the table takes its place.
   const network = layOutBelow({ ...scene, isThumbnail: true }, rest, top);
@@ -96,9 +97,12 @@ function layOut(scene, size) {
 }
 
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = frame.isThumbnail ? null : focusOf(frame);
+  const focus = frame.isThumbnail || !isExplained(frame) ? null : focusOf(frame);
   return { focus, bubble: focus && frame.layout.lines === 0 ? bubbleOf(frame, focus) : null };
 });
+
+/** Where all hear all, the arrows would say nothing. @param {Scene} scene */
+const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
 function isVoting(scene, node) {

@@ -1,0 +1,38 @@
+// What Many runs offers for generals. It begins with: how many generals tolerate how many traitors?
+
+import { t } from '../../i18n/index.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/family.js' */
+
+/** @param {Valid} valid @returns {ManyRuns} */
+export function manyRuns({ algorithm }) {
+  /** @type {Axis} */
+  const loss = {
+    key: 'loss',
+    label: t('runs-setting-loss'),
+    values: [0, 0.1, 0.2, 0.3, 0.4, 0.5],
+    unit: 'share',
+  };
+  if (algorithm !== 'om') {
+    const first = { show: 'all=held', keys: ['loss'] };
+    return {
+      question: t('runs-question-loss'),
+      first,
+      measures: ['messages'],
+      axes: [loss],
+      runs: 100,
+    };
+  }
+  return {
+    question: t('runs-question-generals'),
+    first: { show: 'all=held', keys: ['n', 't'] },
+    measures: ['messages', 'heard_attack', 'heard_retreat'],
+    axes: [
+      { key: 'n', label: t('runs-setting-generals'), values: [3, 4, 5, 6, 7, 8, 9, 10] },
+      { key: 't', label: t('runs-setting-traitors'), values: [0, 1, 2, 3] },
+      loss,
+    ],
+    runs: 100,
+  };
+}

@@ -1,0 +1,62 @@
+// What Many runs offers for gossip and the lottery. With an attacker it begins with: what does its
+// computing power get it?
+
+import { t } from '../../i18n/index.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/family.js' */
+
+/** The formulas of the papers are about long chains. And so a number of blocks is a percentage. */
+const BLOCKS = 100;
+
+/** @returns {ManyRuns} */
+const gossip = () => ({
+  question: t('runs-question-gossip'),
+  first: { show: 'last_heard_ms', keys: ['n'] },
+  measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
+  axes: [
+    { key: 'n', label: t('runs-setting-n'), values: [8, 16, 32, 64, 128] },
+    { key: 't', label: t('runs-setting-t'), values: [0, 1, 2, 3, 4, 5] },
+    { key: 'loss', label: t('runs-setting-loss'), values: [0, 0.1, 0.2, 0.3, 0.4], unit: 'share' },
+  ],
+  runs: 20,
+});
+
+/** @param {Valid} valid @returns {ManyRuns} */
+function lottery({ n, faulty, values: { strategy } }) {
+  /** @type {Axis[]} */
+  const [delay, power, confirmations] = [
+    {
+      key: 'delay',
+      label: t('runs-setting-delay'),
+      values: [10, 50, 100, 200, 500, 1000],
+      unit: 'ms',
+    },
+    {
+      key: 'power',
+      label: t('runs-setting-power'),
+      values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+      unit: 'share',
+    },
+    { key: 'confirmations', label: t('runs-setting-confirmations'), values: [1, 2, 3, 4, 5, 6] },
+  ];
+  const [measures, runs] = [['stale', 'forks', 'messages'], n <= 12 ? 100 : 20];
+  if (faulty.length === 0) {
+    const first = { show: 'stale', keys: ['delay'] };
+    return { question: t('runs-question-forks'), first, measures, axes: [delay], runs };
+  }
+  const spendsTwice = strategy === 'private';
+  const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
+  return {
+    question: t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker'),
+    first: { show, keys: ['power'] },
+    measures: [show, ...measures],
+    axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
+    baseline: spendsTwice ? undefined : { label: t('runs-honest'), at: (share) => share * BLOCKS },
+    fixed: { blocks: BLOCKS },
+    runs,
+  };
+}
+
+/** @param {Valid} valid @returns {ManyRuns} */
+export const manyRuns = (valid) => (valid.algorithm === 'gossip' ? gossip : lottery)(valid);

@@ -1,0 +1,4 @@
+
+## Many runs.
+
+runs-question-programs = Wie viele Knoten halten wie viele fehlerhafte aus?

@@ -1,0 +1,4 @@
+
+## Many runs.
+
+runs-question-programs = How many nodes tolerate how many faulty ones?

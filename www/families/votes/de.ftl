@@ -1,0 +1,17 @@
+
+## Many runs.
+
+runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
+runs-setting-values = Werte
+runs-setting-degree = Nachbarn
+runs-fact-tosses = geworfene Münzen
+runs-bound-n-5f-1 = mehr als fünf Knoten je Lügner
+runs-bound-n-2f-1 = mehr als zwei Knoten je Absturz
+
+## The table of nodes by rounds.
+
+votes-key = Kreis: von einer Münze · dicker Rahmen: entscheidet · ohne Farbe: fehlerhaft
+votes-diagram = Der Wert jedes Knotens nach jeder Runde
+    .note =
+        Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
+        haben. Klicke auf ein Feld, um dorthin zu springen.

@@ -1,0 +1,17 @@
+
+## Many runs.
+
+runs-question-votes = How many rounds do the nodes need to agree?
+runs-setting-values = values
+runs-setting-degree = neighbours
+runs-fact-tosses = coins tossed
+runs-bound-n-5f-1 = more than five nodes for each liar
+runs-bound-n-2f-1 = more than two nodes for each crash
+
+## The table of nodes by rounds.
+
+votes-key = circle: from a coin · thick frame: decides · no colour: faulty
+votes-diagram = The value of each node after each round
+    .note =
+        The value of each node after each round, and how many honest nodes hold the most common
+        values. Click a cell to go there.

@@ -1,0 +1,42 @@
+// What Many runs offers for votes. It begins with: how many rounds do the nodes need?
+
+import { t } from '../../i18n/index.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/family.js' */
+
+/** Without a limit, a run of Ben-Or's algorithm beyond its bound takes a thousand rounds. */
+const ROUNDS = 100;
+
+/** @param {Valid} valid @returns {ManyRuns} */
+export function manyRuns({ algorithm, n, given }) {
+  const tosses = algorithm === 'ben-or';
+  const step = Math.ceil(n / 15);
+  const faulty = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
+  /** @type {(Axis | false)[]} */
+  const axes = [
+    { key: 't', label: t('runs-setting-t'), values: faulty },
+    { key: 'n', label: t('runs-setting-n'), values: [4, 6, 8, 11, 16, 21] },
+    !tosses && {
+      key: 'values',
+      label: t('runs-setting-values'),
+      values: [2, 3, 4, 6, 8],
+      needs: { inputs: null, shares: null },
+    },
+    algorithm === 'neighbours' && {
+      key: 'degree',
+      label: t('runs-setting-degree'),
+      values: [2, 4, 6, 8, 10],
+      needs: { graph: 'regular', p: null, edges: null },
+    },
+    { key: 'loss', label: t('runs-setting-loss'), values: [0, 0.1, 0.2, 0.3, 0.4], unit: 'share' },
+  ];
+  return {
+    question: t('runs-question-votes'),
+    first: { show: 'rounds', keys: ['t'] },
+    measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : [])],
+    axes: axes.filter((axis) => axis !== false),
+    fixed: tosses && !given.includes('rounds') ? { rounds: ROUNDS } : {},
+    runs: tosses && n > 16 ? 20 : 100,
+  };
+}

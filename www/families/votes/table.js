@@ -1,0 +1,228 @@
+// The table of nodes by rounds: a column for each node, and a row with the values after each round.
+// It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the latest
+// rounds, and the diagram has more.
+
+import { roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { wrapText } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { upperBound } from '../../trace/binary-search.js';
+import { valueName } from '../../trace/votes.js';
+import { nodeName } from '../../ui/names.js';
+import { countValues } from '../../ui/values.js';
+import { highlightOf } from '../../views/stage/scene.js';
+import { turnTicks } from './turns.js';
+
+/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { VoteHistory } from '../../trace/votes.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/**
+ * @typedef {object} Table
+ * @property {number[]} nodes its columns
+ * @property {number} rows how many it has room for
+ * @property {Size} cell @property {number} left @property {number} top of the first cell
+ * @property {number} width of the whole picture
+ * @property {'note' | 'counts' | null} beside what stands to the right of the cells
+ * @property {boolean} [showsLater] it has the rounds after the playhead too, pale
+ */
+/** @typedef {{ node: number, round: number, box: Box }} Cell */
+
+/** In px: the labels of the rows, the counts, and the note if it is beside or under the table. */
+export const [LABEL, COUNTS, NOTE] = [68, 84, { width: 190, height: 32 }];
+/** From this width on, a cell has room for the turn of its node. */
+const TURNS_FROM = 30;
+const LATER_OPACITY = 0.25;
+
+/** @param {Pick<Run, 'index'>} run */
+export const historyOf = ({ index }) => /** @type {VoteHistory} */ (index.votes);
+
+/** The table is under the network, or beside it on a low stage. `rest` is left for the network.
+ * @param {Scene} scene @param {Size} size @returns {Table & { rest: Size }} */
+export function layOutTable(scene, { width, height }) {
+  const { peers, rounds, phases } = historyOf(scene);
+  const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 42 * peers + 20)) : width;
+  const least = scene.trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
+  const hasRoom = whole - LABEL - NOTE.width >= least * peers;
+  const beside = phases > 1 ? 'counts' : hasRoom ? 'note' : null;
+  const free = whole - LABEL - (beside ? { note: NOTE.width, counts: COUNTS }[beside] : 20);
+  const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
+  const note = beside === 'note' ? 8 : NOTE.height + 4;
+  const most = Math.floor(((isBeside ? height - 36 : 0.42 * height) - note) / cell.height) - 1;
+  const rows = Math.min(rounds + 1, Math.max(3, Math.min(7, most)));
+  const high = (rows + 1) * cell.height + note;
+  const left = width - whole + LABEL + (free - cell.width * peers) / 2;
+  const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
+  const rest = {
+    width: isBeside ? width - whole : width,
+    height: isBeside ? height : height - high - 6,
+  };
+  return { nodes: [...Array(peers).keys()], rows, cell, left, top, beside, rest, width };
+}
+
+/** @param {Scene} scene @param {number} node @returns {number} the rounds that it has finished */
+function roundOf(scene, node) {
+  const { run, index, t: now } = scene;
+  const decided = index.decision(now, node) === null ? null : historyOf(scene).decidedIn(node);
+  return Math.max(upperBound(turnTicks(run)[node], now), decided ?? 0);
+}
+
+/** The rounds in the table, and the current one. @param {Scene} scene @param {Table} table */
+function roundsIn(scene, { nodes, rows, showsLater }) {
+  const current = Math.max(...nodes.map((node) => roundOf(scene, node)));
+  // Later rounds are shown a page at a time, so that a row stays where it was clicked.
+  const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, historyOf(scene).rounds);
+  const last = showsLater ? Math.max(current, pageEnd) : current;
+  const first = Math.max(0, last - rows + 1);
+  return { current, rounds: Array.from({ length: last - first + 1 }, (_, i) => first + i) };
+}
+
+/** @param {Table} table @param {number} x @param {number} y @returns {number | null} */
+export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
+  const row = (y - top) / cell.height;
+  return row >= -1 && row < rows ? (nodes[Math.floor((x - left) / cell.width)] ?? null) : null;
+}
+
+/** @param {Scene} scene @param {Table} table @param {number} y @returns {number | undefined} */
+export const roundInTable = (scene, table, y) =>
+  roundsIn(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
+
+/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number} [marked] a node */
+export function drawTable(pen, scene, table, marked) {
+  const { nodes, cell, left, top } = table;
+  const { current, rounds } = roundsIn(scene, table);
+  const gap = cell.width > 14 ? 1.5 : 0.5;
+  const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
+  const cells = rounds.flatMap((round, row) =>
+    nodes.map((node, column) => {
+      const box = {
+        x: left + cell.width * column + gap,
+        y: top + cell.height * row + gap,
+        ...size,
+      };
+      return { node, round, box, isOver: round <= roundOf(scene, node) };
+    }),
+  );
+  const [over, later] = [true, false].map((is) => cells.filter(({ isOver }) => isOver === is));
+  drawCells(pen, scene, over);
+  if (cell.width >= TURNS_FROM) drawTurns(pen, scene, over);
+  if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
+  rounds.forEach((round, row) => {
+    const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
+    const y = top + cell.height * (row + 0.5) + 4;
+    pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
+    if (table.beside === 'counts' && round <= current)
+      drawCounts(pen, scene, round, left + cell.width * nodes.length + 16, y);
+  });
+  drawColumns(pen, scene, table, rounds.length, marked);
+  (historyOf(scene).phases > 1 ? drawKey : drawEnding)(pen, scene, table, rounds);
+}
+
+/** A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
+ * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
+function drawCells(pen, scene, cells) {
+  const { heldAfter, toss, decidedIn, endOf } = historyOf(scene);
+  for (const { node, round, box } of cells) {
+    const name = valueName(scene.trace.header, heldAfter(round, node)) ?? 'u';
+    const isFaulty = scene.index.faults.traitor(Math.min(scene.t, endOf(round)), node);
+    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    if (isFaulty || toss(round, node) === null) pen.rect(box.x, box.y, box.width, box.height);
+    else pen.ellipse(x, y, Math.min(box.width, box.height) / 2);
+    pen.paint(isFaulty ? 'cell-faulty' : `cell.${name}`);
+    if (!isFaulty && decidedIn(node) === round)
+      pen.rect(box.x, box.y, box.width, box.height).paint('decision');
+    const { letter } = valueStyle(name);
+    if (box.width >= 10) pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
+  }
+}
+
+/** How many honest nodes hold the two most common values.
+ * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x @param {number} y */
+function drawCounts(pen, scene, round, x, y) {
+  const { loyal, heldAfter } = historyOf(scene);
+  const done = loyal.filter((node) => round <= roundOf(scene, node));
+  const counts = countValues(
+    scene.trace.header,
+    done.map((node) => heldAfter(round, node)),
+  ).sort((a, b) => b.count - a.count);
+  const room = done.length < 100 ? 2 : 1;
+  counts.slice(0, room).forEach(({ letter, count }, i) => {
+    const text = `${count}×${valueStyle(letter).letter}`;
+    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`, { size: 11 });
+  });
+}
+
+/** Where nodes take turns, each cell says when. The order is that of the first round.
+ * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
+function drawTurns(pen, { run }, cells) {
+  const ticks = turnTicks(run).map(([first]) => first);
+  if (new Set(ticks).size < ticks.length) return;
+  for (const { node, round, box } of cells) {
+    const turn = ticks.filter((tick) => tick <= ticks[node]).length;
+    if (round > 0) pen.text(`${turn}.`, box.x + 7, box.y + 10, 'peer-letter', { size: 9 });
+  }
+}
+
+/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number} rows that are filled
+ * @param {number} [marked] a node */
+function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
+  const names = nodes.map((node) => nodeName(scene.names, node));
+  const widest = Math.max(...names.map((name) => textWidth(name, 11)));
+  const stride = Math.ceil((widest + 2) / cell.width);
+  pen.text(t('neighbours-peer'), left - 6, top - 5, 'axis-end');
+  nodes.forEach((node, column) => {
+    const x = left + cell.width * column;
+    if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
+    const style = node === marked ? 'row-chosen' : highlightOf(scene, 'node', node);
+    const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
+    if (style) roundedRect(pen, box, Math.min(4, box.width / 4, box.height / 4)).paint(style);
+  });
+}
+
+/** Explains the shapes of the cells. @param {Pen} pen @param {Scene} _ @param {Table} table */
+function drawKey(pen, _, { rows, cell, left, top, width }) {
+  const x = Math.max(6, left - LABEL + 12);
+  wrapText(t('votes-key'), width - x - 4, 11.5, ' · ')
+    .slice(0, 2)
+    .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
+}
+
+/** @param {Scene} scene @returns {{id: string, since: number} | null} how it ends, once it has */
+function endingOf({ run, trace, index, t: now }) {
+  if (now < trace.header.ticks) return null;
+  const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
+  const agrees = index.verdict(now, 'convergence').verdict === 'held' && !lost;
+  if (agrees) return { id: 'agreement', since: run.report.rounds };
+  return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
+}
+
+/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number[]} rounds shown */
+function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, rounds) {
+  const ending = endingOf(scene);
+  if (!ending) return;
+  const { id, since } = ending;
+  const x = left + cell.width * nodes.length + 4;
+  const row = Math.min(rounds.length - 1, Math.max(0, since - rounds[0]));
+  const [from, to] = [top + cell.height * row, top + cell.height * rounds.length];
+  pen
+    .move(x, from + 2)
+    .line(x + 6, from + 2)
+    .line(x + 6, to - 2)
+    .line(x, to - 2)
+    .paint('route-strong');
+  const [title, note] = [t(`neighbours-${id}`), t(`neighbours-${id}.note`)];
+  const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
+  const isBeside = beside === 'note';
+  const whole = textWidth(note, 12) <= width - 8 ? [note] : [];
+  const lines = isBeside ? wrapText(note, Math.min(NOTE.width, width - x) - 18, 12) : whole;
+  const at = isBeside
+    ? { x: x + 14, y: Math.min((from + to) / 2 + 4 - 7 * lines.length, to - 2 - 14 * lines.length) }
+    : { x: Math.max(4, Math.min(left, width - 4 - textWidth(note, 12))), y: to + 15 };
+  pen.group({ ...at, data: { ending: id } }, () => {
+    pen.text(title, 0, 0, style, { size: isBeside ? 14 : 12 });
+    lines.forEach((line, i) => pen.text(line, 0, 14 * (i + 1), 'remark', { size: 12 }));
+  });
+}

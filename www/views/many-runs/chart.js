@@ -1,0 +1,181 @@
+// The chart of a sweep: points against one setting, or a heat map against two. It has the formula
+// and the bound, where the core gives them.
+
+import { dot, line, link, rect, ruleX, ruleY, text } from '@observablehq/plot';
+import { html, nothing } from 'lit';
+import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
+import { figure, steps } from './figure.js';
+import { positionsOf } from './plan.js';
+import { isWrong } from './runs.js';
+import { axisValue, boundText, cellName, cellText, figureOf, withoutNumber } from './texts.js';
+
+/** @import { PlotOptions } from '@observablehq/plot' */
+/** @import { RunSet } from '../../pkg/types.js' */
+/** @import { Axis } from '../../store/family.js' */
+/** @import { Plan } from './plan.js' */
+
+/** @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished one */
+
+/** @param {Axis} axis */
+const scaleOf = (axis) =>
+  steps(
+    axis.values.map((_, i) => axisValue(axis, i)),
+    axis.label,
+  );
+
+/** @param {Plan} plan @returns {(value: number) => string} */
+const shortFormat = ({ sweep }) =>
+  sweep.marked
+    ? formatShortPercent
+    : (value) => formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
+
+/** The lines between the cells within the bound and those beyond it. @param {Cell[]} cells */
+function bordersOf(cells) {
+  const possible = cells.filter(({ runs }) => runs.values.length > 0);
+  return possible.flatMap(({ x, y, runs }) =>
+    possible
+      .filter((other) => Math.abs(other.x - x) + Math.abs(other.y - y) === 1)
+      .filter((other) => boundText(runs) && !other.runs.beyond)
+      .map((other) => {
+        const [dx, dy] = [(other.x - x) / 2, (other.y - y) / 2];
+        const ends = { x1: x + dx - dy, x2: x + dx + dy, y1: y + dy - dx, y2: y + dy + dx };
+        return { ...ends, bound: boundText(runs) };
+      }),
+  );
+}
+
+/** @param {Plan} plan @param {Cell[]} cells @param {number} chosen
+ * @returns {PlotOptions} */
+function points(plan, cells, chosen) {
+  const { axes, baseline, sweep } = plan;
+  const known = cells.filter(({ value }) => value !== null);
+  const expected = cells.flatMap(({ x, runs }) =>
+    runs.formula ? [[x, runs.formula.mean_pm / 1e3]] : [],
+  );
+  const usual = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
+  const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && withoutNumber(runs) > 0;
+  const marks = [
+    ruleY([0]),
+    ruleX(bordersOf(cells), { x: 'x1', strokeWidth: 3 }),
+    line(usual, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
+    line(expected, { curve: 'monotone-x' }),
+    ruleX(
+      known.filter(({ runs }) => runs.share),
+      { x: 'x', y1: ({ runs }) => runs.share.low, y2: ({ runs }) => runs.share.high },
+    ),
+    dot(known, {
+      x: 'x',
+      y: 'value',
+      r: 5,
+      stroke: 'var(--accent)',
+      fill: (cell) => (isPartial(cell) ? 'var(--surface)' : 'var(--accent)'),
+    }),
+    dot(
+      cells.filter(({ x }) => x === chosen),
+      { x: 'x', y: ({ value }) => value ?? 0, r: 10, stroke: 'var(--accent)' },
+    ),
+    text(
+      cells.filter(({ value }) => value === null),
+      { x: 'x', text: signOf, y: 0, dy: -18 },
+    ),
+  ];
+  const domain = sweep.marked ? [0, 1] : known.some(({ value }) => value) ? undefined : [0, 1];
+  const y = {
+    label: null,
+    domain,
+    grid: true,
+    nice: true,
+    ticks: 4,
+    tickFormat: shortFormat(plan),
+  };
+  return { height: 270, x: scaleOf(axes[0]), y, marks };
+}
+
+/** What stands for a cell without a figure. @param {Cell} cell */
+function signOf({ runs: { values } }) {
+  if (values.length === 0) return '';
+  return values.includes('error') ? '!' : values.includes('open') ? '∞' : '–';
+}
+
+/** Red for the share of the runs that went wrong, green if it held in all, and otherwise a shade
+ * for the figure. @param {Cell} cell @param {number} most @returns {[string, number]} */
+function shadeOf({ runs, value }, most) {
+  const wrong = runs.values.filter((one) => isWrong(runs, one)).length;
+  if (wrong > 0) return ['var(--violated)', 0.15 + (0.35 * wrong) / runs.values.length];
+  if (runs.marked === 'held' && value === 1) return ['var(--held)', 0.25];
+  if (runs.marked || value === null) return ['var(--ink-2)', runs.values.length > 0 ? 0.1 : 0];
+  return ['var(--accent)', 0.05 + (0.45 * value) / (most || 1)];
+}
+
+/** @param {Plan} plan @param {Cell[]} cells @returns {PlotOptions} */
+function heatMap(plan, cells) {
+  const [across, up] = plan.axes;
+  const most = Math.max(...cells.map(({ value }) => value ?? 0));
+  const label = (/** @type {Cell} */ cell) => {
+    if (cell.value === null) return signOf(cell);
+    return cell.runs.marked === 'held' && cell.value === 1 ? '✓' : shortFormat(plan)(cell.value);
+  };
+  const marks = [
+    rect(cells, {
+      x1: ({ x }) => x - 0.5,
+      x2: ({ x }) => x + 0.5,
+      y1: ({ y }) => y - 0.5,
+      y2: ({ y }) => y + 0.5,
+      inset: 1,
+      fill: (cell) => shadeOf(cell, most)[0],
+      fillOpacity: (cell) => shadeOf(cell, most)[1],
+    }),
+    text(cells, { x: 'x', y: 'y', text: label }),
+    link(bordersOf(cells), { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2', strokeWidth: 3 }),
+  ];
+  const height = 68 + Math.min(44 * up.values.length, 260);
+  return { height, x: scaleOf(across), y: scaleOf(up), opacity: { type: 'identity' }, marks };
+}
+
+/** @param {Plan} plan @param {Cell[]} cells */
+function legend({ axes, baseline, sweep }, cells) {
+  const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
+  const bound = bordersOf(cells)[0]?.bound;
+  const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
+  const signs = cells.filter(({ value }) => value === null).map(signOf);
+  const entries = {
+    held: axes.length > 1 && sweep.marked === 'held' && t('runs-legend.held'),
+    interval: axes.length === 1 && sweep.marked && t('runs-legend.interval'),
+    partial: axes.length === 1 && !sweep.marked && isPartial && t('runs-legend.partial'),
+    endless: signs.includes('∞') && t('runs-legend.endless'),
+    vacuous: signs.includes('–') && t('runs-legend.vacuous'),
+    error: signs.includes('!') && t('runs-legend.error'),
+    bound: bound && t('runs-legend.bound', { bound }),
+    formula: axes.length === 1 && formula && t(`runs-formula-${formula.name}`),
+    baseline: baseline?.label,
+  };
+  return html`<ul class="runs-legend">${Object.entries(entries).map(([kind, label]) =>
+    label ? html`<li data-line=${kind}>${label}</li>` : nothing,
+  )}</ul>`;
+}
+
+/**
+ * @param {Plan} plan @param {(RunSet | undefined)[]} results by cell
+ * @param {number} chosen @param {(index: number) => void} choose
+ */
+export function chart(plan, results, chosen, choose) {
+  const { axes } = plan;
+  const positions = positionsOf(axes);
+  const cells = positions.flatMap(([x, y = 0], i) => {
+    const runs = results[i];
+    return runs
+      ? [{ x, y, runs, value: runs.values.includes('error') ? null : figureOf(runs) }]
+      : [];
+  });
+  const choices = positions.map((position, i) => ({
+    label: cellText(cellName(axes, position), results[i]),
+    isChosen: i === chosen,
+    choose: () => choose(i),
+  }));
+  const rows = (axes[1]?.values ?? [0]).map((_, y) =>
+    choices.filter((_, i) => (positions[i][1] ?? 0) === y),
+  );
+  const [name, options] =
+    axes.length > 1 ? ['cells', heatMap(plan, cells)] : ['points', points(plan, cells, chosen)];
+  return [figure(options, name, t('runs-chart'), rows), legend(plan, cells)];
+}

@@ -1,0 +1,130 @@
+// Many runs of one scenario: their result, and the runs themselves as squares or as a histogram.
+// Each square or bar opens a run. Many runs shows this for a cell, and lessons for a question.
+
+import { rectY, ruleY } from '@observablehq/plot';
+import { html, nothing } from 'lit';
+import { formatNumber, formatPercent, t } from '../../i18n/index.js';
+import { withParams } from '../../trace/scenario.js';
+import { figure, radio, steps } from './figure.js';
+import { expectedText, factName, resultText, summaryOf } from './texts.js';
+
+/** @import { RunSet } from '../../pkg/types.js' */
+
+/**
+ * @typedef {object} Watching
+ * @property {string} name of the group of radio buttons
+ * @property {string} shown the scenario that was opened last
+ * @property {(scenario: string) => void} open
+ */
+/** @typedef {{ value: string, tick: string, runs: number[] }} Bar `runs` are indexes */
+
+const BARS_MAX = 16;
+/** About so many characters fit under the bars. */
+const AXIS_CHARACTERS = 44;
+/** @type {Record<string, string | undefined>} */
+const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
+
+/** @param {RunSet} runs @param {string} value @returns {boolean} whether something went wrong */
+export const isWrong = ({ statistic, marked }, value) =>
+  ['violated', 'error'].includes(value) ||
+  (statistic === 'percent' && value === marked && !SIGNS[value]);
+
+/** @param {RunSet} runs @param {number} index */
+const scenarioOf = ({ scenario, seeds }, index) => withParams(scenario, { seed: seeds[index] });
+
+/** @param {RunSet} runs @param {Watching} watching */
+function squares(runs, { name, shown, open }) {
+  const all = runs.values.map((value, i) => {
+    const scenario = scenarioOf(runs, i);
+    const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
+    const tone = isWrong(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
+    return html`<label data-tone=${tone}>
+      ${radio(name, { label, isChosen: scenario === shown, choose: () => open(scenario) })}
+      <span aria-hidden="true">${SIGNS[value] ?? (tone === 'wrong' ? SIGNS.violated : '')}</span>
+    </label>`;
+  });
+  const label = t('runs-heading', { count: all.length });
+  return html`<div class="run-squares" role="radiogroup" aria-label=${label}>${all}</div>`;
+}
+
+/** Equally wide bars for the numbers, and then one for each other value.
+ * @param {string[]} values @returns {Bar[]} */
+export function barsOf(values) {
+  const numbers = values.map(Number).filter(Number.isFinite);
+  const least = Math.min(...numbers);
+  const range = Math.max(...numbers, least - 1) - least + 1 || 0;
+  const width = Math.ceil(range / BARS_MAX) || 1;
+  const where = (/** @type {(value: string) => boolean} */ fits) =>
+    [...values.keys()].filter((i) => fits(values[i]));
+  const bars = Array.from({ length: Math.ceil(range / width) }, (_, i) => {
+    const [from, to] = [least + i * width, least + (i + 1) * width - 1];
+    const tick = formatNumber(from);
+    const runs = where((value) => from <= Number(value) && Number(value) <= to);
+    return { value: width > 1 ? `${tick}–${formatNumber(to)}` : tick, tick, runs };
+  });
+  const others = [...new Set(values)].filter((value) => SIGNS[value]);
+  const other = (/** @type {string} */ value) => {
+    const tick = value === 'open' ? '∞' : (SIGNS[value] ?? '');
+    return { value, tick, runs: where((one) => one === value) };
+  };
+  return [...bars, ...others.map(other)];
+}
+
+/** @param {RunSet} runs @param {Watching} watching */
+function histogram(runs, { name, shown, open }) {
+  const bars = barsOf(runs.values);
+  const choices = bars.map(({ value, runs: own }) => ({
+    label: t('runs-bar', { result: resultText(runs.fact, value), count: own.length }),
+    isChosen: own.some((index) => scenarioOf(runs, index) === shown),
+    choose: own.length > 0 ? () => open(scenarioOf(runs, own[0])) : null,
+  }));
+  const longest = Math.max(...bars.map(({ tick }) => tick.length));
+  const stride = Math.ceil((bars.length * (longest + 1)) / AXIS_CHARACTERS);
+  const ticks = bars.map(({ value, tick }, i) => (i % stride === 0 || SIGNS[value] ? tick : ''));
+  const half = Math.min(0.46, bars.length / 16);
+  const marks = [
+    rectY(bars, {
+      x1: (_, i) => i - half,
+      x2: (_, i) => i + half,
+      y: (bar) => bar.runs.length,
+      fill: (bar) => (SIGNS[bar.value] ? 'var(--violated)' : 'var(--accent)'),
+    }),
+    ruleY([0]),
+  ];
+  const y = { label: t('runs-axis'), ticks: 3, tickFormat: 'd', interval: 1 };
+  const options = { height: 170, x: steps(ticks, factName(runs.fact)), y, marks };
+  return figure(options, name, t('runs-heading', { count: runs.values.length }), [choices]);
+}
+
+/** @param {RunSet} runs */
+function figures(runs) {
+  const { formula, share } = runs;
+  const [result, meaning] = summaryOf(runs);
+  const interval = share && { low: formatPercent(share.low), high: formatPercent(share.high) };
+  return html`<div class="run-figures">
+      <p data-figure="runs" title=${interval ? t('runs-interval', interval) : nothing}>
+        <b>${result}</b> ${meaning}</p>
+      ${formula && html`<p data-figure="formula"><b>${expectedText(runs)}</b> ${t('runs-formula')}</p>`}
+    </div>`;
+}
+
+/** @param {string} title @param {RunSet} runs @param {Watching} watching */
+export function runsPart(title, runs, watching) {
+  const { formula, statistic, values } = runs;
+  const isShare = statistic === 'percent';
+  const hint = t(isShare ? 'runs-heading.squares' : 'runs-heading.bars', { count: values.length });
+  return html`<section class="run-set">
+    <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
+    ${values.length > 0 ? (isShare ? squares : histogram)(runs, watching) : nothing}
+    ${figures(runs)}
+    ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
+}
+
+/** The runs behind a question of a lesson, and those with which it compares them.
+ * @param {readonly RunSet[]} sets @param {string} shown @param {Watching['open']} open */
+export function questionRuns([runs, other], shown, open) {
+  const comparison = () =>
+    html`<details><summary>${t('runs-compared', { figure: summaryOf(other)[0] })}</summary>
+      ${runsPart('', other, { name: 'other-runs', shown, open })}</details>`;
+  return [runsPart('', runs, { name: 'runs', shown, open }), other ? comparison() : nothing];
+}

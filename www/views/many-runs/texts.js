@@ -1,0 +1,87 @@
+// The words and numbers for many runs of one scenario.
+
+import { titleOfProperty } from '../../i18n/core.js';
+import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../i18n/index.js';
+
+/** @import { RunSet } from '../../pkg/types.js' */
+/** @import { Axis } from '../../store/family.js' */
+
+/** @param {number} value */
+export const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
+
+/** @param {string} fact */
+export const factName = (fact) =>
+  has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
+
+/** @param {string} fact @param {string} value @returns {string} what happened in a run */
+export function resultText(fact, value) {
+  if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
+  const isWord = has(`runs-value.${value}`);
+  return t('runs-result', {
+    fact: factName(fact),
+    value: isWord ? t(`runs-value.${value}`) : value,
+  });
+}
+
+/** @param {Axis} axis @param {number} position */
+export function axisValue({ values, unit }, position) {
+  const value = values[position];
+  if (unit === 'share') return formatPercent(value);
+  return unit === 'ms' ? t('runs-ms', { value }) : formatNumber(value);
+}
+
+/** @param {Axis[]} axes @param {number[]} position @returns {string} "Generals: 7, traitors: 2" */
+export function cellName(axes, position) {
+  const part = (/** @type {Axis} */ axis, /** @type {number} */ i) =>
+    t('runs-result', { fact: axis.label, value: axisValue(axis, position[i]) });
+  return capitalize(axes.map(part).join(', '));
+}
+
+/** @param {RunSet} runs @returns {number | null} the share, the mean or the greatest value */
+export function figureOf({ statistic, share, mean, marked }) {
+  if (statistic === 'percent') return share?.share ?? null;
+  return statistic === 'mean' ? mean : Number(marked);
+}
+
+/** @param {RunSet} runs @returns {number} how many have no number */
+export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Number(value))).length;
+
+/** @param {RunSet} runs @returns {[string, string]} the figure, and what it is */
+export function summaryOf(runs) {
+  const { fact, statistic, share, marked, values } = runs;
+  const figure = figureOf(runs);
+  if (values.length === 0) return ['', t('runs-none.impossible')];
+  if (values.includes('error')) {
+    const count = values.filter((value) => value === 'error').length;
+    return [t('runs-count', { count, all: values.length }), t('runs-none.error')];
+  }
+  if (figure === null) return ['', resultText(fact, values[0])];
+  if (share)
+    return [t('runs-count', { count: share.count, all: share.of }), resultText(fact, marked ?? '')];
+  const count = values.length - withoutNumber(runs);
+  const kind = count < values.length ? 'some' : statistic;
+  return [decimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];
+}
+
+/** @param {RunSet} runs @returns {string} what the formula expects; empty without one */
+export const expectedText = ({ formula, statistic }) =>
+  formula ? (statistic === 'percent' ? formatPercent : decimal)(formula.mean_pm / 1e3) : '';
+
+/** @param {RunSet} runs @returns {string} the bound that they exceed, if their family names it */
+export function boundText({ beyond }) {
+  const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;
+  return has(id) ? t(id) : '';
+}
+
+/** All that a point or a cell shows, for screen readers.
+ * @param {string} name @param {RunSet | undefined} runs */
+export function cellText(name, runs) {
+  if (!runs) return `${name}. ${t('runs-none.pending')}`;
+  const parts = [
+    name,
+    summaryOf(runs).filter(Boolean).join(': '),
+    runs.formula && `${expectedText(runs)} ${t('runs-formula')}`,
+    boundText(runs) && t('runs-beyond', { bound: boundText(runs) }),
+  ];
+  return `${parts.filter(Boolean).join('. ')}.`;
+}

@@ -1,0 +1,175 @@
+// Many runs: one property or measure against one or two settings, and the runs of the chosen cell.
+// The sweep starts by itself, and again when the scenario changes.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { labelOf, optionName, options } from '../../ui/fields.js';
+import { defineView, inputValue } from '../../ui/view.js';
+import { chart } from './chart.js';
+import { choiceOf, factsOf, nearestCell, planOf, positionsOf } from './plan.js';
+import { runsPart } from './runs.js';
+import { cellName, factName, resultText } from './texts.js';
+
+/** @import { RunSet, Valid } from '../../pkg/types.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { ManyRuns, ManyRunsChoice } from '../../store/family.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Mount } from '../../ui/view.js' */
+/** @import { Plan } from './plan.js' */
+
+/**
+ * @typedef {object} Work
+ * @property {string} key its sweep as text
+ * @property {'running' | 'done' | 'stopped' | 'failed'} phase
+ * @property {number} progress from 0 to 1
+ * @property {(RunSet | undefined)[]} cells
+ * @property {AbortController} controller
+ * @property {string} failure
+ */
+
+/** New results are shown at most this often. A worker gets no task while the page draws. */
+const SHOW_MS = 200;
+
+/** What stays while another tab is open. */
+const kept = {
+  algorithm: '',
+  choice: /** @type {ManyRunsChoice | null} */ (null),
+  plan: /** @type {Plan | null} */ (null),
+  work: /** @type {Work | null} */ (null),
+  /** The run that was opened from the chart. While it is shown, the plan stays. */
+  opened: '',
+};
+
+/** @param {ManyRuns} offer @param {Valid} valid @param {ManyRunsChoice} choice
+ * @param {(choice: ManyRunsChoice) => void} choose */
+function selects(offer, valid, { show, keys }, choose) {
+  const [first, second = ''] = keys;
+  const all = offer.axes.map(({ key }) => key);
+  const axisName = (/** @type {string} */ key) =>
+    offer.axes.find((axis) => axis.key === key)?.label ?? '–';
+  const showName = (/** @type {string} */ text) => {
+    const [fact, value = 'held'] = text.split('=');
+    return value === 'held' ? factName(fact) : resultText(fact, value);
+  };
+  const against = (/** @type {string[]} */ ...next) => ({
+    show,
+    keys: [...new Set(next)].filter(Boolean),
+  });
+  /** @param {string} name @param {unknown} list @param {(value: string) => ManyRunsChoice} next */
+  const select = (name, list, next) =>
+    html`<label><span>${t(`runs-choose.${name}`)}</span><select class="field" name=${name}
+      @change=${(/** @type {Event} */ event) => choose(next(inputValue(event)))}>${list}</select></label>`;
+  const others = ['', ...all.filter((key) => key !== first)];
+  return html`<div class="runs-choices">
+    ${select('show', options(factsOf(offer, valid), show, showName), (show) => ({ show, keys }))}
+    ${select('against', options(all, first, axisName), (key) => against(key, second))}
+    ${select('and', options(others, second, axisName), (key) => against(first, key))}</div>`;
+}
+
+/** @param {Plan} plan @param {Work} work @param {() => void} toggle stops it, or starts it again */
+function status({ question }, { phase, progress, failure }, toggle) {
+  const isRunning = phase === 'running';
+  const text = phase === 'done' ? question : t(`runs-status.${phase}`, { failure });
+  const button = html`<button @click=${toggle}>${t(isRunning ? 'runs-stop' : 'runs-again')}</button>`;
+  return html`<div class="runs-status" data-sweep=${phase}><p role="status">${text}</p>
+    ${isRunning ? html`<progress value=${progress} aria-label=${text}></progress>` : nothing}
+    ${phase === 'done' ? nothing : button}</div>`;
+}
+
+/** What the runs of the chart do not try. @param {Plan} plan @param {Valid} valid */
+function limits({ leftOut, strategy }, valid) {
+  const settings = leftOut.map((key) => labelOf(valid, key)).join(', ');
+  const does = strategy && optionName(valid, 'strategy', strategy);
+  return html`<p class="quiet small">
+    ${does && t('runs-strategy', { who: labelOf(valid, 'strategy'), does })}
+    ${settings && t('runs-left-out', { settings })}</p>`;
+}
+
+/** @param {Plan} plan @param {Commands} commands @param {() => void} update @returns {Work} */
+function start({ sweep }, commands, update) {
+  kept.work?.controller.abort();
+  const controller = new AbortController();
+  const key = JSON.stringify(sweep);
+  /** @type {Work} */
+  const work = { key, phase: 'running', progress: 0, cells: [], controller, failure: '' };
+  const timer = setInterval(update, SHOW_MS);
+  const end = (/** @type {Partial<Work>} */ change) => {
+    Object.assign(work, change);
+    clearInterval(timer);
+    controller.abort();
+    update();
+  };
+  commands
+    .sweep(sweep, {
+      signal: controller.signal,
+      onCell: (index, cell) => (work.cells[index] = cell),
+      onProgress: (share) => (work.progress = share),
+    })
+    .then(
+      () => end({ phase: 'done' }),
+      ({ code, message }) =>
+        end(code === 'STOPPED' ? { phase: 'stopped' } : { phase: 'failed', failure: message }),
+    );
+  return work;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ update }, { commands }) => {
+  /** The cell that the reader chose, and the scenario that was shown then. */
+  let picked = { index: 0, scenario: '' };
+
+  /** @param {ManyRunsChoice} choice */
+  function choose(choice) {
+    Object.assign(kept, { choice, opened: '' });
+    picked = { index: 0, scenario: '' };
+    update();
+  }
+
+  /** @param {string} scenario */
+  function open(scenario) {
+    kept.opened = scenario;
+    commands.openRun(scenario);
+  }
+
+  /** @param {State} state @param {Valid} valid @param {Plan} plan @param {Work} work */
+  function results({ scenario, opened }, valid, plan, { cells }) {
+    const chosen = picked.scenario === scenario ? picked.index : nearestCell(plan.axes, valid);
+    const pick = (/** @type {number} */ index) => {
+      picked = { index, scenario };
+      update();
+    };
+    const name = cellName(plan.axes, positionsOf(plan.axes)[chosen]);
+    const runs = cells[chosen];
+    return html`${chart(plan, cells, chosen, pick)}${limits(plan, valid)}
+      ${runs ? runsPart(name, runs, { name: 'runs', shown: opened?.text ?? '', open }) : nothing}`;
+  }
+
+  return {
+    reads: ['scenario', 'preview', 'family'],
+    render(state) {
+      const valid = state.preview?.valid;
+      const offer = valid && state.family?.manyRuns(valid);
+      if (!valid || !offer) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+      if (kept.algorithm !== valid.algorithm)
+        Object.assign(kept, { algorithm: valid.algorithm, choice: null });
+      const choice = choiceOf(offer, valid, kept.choice);
+      const staying = state.opened?.text === kept.opened && kept.plan;
+      const plan = staying || planOf(state.scenario, valid, offer, choice);
+      const isCurrent = kept.work?.key === JSON.stringify(plan.sweep);
+      const work = (isCurrent && kept.work) || start(plan, commands, update);
+      Object.assign(kept, { plan, work });
+      const toggle = () => {
+        if (work.phase !== 'running') kept.work = null;
+        work.controller.abort();
+        update();
+      };
+      return html`<div class="many-runs">${selects(offer, valid, choice, choose)}
+        ${status(plan, work, toggle)}${results(state, valid, plan, work)}</div>`;
+    },
+    dispose() {
+      if (kept.work?.phase !== 'running') return;
+      kept.work.controller.abort();
+      kept.work = null;
+    },
+  };
+});

@@ -1,0 +1,47 @@
+// Runs a sweep in a pool of workers. The core makes the cells, and sums up the runs of each. The
+// result does not depend on the number of workers.
+
+/** @import { RunSet } from '../pkg/types.js' */
+/** @import { Pool } from './pool.js' */
+
+/**
+ * @typedef {object} Sweep
+ * @property {string} text the scenario that all cells share
+ * @property {string[]} axes such as `n=4,7,10`; the last one varies fastest
+ * @property {string} fact a property, `all` for all of them, or a measure
+ * @property {string | null} marked the value whose share is wanted; null for the mean
+ * @property {number} runs of each cell
+ */
+/**
+ * @typedef {object} SweepOptions
+ * @property {(index: number, cell: RunSet) => void} [onCell] is called with each finished cell
+ * @property {(share: number) => void} [onProgress] how much of the work is done, from 0 to 1
+ * @property {AbortSignal} [signal]
+ */
+
+/** The runs of a cell are divided into so many tasks. */
+const TASKS = 10;
+
+/** @param {Pick<Pool, 'run'>} pool @param {Sweep} sweep @param {SweepOptions} [options]
+ * @returns {Promise<RunSet[]>} one for each cell */
+export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {}) {
+  const { axes, fact, marked, runs } = sweep;
+  /** @type {string[][]} */
+  const [cells] = await pool.run([{ cells: { text: sweep.text, axes } }], { signal });
+  const start = (/** @type {number} */ task) => Math.floor((task * runs) / TASKS);
+  let done = 0;
+  const onAnswer = () => onProgress?.(++done / (TASKS * cells.length));
+
+  /** @param {string} text @param {number} index */
+  async function runCell(text, index) {
+    const tasks = Array.from({ length: TASKS }, (_, task) => ({
+      sample: { text, fact, from: start(task), to: start(task + 1) },
+    }));
+    const parts = await pool.run(tasks, { signal, onAnswer });
+    const sum = { run_set: { text, fact, marked, runs: parts.flat() } };
+    const [cell] = await pool.run([sum], { signal, first: true });
+    onCell?.(index, cell);
+    return cell;
+  }
+  return Promise.all(cells.map(runCell));
+}
