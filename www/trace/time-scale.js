@@ -3,6 +3,7 @@
 // only grows.
 
 import { upperBound } from './binary-search.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
@@ -21,69 +22,42 @@ export const TIME_SCALES = Object.freeze(['events', 'rounds', 'time']);
 /** The height of the time before the first round and after the last one, in steps. */
 const MARGIN = 0.12;
 
-/** @type {WeakMap<Trace, Map<TimeScaleKind, TimeScale>>} */
-const known = new WeakMap();
+/** @type {(trace: Trace) => Partial<Record<TimeScaleKind, TimeScale>>} */
+const known = memoizeWeak(() => ({}));
 
 /**
  * @param {{trace: Trace, index: Index}} run
  * @param {TimeScaleKind} by
  * @returns {TimeScale}  the same object for the same run
  */
-export function timeScaleOf({ trace, index }, by) {
-  const scales = known.get(trace) ?? new Map();
-  known.set(trace, scales);
-  const found = scales.get(by) ?? make(trace, index, by);
-  scales.set(by, found);
-  return found;
-}
+export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(trace, index, by));
 
 /** @param {Trace} trace @param {Index} index @param {TimeScaleKind} by @returns {TimeScale} */
 function make(trace, index, by) {
   const { ticks } = trace.header;
-  if (by === 'events') {
-    const times = eventTimes(trace.rows.time);
-    if (times.length > 1)
-      return linear(
-        times,
-        times.map((_, i) => i),
-      );
-  }
-  if (by !== 'rounds') return linear([0, Math.max(ticks, 1)], [0, 1]);
-  const knots = roundKnots(index.roundBands(), ticks);
-  return linear(
-    knots.map(([time]) => time),
-    knots.map(([, height]) => height),
-  );
-}
-
-/** @param {ArrayLike<number>} time  sorted @returns {Float64Array} without repetition */
-function eventTimes(time) {
-  const times = new Float64Array(time.length);
-  let count = 0;
-  for (let row = 0; row < time.length; row++) {
-    if (count === 0 || time[row] > times[count - 1]) times[count++] = time[row];
-  }
-  return times.subarray(0, count);
+  if (by === 'rounds') return byRounds(index.roundBands(), ticks);
+  const times = by === 'events' ? trace.rows.time.filter((t, row, all) => t !== all[row - 1]) : [];
+  return times.length > 1
+    ? linear(times, [...times.keys()])
+    : linear([0, Math.max(ticks, 1)], [0, 1]);
 }
 
 /**
  * Each round has the same height.
  * @param {import('./timeline.js').Band[]} bands
  * @param {number} ticks
- * @returns {[number, number][]}  the times with their heights, both ascending
  */
-function roundKnots(bands, ticks) {
-  /** @type {[number, number][]} */
-  const knots = [[0, 0]];
+function byRounds(bands, ticks) {
+  const [times, heights] = [[0], [0]];
   const add = (/** @type {number} */ t, /** @type {number} */ step) => {
-    const [time, height] = knots[knots.length - 1];
-    if (t > time) knots.push([t, height + step]);
+    if (t <= times[times.length - 1]) return;
+    times.push(t);
+    heights.push(heights[heights.length - 1] + step);
   };
   bands.forEach(({ from }, i) => add(from, i === 0 ? MARGIN : 1));
   add(Math.max(...bands.map(({ to }) => to)), 1);
   add(ticks, MARGIN);
-  if (knots.length === 1) knots.push([1, 1]);
-  return knots;
+  return times.length > 1 ? linear(times, heights) : linear([0, 1], [0, 1]);
 }
 
 /** @param {Numbers} times @param {Numbers} heights @returns {TimeScale} linear between these */

@@ -2,7 +2,7 @@
 
 editor-run = Ausführen
 editor-editor = Programm in Python
-editor-keys = Strg+Eingabe führt das Programm aus, Strg+F sucht darin. Escape und dann Tab verlassen
+editor-keys = Strg+Eingabe führt das Programm aus. Escape und dann Tab verlassen
     den Editor.
 editor-exercise =
     Knoten 0 sendet einen Befehl, und einer von vier Knoten darf lügen. Alle ehrlichen Knoten müssen
@@ -67,21 +67,5 @@ editor-error =
     .traceback = Traceback, letzter Aufruf zuletzt
 # CodeMirror ersetzt $ durch eine Zahl.
 editor-phrase =
-    .find = Suchen
-    .replacement = Ersetzen durch
-    .next = Weiter
-    .previous = Zurück
-    .case = Groß- und Kleinschreibung
-    .regexp = Regulärer Ausdruck
-    .word = Ganze Wörter
-    .replace = Ersetzen
-    .replace-all = Alle ersetzen
-    .close = Schließen
-    .match = Aktueller Treffer
-    .on-line = in Zeile
-    .replaced-all = Ersetzte Treffer: $
-    .replaced = Treffer in Zeile $ ersetzt
-    .go-to-line = Gehe zu Zeile
-    .go = Los
     .completions = Vorschläge
     .deleted = Auswahl gelöscht

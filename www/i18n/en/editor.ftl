@@ -2,7 +2,7 @@
 
 editor-run = Run
 editor-editor = Program in Python
-editor-keys = Ctrl+Enter runs the program, and Ctrl+F searches it. Escape and then Tab leave the editor.
+editor-keys = Ctrl+Enter runs the program. Escape and then Tab leave the editor.
 editor-exercise =
     Node 0 sends an order, and one of four nodes may lie. All honest nodes must decide the same. Choose
     Check to see how this program fails. Then write the missing line in place of “pass”.
@@ -63,23 +63,6 @@ editor-error =
     .moment = Go to this moment
     .line = Go to line { $line }
     .traceback = Traceback, most recent call last
-# CodeMirror replaces $ by a number.
 editor-phrase =
-    .find = Find
-    .replacement = Replace with
-    .next = Next
-    .previous = Previous
-    .case = Match case
-    .regexp = Regular expression
-    .word = Whole words
-    .replace = Replace
-    .replace-all = Replace all
-    .close = Close
-    .match = Current match
-    .on-line = on line
-    .replaced-all = Replaced matches: $
-    .replaced = Replaced the match on line $
-    .go-to-line = Go to line
-    .go = Go
     .completions = Completions
     .deleted = Selection deleted

@@ -6,7 +6,6 @@ import { membersOf } from './api.js';
 
 /** @import { CompletionContext, CompletionResult } from '@codemirror/autocomplete' */
 /** @import { EditorState } from '@codemirror/state' */
-/** @import { EditorView, Tooltip } from '@codemirror/view' */
 
 const TEXTS = ['Comment', 'String', 'FormatString'];
 
@@ -88,23 +87,4 @@ export function complete(context) {
       })),
     ],
   };
-}
-
-/** The help for the member at a position.
- * @param {EditorView} view @param {number} position @returns {Tooltip | null} */
-export function helpAt({ state }, position) {
-  const word = state.wordAt(position);
-  const owner = word && ownerAt(state, word.from);
-  if (!word || !owner) return null;
-  const member = membersOf(owner.group).find(
-    ({ name }) => name === state.sliceDoc(word.from, word.to),
-  );
-  if (!member) return null;
-  const create = () => {
-    const dom = Object.assign(document.createElement('div'), { className: 'member-help' });
-    const code = Object.assign(document.createElement('code'), { textContent: member.code });
-    dom.append(code, member.help);
-    return { dom };
-  };
-  return { pos: word.from, end: word.to, above: true, create };
 }

@@ -11,14 +11,12 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
-import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import {
   Decoration,
   EditorView,
   highlightActiveLine,
   highlightActiveLineGutter,
-  hoverTooltip,
   keymap,
   lineNumbers,
   tooltips,
@@ -26,7 +24,7 @@ import {
 import { tags } from '@lezer/highlight';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { complete, helpAt } from './completion.js';
+import { complete } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
 /** @import { InputError } from '../../pkg/types.js' */
@@ -77,56 +75,7 @@ const LOOK = EditorView.theme({
   '.cm-completionDetail': { margin: 0, fontStyle: 'normal' },
   '.cm-tooltip.cm-completionInfo': { whiteSpace: 'normal' },
   '.cm-tooltip-hover': { maxWidth: 'min(32em, 90%)' },
-  '.member-help': { display: 'grid', padding: '4px 8px' },
-  '.member-help code': { font: 'bold 1em var(--mono)' },
-  '.cm-panels': { backgroundColor: 'var(--sunken)', color: 'var(--ink)', zIndex: 2 },
-  '.cm-panels-top': { borderBottomColor: 'var(--line-2)' },
-  '.cm-textfield, .cm-button': {
-    minHeight: '28px',
-    boxSizing: 'border-box',
-    border: '1px solid var(--control)',
-    borderRadius: '6px',
-    color: 'inherit',
-    font: 'inherit',
-  },
-  '.cm-textfield, .cm-button, .cm-button:active': { background: 'var(--surface)' },
-  '.cm-panel.cm-search': { paddingRight: '30px' },
-  '.cm-panel.cm-search label': { display: 'inline-block', fontSize: 'inherit' },
-  '.cm-panel.cm-search [name=close]': { minWidth: '24px', color: 'inherit', fontSize: '20px' },
-  '.cm-panel.cm-search [type=checkbox]': { verticalAlign: 'middle', accentColor: 'var(--accent)' },
-  // It would select all matches, and the editor has only one selection.
-  '.cm-search [name=select]': { display: 'none' },
-  '.cm-textfield::placeholder': { color: 'var(--ink-2)' },
-  '.cm-searchMatch': { backgroundColor: 'transparent', outline: '1px solid var(--gold)' },
-  '.cm-searchMatch-selected': { backgroundColor: 'var(--line)', outlineWidth: '2px' },
 });
-
-/** The texts of CodeMirror, with the names of their sentences. */
-const PHRASES = {
-  Find: 'find',
-  Replace: 'replacement',
-  next: 'next',
-  previous: 'previous',
-  'match case': 'case',
-  regexp: 'regexp',
-  'by word': 'word',
-  replace: 'replace',
-  'replace all': 'replace-all',
-  close: 'close',
-  'current match': 'match',
-  'on line': 'on-line',
-  'replaced $ matches': 'replaced-all',
-  'replaced match on line $': 'replaced',
-  'Go to line': 'go-to-line',
-  go: 'go',
-  Completions: 'completions',
-  'Selection deleted': 'deleted',
-};
-
-const phrases = () =>
-  Object.fromEntries(
-    Object.entries(PHRASES).map(([phrase, name]) => [phrase, t(`editor-phrase.${name}`)]),
-  );
 
 /** How long the reader must pause before the text is checked. */
 const LINT_DELAY_MS = 600;
@@ -154,17 +103,12 @@ const FAULT = Decoration.line({ class: 'line-fault' });
 
 /** @param {EditorState} state @param {Marks} marks */
 function decorations({ doc }, { ran, fault }) {
-  const lines = [...new Set([...ran, ...(fault ? [fault] : [])])].sort((one, two) => one - two);
+  /** @param {Decoration} decoration @param {number | null} line */
+  const at = (decoration, line) =>
+    line && line <= doc.lines ? decoration.range(doc.line(line).from) : [];
   return Decoration.set(
-    lines
-      .filter((line) => line >= 1 && line <= doc.lines)
-      .flatMap((line) => {
-        const { from } = doc.line(line);
-        return [
-          ...(ran.includes(line) ? [RAN.range(from)] : []),
-          ...(line === fault ? [FAULT.range(from)] : []),
-        ];
-      }),
+    [[...new Set(ran)].flatMap((line) => at(RAN, line)), at(FAULT, fault)].flat(),
+    true,
   );
 }
 
@@ -183,16 +127,12 @@ const marked = StateField.define({
  * @param {HTMLElement} el
  * @param {object} options
  * @param {string} options.label
- * @param {() => void} options.run
+ * @param {() => Promise<void>} options.run
  * @param {(text: string) => void} options.typed
  * @param {() => Promise<InputError | null>} options.lint why the text cannot run
  */
 export function createEditor(el, { label, run, typed, lint }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
-  const go = () => {
-    run();
-    return true;
-  };
   const extensions = [
     lineNumbers(),
     highlightActiveLine(),
@@ -203,12 +143,13 @@ export function createEditor(el, { label, run, typed, lint }) {
     indentOnInput(),
     syntaxHighlighting(COLOURS),
     autocompletion({ override: [complete], icons: false }),
-    hoverTooltip(helpAt, { hideOnChange: true }),
     // The panel cuts off what is outside the editor.
     tooltips({ position: 'absolute', tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
     linter(async ({ state }) => diagnosticsOf(state, await lint()), { delay: LINT_DELAY_MS }),
-    search({ top: true }),
-    EditorState.phrases.of(phrases()),
+    EditorState.phrases.of({
+      Completions: t('editor-phrase.completions'),
+      'Selection deleted': t('editor-phrase.deleted'),
+    }),
     LOOK,
     marked,
     EditorView.lineWrapping,
@@ -220,10 +161,9 @@ export function createEditor(el, { label, run, typed, lint }) {
       if (docChanged) typed(state.doc.toString());
     }),
     keymap.of([
-      { key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go },
+      { key: 'Mod-Enter', run: () => Boolean(run()) },
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,
-      ...searchKeymap,
       ...defaultKeymap,
       ...historyKeymap,
     ]),

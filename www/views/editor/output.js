@@ -72,21 +72,13 @@ export function variables({ node, variables: all }, run) {
     )}</dl>`;
 }
 
-/** How many lines the program has printed up to the playhead.
- * @param {State} state @param {Run | null} run */
-export const printedCount = ({ t: tick, ticks }, run) =>
-  run?.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= tick).length ?? 0;
-
-/** All printed lines. Those after the playhead are faint. @param {State} state @param {Run} run */
-export function printed(state, run) {
-  const lines = run.report.output?.printed ?? [];
-  if (lines.length === 0) return nothing;
-  const [{ name }, count] = [nodeNamesOf(run.trace.header), printedCount(state, run)];
+/** What the program has printed up to the playhead. @param {State} state @param {Run} run */
+export function printed({ t: now, ticks }, run) {
+  const lines = run.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= now);
+  if (!lines?.length) return nothing;
+  const { name } = nodeNamesOf(run.trace.header);
   const items = () =>
-    lines.map(
-      ({ node, text }, index) => html`<li class=${index < count ? 'reached' : 'quiet'}>
-        <span>${name(node)}</span> <code>${text}</code></li>`,
-    );
-  return html`<h3>${t('editor-printed')}</h3><ol class="program-printed" tabindex="0"
-    aria-label=${t('editor-printed')}>${guard([run, count], items)}</ol>`;
+    lines.map(({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`);
+  return html`<h3>${t('editor-printed')}</h3><div class="program-printed" tabindex="0">
+    <ol aria-label=${t('editor-printed')}>${guard([run, lines.length], items)}</ol></div>`;
 }

@@ -14,7 +14,7 @@ import * as spacetime from '../spacetime/view.js';
 import { API } from './api.js';
 import { assignmentCases } from './assignment.js';
 import { help } from './help.js';
-import { failure, locationOf, printed, printedCount, refusal, variables } from './output.js';
+import { failure, locationOf, printed, refusal, variables } from './output.js';
 import { tools } from './tools.js';
 
 /** @import { ProgramCall } from '../../pkg/types.js' */
@@ -73,7 +73,6 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
-  let printedBefore = 0;
   let isLoading = false;
 
   async function run() {
@@ -112,16 +111,6 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
     editor.mark(now);
     const last = now.ran.at(-1);
     if (last && hideCounterexample && !state.playing) editor.reveal(last);
-  }
-
-  /** Scrolls to the last line that was printed before the playhead. @param {State} state */
-  function followPrints(state) {
-    const count = printedCount(state, store.run());
-    if (count === printedBefore) return;
-    printedBefore = count;
-    const list = el.querySelector('.program-printed');
-    const last = /** @type {HTMLElement | undefined} */ (list?.children[count - 1]);
-    list?.scrollTo(0, last ? last.offsetTop + last.offsetHeight - list.clientHeight : 0);
   }
 
   /** Beside the editor, a counterexample takes the place of the stage. @param {boolean} isShown */
@@ -168,7 +157,6 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
       if (!programOf(state)) return;
       if (!isLoading) loadEditor();
       markLines(state);
-      followPrints(state);
       loadCall(state);
     },
     dispose() {
