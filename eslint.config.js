@@ -15,7 +15,6 @@ const FOLDERS = [
   'draw',
   'worker',
   'store',
-  'scenarios',
   'markdown',
   'ui',
   'views',

@@ -1,4 +1,4 @@
-//! Puts files into the command: the scenarios of the gallery, and for a release the built page.
+//! Puts files into the command: the examples, and for a release the built page.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ const SITE: &str = "BIVOUAC_SITE";
 
 fn main() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
-    for (name, code) in [("gallery.rs", gallery()), ("site.rs", site())] {
+    for (name, code) in [("examples.rs", examples()), ("site.rs", site())] {
         fs::write(out.join(name), code).expect("a new file");
     }
 }
@@ -26,14 +26,13 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     all
 }
 
-/// The name, the English title and the text of each scenario that has a card.
-fn gallery() -> String {
-    const CARDS: &str = "www/i18n/en/gallery.ftl";
-    println!("cargo::rerun-if-changed={CARDS}");
+/// The name, the English title and the text of each example.
+fn examples() -> String {
     let read = |path: &Path| fs::read_to_string(path).expect("a text");
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (mut sentences, mut texts) = (read(Path::new(CARDS)), BTreeMap::new());
-    for path in ["www/scenarios", "www/content/programs"].map(Path::new).into_iter().flat_map(files)
+    let (mut sentences, mut texts) = (String::new(), BTreeMap::new());
+    for path in
+        ["www/content/examples", "www/content/programs"].map(Path::new).into_iter().flat_map(files)
     {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
@@ -51,8 +50,9 @@ fn gallery() -> String {
             }
         }
     }
-    let cards = sentences.lines().filter_map(|line| line.strip_prefix("card-")?.split_once(" = "));
-    let entries = cards.map(|(name, title)| (name, title, &texts[name]));
+    let titles =
+        sentences.lines().filter_map(|line| line.strip_prefix("example-")?.split_once(" = "));
+    let entries = titles.map(|(name, title)| (name, title, &texts[name]));
     format!("&{:?}", entries.collect::<Vec<_>>())
 }
 

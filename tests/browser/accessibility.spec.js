@@ -43,10 +43,10 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
   await expect(page.locator('#live-region')).toContainText('Drop a scenario');
   await drag(page, 'drop', long, 'long.bivouac');
   await expect(page.locator('#file-drop')).toBeEmpty();
-  await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
+  await expect(page.locator('.run-title')).toHaveText('5 generals, 1 traitor');
   await drag(page, 'drop', 'v=2&'.padEnd(1024 * 1024 + 1, 'x'), 'endless.bivouac');
   await expect(page.locator('#narration')).toContainText('endless.bivouac is too large');
-  await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
+  await expect(page.locator('.run-title')).toHaveText('5 generals, 1 traitor');
 });
 
 for (const [width, height, target] of [
@@ -89,7 +89,7 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
   await page.keyboard.press('Escape');
   await page.locator('.question', { hasText: '3m generals' }).locator('summary').click();
   await page.locator('[data-see=three-m]').click();
-  await expect(page.locator('.crumb-title')).toContainText('3m generals');
+  await expect(page.locator('.run-title')).toContainText('3m generals');
 });
 
 test('in forced colours all information is there', async ({ page }) => {

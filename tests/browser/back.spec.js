@@ -24,7 +24,7 @@ async function openFromGallery(page, file) {
 const says = (page, pair) => expect.poll(() => page.url()).toMatch(new RegExp(`[#&]${pair}(&|$)`));
 
 /** @param {Page} page */
-const heading = (page) => page.locator('.crumb-title');
+const heading = (page) => page.locator('.run-title');
 
 test('Back and Forward go through the scenarios that were opened @firefox', async ({ page }) => {
   await open(page, SEVEN);

@@ -94,7 +94,7 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   await expect(frame.getByText('Not yet').first()).toBeVisible();
   await frame.locator('[data-action=gallery]').click();
   await frame.locator('[data-scenario=four-one]').click();
-  await expect(frame.locator('.crumb-title')).toContainText('Four generals');
+  await expect(frame.locator('.run-title')).toContainText('Four generals');
   expect(await entries()).toBe(before);
 });
 

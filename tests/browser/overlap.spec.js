@@ -3,7 +3,7 @@
 // checks the texts in the animation. LONG_TESTS=1 checks every scenario of the gallery.
 
 import { expect, test } from './support/test.js';
-import { gallery } from '../page/support/gallery.js';
+import { scenarios } from '../page/support/scenarios.js';
 import { LONG } from '../page/support/long.js';
 import { UNSENT } from '../page/support/pictures.js';
 
@@ -17,7 +17,7 @@ const SCREENS = [
   [844, 390],
 ];
 const SAMPLE = ['seven-two', 'crash-gossip'];
-const names = [...gallery().keys()].filter(
+const names = [...scenarios().keys()].filter(
   (name) => !UNSENT.includes(name) && (LONG || SAMPLE.includes(name)),
 );
 
@@ -90,7 +90,7 @@ function troubles() {
 
 for (const name of names) {
   test(`no text covers another one around ${name}`, async ({ page }) => {
-    await page.goto(`./#${gallery().get(name)}`);
+    await page.goto(`./#${scenarios().get(name)}`);
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SCREENS) {
       await page.setViewportSize({ width, height });

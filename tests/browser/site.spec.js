@@ -2,7 +2,7 @@
 // contains.
 
 import { expect, test } from './support/test.js';
-import { REFUSED, goldens } from '../page/support/gallery.js';
+import { REFUSED, goldens } from '../page/support/scenarios.js';
 
 test('the page requests nothing from other servers and has no errors', async ({
   page,

@@ -40,7 +40,7 @@ const runs = (page, pair) => expect.poll(() => page.url()).toMatch(new RegExp(`[
 test('no letter of a typed title is lost, and no digit of a number', async ({ page }) => {
   await openSettings(page, GOSSIP);
   await retype(page, 'title', TITLE);
-  await expect(page.locator('.crumb-title')).toHaveText(TITLE);
+  await expect(page.locator('.run-title')).toHaveText(TITLE);
   await retype(page, 'until', '4.2s');
   await runs(page, 'until=4.2s');
   await expect(page.locator('#field-title')).toHaveValue(TITLE);

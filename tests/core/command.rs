@@ -186,7 +186,7 @@ fn each_name_of_the_list_is_a_scenario() {
         let answer = call(&["sweep", name, "--seeds=1", "--shard=2/2"], "");
         assert_eq!(answer.code, 0, "{name}: {}", answer.err);
     }
-    assert!(call(&["run", "four-one", "n=5"], "").out.starts_with("v=2&alg=om&n=5&t=1&title="));
+    assert!(call(&["run", "three-m", "n=7"], "").out.starts_with("v=2&alg=om&n=7&t=2&strategy="));
     assert!(call(&["run", "raft"], "").out.starts_with("v=2&alg=raft&n=3\n"));
     assert!(refused("rafft", 2).contains("the most similar is raft."));
 }

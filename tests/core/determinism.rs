@@ -1,6 +1,7 @@
-//! A scenario determines its run. The digests of the gallery are in tests/data/golden/digests.tsv.
-//! This test compares them natively, in debug and release builds. The tests of the page compare
-//! them under Node and in three browsers. `BLESS=1 cargo test` writes the file again.
+//! A scenario determines its run. The digests of the examples and of tests/data/scenarios are in
+//! tests/data/golden/digests.tsv. This test compares them natively, in debug and release builds.
+//! The tests of the page compare them under Node and in three browsers. `BLESS=1 cargo test` writes
+//! the file again.
 
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, Verdict, preview};
@@ -13,9 +14,11 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// The gallery's scenarios by name.
-fn gallery() -> Vec<(String, String)> {
-    let files = fs::read_dir(root().join("www/scenarios")).expect("the gallery's folder");
+/// The examples and the further scenarios by name.
+fn scenarios() -> Vec<(String, String)> {
+    let files = ["www/content/examples", "tests/data/scenarios"]
+        .into_iter()
+        .flat_map(|folder| fs::read_dir(root().join(folder)).expect("a folder of scenarios"));
     let paths: BTreeSet<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
     let scenarios =
         paths.into_iter().filter(|path| path.extension().is_some_and(|e| e == "bivouac"));
@@ -39,8 +42,8 @@ fn line(name: &str, text: &str) -> String {
 }
 
 #[test]
-fn the_digests_of_the_gallery_do_not_change() {
-    let lines = gallery().iter().fold(String::new(), |mut out, (name, text)| {
+fn the_digests_of_the_scenarios_do_not_change() {
+    let lines = scenarios().iter().fold(String::new(), |mut out, (name, text)| {
         out.write_str(&line(name, text)).expect("a string takes all");
         out
     });
@@ -53,18 +56,18 @@ fn the_digests_of_the_gallery_do_not_change() {
 }
 
 #[test]
-fn the_gallerys_texts_are_canonical() {
-    for (name, text) in gallery() {
+fn the_texts_of_the_scenarios_are_canonical() {
+    for (name, text) in scenarios() {
         assert_eq!(Scenario::parse(&text).expect("a valid scenario").text(), text, "{name}");
     }
 }
 
-/// These runs end as the cards of the gallery say.
+/// These runs end as the theory says.
 /// Seed rows 11, 14, 24.
 #[test]
-fn scenarios_of_the_gallery_end_as_their_cards_say() {
+fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
-        let (_, text) = gallery().into_iter().find(|(other, _)| other == name).expect("a card");
+        let (_, text) = scenarios().into_iter().find(|(other, _)| other == name).expect("a file");
         Run::begin(&text).expect("a run").finish().report().generals.expect("generals")
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
@@ -81,7 +84,7 @@ fn scenarios_of_the_gallery_end_as_their_cards_say() {
 /// Seed row 64.
 #[test]
 fn the_same_scenario_has_the_same_trace_each_time() {
-    for (_, text) in gallery() {
+    for (_, text) in scenarios() {
         if let (Ok(one), Ok(two)) = (Run::begin(&text), Run::begin(&text)) {
             assert_eq!(one.finish().take(), two.finish().take(), "{text}");
         }
@@ -134,7 +137,7 @@ fn an_estimate_is_near_what_is_sent() {
         "alg=gossip&n=128",
         "alg=ben-or&n=60&t=5",
     ];
-    let texts = gallery().into_iter().map(|(_, text)| text);
+    let texts = scenarios().into_iter().map(|(_, text)| text);
     for text in texts.chain(others.map(String::from)) {
         let cost = preview(&text, Source::File).valid.expect("a valid scenario").cost;
         let scenario = Scenario::parse(&text).expect("a valid scenario");

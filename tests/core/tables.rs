@@ -181,8 +181,8 @@ fn tables_have_the_columns_that_describe_names() {
 /// every algorithm that has it.
 #[test]
 fn measures_name_every_algorithm_that_has_them() {
-    let gallery = include_str!("../data/golden/digests.tsv").lines();
-    let texts: Vec<String> = gallery
+    let goldens = include_str!("../data/golden/digests.tsv").lines();
+    let texts: Vec<String> = goldens
         .filter(|line| !line.contains("\t-\t"))
         .filter_map(|line| line.split('\t').find(|field| field.starts_with("v=2&")))
         .map(ToOwned::to_owned)

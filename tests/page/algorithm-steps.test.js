@@ -10,7 +10,7 @@ import { SOURCES } from '../../www/i18n/sources.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { describe, run as compute } from './support/core.js';
-import { REFUSED, goldens } from './support/gallery.js';
+import { REFUSED, goldens } from './support/scenarios.js';
 
 const { algorithms } = describe();
 /** @param {import('../../www/trace/run.js').Run} run @param {number} t */

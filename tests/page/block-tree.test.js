@@ -8,7 +8,7 @@ import { placeTree } from '../../www/families/payments/blocks/layout.js';
 import { columnsOf } from '../../www/families/payments/blocks/tree.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { badges } from '../../www/views/verdicts.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
 
@@ -16,14 +16,14 @@ const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=100
 const SELFISH =
   `${ALL}&n=3&faulty=2&strategy=selfish&gamma=0.5&client=none&blocks=40&power=35,35,30` + '&seed=2';
 const PRIVATE = `${ALL}&n=3&faulty=2&strategy=private&client=honest&payments=1&blocks=30`;
-const DOUBLE_SPEND = gallery().get('double-spend') ?? '';
+const DOUBLE_SPEND = scenarios().get('double-spend') ?? '';
 const RUNS = {
   'a selfish miner': SELFISH,
   'a double spend': DOUBLE_SPEND,
   'an attacker that gives up': `${PRIVATE.replace('blocks=30', 'blocks=90')}&power=45,45,10`,
   'an attacker with a share of the power': `${PRIVATE}&power=0.2`,
   'a miner that withholds': `${ALL}&n=4&faulty=3&client=none&blocks=15`,
-  'honest forks': gallery().get('lottery-forks') ?? '',
+  'honest forks': scenarios().get('lottery-forks') ?? '',
 };
 const SIZES = [
   { width: 940, height: 600 },

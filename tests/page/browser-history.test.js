@@ -84,7 +84,7 @@ test('while the playhead moves, the address is written late, but it is written',
 function open(store, scenario, from) {
   store.dispatch({ type: 'open', text: scenario, from });
   const preview = /** @type {any} */ ({ valid: null });
-  store.dispatch({ type: 'parsed', preview, scenario, notices: [], matchesLink: true });
+  store.dispatch({ type: 'parsed', preview, scenario, notices: [] });
 }
 
 test('opening a scenario first writes the last moment of the old one, then adds an entry', () => {

@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse, run } from './support/core.js';
-import { REFUSED, gallery, goldens, programs } from './support/gallery.js';
+import { REFUSED, scenarios, goldens, programs } from './support/scenarios.js';
 import { sampleOf } from './support/long.js';
 
-const texts = gallery();
+const texts = scenarios();
 
 test('every shipped scenario has its digest in the table', () => {
   assert.deepEqual(

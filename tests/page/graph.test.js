@@ -12,7 +12,7 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { layOutGraph, layOutLabels } from '../../www/families/generals/graph/layout.js';
 import { drawGraph, graphNames } from '../../www/families/generals/graph/view.js';
 import { run } from './support/core.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 
 /** @import { GraphScene } from '../../www/families/generals/graph/view.js' */
 
@@ -101,6 +101,6 @@ test('many messages are drawn as bundles with counts, and the view says so', () 
 // Seed row 22.
 test('generals have their numbers, or given names such as the notebook’s', () => {
   assert.deepEqual(graphNames(sceneOf(FOUR_TWO)), ['C', '1', '2', '3']);
-  const notebook = sceneOf(gallery().get('notebook-4-2') ?? '');
+  const notebook = sceneOf(scenarios().get('notebook-4-2') ?? '');
   assert.deepEqual(graphNames(notebook), ['C', 'L', 'T1', 'T2']);
 });

@@ -54,14 +54,14 @@ function page() {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   /** @type {OpenRun} */
   async function openRun(text, how = {}) {
-    store.dispatch({ type: 'open', from: 'gallery', ...how, text });
+    store.dispatch({ type: 'open', from: 'example', ...how, text });
     const scenario = withParams(text, { at: null });
     const preview = /** @type {any} */ ({
       ok: true,
       errors: [],
       valid: { algorithm: 'om', scenario, names: [] },
     });
-    store.dispatch({ type: 'parsed', preview, scenario, notices: [], matchesLink: true });
+    store.dispatch({ type: 'parsed', preview, scenario, notices: [] });
     store.dispatch({
       type: 'ready',
       n: 4,

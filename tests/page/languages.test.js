@@ -17,7 +17,7 @@ import {
 import { languageOf } from '../../www/i18n/preference.js';
 import { describe, parse } from './support/core.js';
 import { sentencesOf } from './support/fluent.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
 const WRONG = [
@@ -162,7 +162,7 @@ test('every error and warning of the core has a sentence', () => {
 });
 
 test('every scenario of the gallery has a title and says what to look for', () => {
-  const shipped = gallery();
+  const shipped = scenarios();
   assert.deepEqual(suffixesOf('card-').sort(), [...shipped.keys()].sort());
   for (const [name, text] of shipped) {
     assert.equal(t(`card-${name}`), decodeURIComponent(/&title=([^&]*)/.exec(text)?.[1] ?? ''));

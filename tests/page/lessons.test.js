@@ -317,7 +317,7 @@ test('another run on the page closes the lesson', () => {
   const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
   const text = 'v=2&alg=om&n=4';
   assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
-  assert.equal(reduce(open, { type: 'open', text, from: 'gallery' }).lesson, null);
+  assert.equal(reduce(open, { type: 'open', text, from: 'example' }).lesson, null);
 });
 
 test('an address names a lesson and a step, and the address of a run names none', () => {

@@ -11,7 +11,7 @@ import { LINK_MAX } from '../../www/store/link.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { shareText } from '../../www/store/share-link.js';
 import { parse, run } from './support/core.js';
-import { REFUSED } from './support/gallery.js';
+import { REFUSED } from './support/scenarios.js';
 
 const table = readFileSync(new URL('../data/golden/links.tsv', import.meta.url), 'utf8');
 const rows = table

@@ -15,7 +15,7 @@ import { decode } from '../../www/trace/decode.js';
 import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
 import { windowOf } from '../../www/views/events.js';
 import { parse, run as compute } from './support/core.js';
-import { REFUSED, goldens } from './support/gallery.js';
+import { REFUSED, goldens } from './support/scenarios.js';
 
 /** @typedef {import('../../www/store/state.js').State} State */
 

@@ -26,7 +26,6 @@ function opened(state, from, text) {
     preview: PREVIEW,
     scenario: text,
     notices: [],
-    matchesLink: true,
   });
 }
 

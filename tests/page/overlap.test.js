@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { picture } from '../../www/views/stage/view.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { UNSENT } from './support/pictures.js';
 import { troublesOf } from './support/placed.js';
 import { storeAt } from './support/store.js';
@@ -24,7 +24,7 @@ const SIZES = [
 ];
 const FLIGHT = 0.42;
 
-for (const [name, text] of gallery()) {
+for (const [name, text] of scenarios()) {
   test(`nothing covers a text in ${name}`, { skip: UNSENT.includes(name) }, () => {
     for (const share of [0, FLIGHT, 1]) {
       const store = storeAt(text, share);
@@ -43,7 +43,7 @@ for (const [name, text] of gallery()) {
 
 test('in the lottery no flag covers a node or another flag while the payments spread', () => {
   for (const share of [0.055, 0.06, 0.065, 0.07, 0.08]) {
-    const store = storeAt(gallery().get('blockchain') ?? '', share, { layout: 'network' });
+    const store = storeAt(scenarios().get('blockchain') ?? '', share, { layout: 'network' });
     const drawn = picture(store, { width: 920, height: 640 });
     assert.ok(drawn);
     const found = troublesOf(drawn).filter((one) => one.includes('the flag'));

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { KEPT, pictures, UNSENT } from './support/pictures.js';
 
 const THUMBNAILS = new URL('../../www/pkg/thumbnails/', import.meta.url);
@@ -46,7 +46,7 @@ const namesIn = (folder) =>
     .sort();
 
 test('the gallery has a picture of every scenario whose messages are sent', () => {
-  const sent = [...gallery().keys()].filter((name) => !UNSENT.includes(name));
+  const sent = [...scenarios().keys()].filter((name) => !UNSENT.includes(name));
   assert.deepEqual(namesIn(THUMBNAILS), sent.sort());
   for (const name of sent) {
     const svg = readFileSync(new URL(`${name}.svg`, THUMBNAILS), 'utf8');

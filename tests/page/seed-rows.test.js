@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['crate/', 'tests/core/', 'tests/page/', 'tests/browser/'];
@@ -30,7 +30,7 @@ test('every row is named by a test, and tests name no other rows', () => {
 });
 
 test('the scenarios that the rows name are shipped', () => {
-  const shipped = gallery();
+  const shipped = scenarios();
   const names = rows.flatMap(([, , , scenarios = '']) => scenarios.split(' ').filter(Boolean));
   assert.deepEqual(
     names.filter((name) => !shipped.has(name)),

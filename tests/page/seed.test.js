@@ -11,7 +11,7 @@ import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import * as stage from '../../www/views/stage/view.js';
 import { run } from './support/core.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { storeAt } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 
@@ -97,7 +97,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 
 // Seed rows 28, 36.
 test('the course’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
-  const trace = traceOf(gallery().get('crash-gossip') ?? '');
+  const trace = traceOf(scenarios().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
   const { list } = /** @type {Items} */ (indexTrace(trace).items);
   assert.deepEqual(
@@ -213,7 +213,7 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
       told: plainText(endingOf(known)),
     });
   };
-  const text = gallery().get('majority-same') ?? '';
+  const text = scenarios().get('majority-same') ?? '';
   const wrong = ending(text);
   assert.deepEqual([wrong.convergence, wrong.validity], ['held', 'violated']);
   const capped = ending(
@@ -235,7 +235,7 @@ const within = (tree) => [
 // Seed row 61.
 test('a decided node has a badge on the stage, and the run ends when all have decided', () => {
   for (const share of [0, 0.4, 0.6, 0.7, 1]) {
-    const store = storeAt(gallery().get('benor-b') ?? '', share);
+    const store = storeAt(scenarios().get('benor-b') ?? '', share);
     const { index } = /** @type {Run} */ (store.run());
     const { pen, tree } = svgPen({ width: 900, height: 600 }, LIGHT);
     stage.picture(store, { width: 900, height: 600 })?.draw(pen);

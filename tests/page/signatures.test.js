@@ -7,7 +7,7 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { eventText } from '../../www/ui/events.js';
 import { picture } from '../../www/views/stage/view.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { storeAt } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
@@ -52,7 +52,7 @@ test('the signatures stand in the label, and in words where a message is selecte
 });
 
 test('a run without signatures does not speak of them', () => {
-  const store = storeAt(gallery().get('phase-king-holds') ?? '', 0.5);
+  const store = storeAt(scenarios().get('phase-king-holds') ?? '', 0.5);
   assert.equal(store.run()?.trace.signatures.length, 0);
   assert.ok(!drawn(store).includes('signatures'));
 });

@@ -6,7 +6,7 @@ import { startPlayer } from '../../www/app/player.js';
 import { messageTypeOf } from '../../www/trace/message-types.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { gallery } from './support/gallery.js';
+import { scenarios } from './support/scenarios.js';
 import { storeAt } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
@@ -41,7 +41,7 @@ for (const text of [
 const GREETINGS = ['hello', 'ping', 'pong', 'bye', 'known', 'news'];
 
 test('a network plays from its first payment, not from its first ping', () => {
-  for (const [name, text] of gallery()) {
+  for (const [name, text] of scenarios()) {
     if (!/alg=gossip&.*p2psimpy/.test(text)) continue;
     const still = storeAt(text, 0);
     let state = { ...still.state(), playing: true };

@@ -180,7 +180,6 @@ test('a new run shows its table from the start, in the chosen form', () => {
     preview,
     scenario: BASE,
     notices: [],
-    matchesLink: true,
   });
   assert.deepEqual([table.show, table.column], ['balances', 0]);
 });

@@ -27,7 +27,7 @@ const WRITE_MS = 500;
  */
 const WAITS_MAX = 5;
 /** Where a scenario comes from that changes the run on the page. */
-const EDIT_SOURCES = ['settings', 'faults', 'history'];
+const EDIT_SOURCES = ['controls', 'settings', 'faults', 'history'];
 
 /** What an entry is about: a lesson of the page, or a text, however often somebody changes it.
  * @param {{ name: string, packed: string } | null} lesson */

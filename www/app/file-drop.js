@@ -1,7 +1,7 @@
 // Lets the reader drop a file anywhere on the page. While a file is dragged over it, the
 // page shows and announces this. Then it opens the file, or says why it cannot.
 
-import { html, nothing, render } from 'lit';
+import { nothing, render } from 'lit';
 import { t } from '../i18n/index.js';
 import { showNotice } from '../store/state.js';
 import { openFile } from '../ui/open-file.js';
@@ -19,7 +19,7 @@ const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].incl
  */
 export function mount(el, store, { commands, announce }) {
   const show = (/** @type {boolean} */ over) => {
-    render(over ? html`<p class="file-drop-text">${t('file-drop')}</p>` : nothing, el);
+    render(over ? t('file-drop') : nothing, el);
     el.classList.toggle('file-drop-over', over);
     if (over) announce(t('file-drop'));
   };
@@ -35,6 +35,7 @@ export function mount(el, store, { commands, announce }) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
     show(false);
+    store.dispatch({ type: 'dialog', dialog: null });
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
     else store.dispatch(showNotice('E_FILE', t('file-only-one')));

@@ -1,20 +1,24 @@
-// The header: the title of the scenario, the buttons that open dialogs and settings, and the menu
-// “More”. The menu is a popover, so the browser opens and closes it.
+// The header: the algorithms, the lessons, the reader's own program, a menu of the rest, and Share.
 
 import { html, nothing } from 'lit';
+import { algorithmTitle } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
 import { isFramed } from '../platform/browser.js';
+import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/link.js';
-import { inputValue, defineView } from '../ui/view.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
+import { menu } from '../ui/menu.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
+import { defineView, inputValue } from '../ui/view.js';
+import { FAMILIES } from './families.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
 
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Commands } from '../store/commands/index.js' */
+/** @import { Example } from '../store/examples.js' */
 /** @import { DialogName, State, Theme } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
@@ -22,21 +26,45 @@ import { THEMES } from './theme.js';
 /** @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services
  *   `href` returns the address that links are made of */
 
-/** Dialogs that have a button where the page is wide, and else an item in the menu. */
-const WIDE_TOOLS = { export: icons.download, embed: icons.code };
+/** These algorithms have a button of their own. */
+const MAIN = ['om', 'neighbours', 'lottery'];
+/** These are the first in the menu of the others. */
+const FAMOUS = ['raft', 'paxos', 'pbft'];
+/** "Write your own" leads to these. */
+const OWN = ['program', 'missing-line'];
 
-/** @param {Store} store @param {string} name @returns {() => void} */
-const opener = (store, name) => () =>
-  store.dispatch({ type: 'dialog', dialog: /** @type {DialogName} */ (name) });
+/** The first example of each algorithm whose family the page has, in the order of the header. */
+const OPENINGS = [...new Set([...MAIN, ...FAMOUS, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
+  .filter((name) => !OWN.includes(name))
+  .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? [])
+  .filter(({ family }) => family in FAMILIES);
+
+/** The scenario that the page shows if nobody asks for another one. */
+export const FIRST_RUN = OPENINGS[0].text;
+
+/** @param {string} current the name of an algorithm @param {Commands} commands */
+function algorithms(current, { openRun }) {
+  const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
+  /** @param {Example} example */
+  const button = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
+    aria-current=${algorithm === current} @click=${() => openRun(text)}
+    >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
+  const others = OPENINGS.filter((example) => !isMain(example));
+  const label = html`<span class="wide-only">${t('header-others')}</span>
+    <span class="narrow-only">${t('header-others.short')}</span>${icons.chevron}`;
+  const isCurrent = others.some(({ algorithm }) => algorithm === current);
+  return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(button)}
+    ${menu({ id: 'algorithms', label, isCurrent }, others.map(button))}</nav>`;
+}
 
 /** @param {string} name @param {unknown} choices @param {(value: string) => void} choose */
-const select = (name, choices, choose) => html`<label class="more-choice">
-  <span>${t(`header-${name}`)}</span><select class="field ${name}" data-action=${name}
+const select = (name, choices, choose) => html`<label>
+  <span>${t(`header-${name}`)}</span><select class="field" data-action=${name}
     @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
 
-/** @param {State} state @param {Store} store @param {LanguageMenu} languageMenu */
-function preferences({ theme }, { dispatch }, languageMenu) {
-  const themes = options(THEMES, theme, (name) => t(`header-theme.${name}`));
+/** @param {Store} store @param {LanguageMenu} languageMenu */
+function preferences({ state, dispatch }, languageMenu) {
+  const themes = options(THEMES, state().theme, (name) => t(`header-theme.${name}`));
   const languages = Object.entries(languageMenu.all).map(
     ([tag, name]) =>
       html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu.now}>${name}</option>`,
@@ -59,65 +87,21 @@ function wholePageLink(state, href) {
 }
 
 /** @param {State} state @param {Store} store @param {Services} services */
-function menu(state, store, { commands, languageMenu, href }) {
-  /** Opens a part of the page, by default a dialog. @param {string} part */
-  function item(part, open = opener(store, part)) {
-    const click = () => {
-      document.getElementById('more')?.hidePopover();
-      open();
-    };
-    const hasButton = part in WIDE_TOOLS;
-    return html`<button class="plain more-item ${hasButton ? 'narrow-only' : ''}" @click=${click}
-      data-action=${hasButton ? `${part}-too` : part}>${t(`header-open.${part}`)}</button>`;
-  }
-  const showAlgorithm = () => {
-    store.dispatch({ type: 'view', view: 'algorithm' });
-    scrollToPanel();
-  };
-  const guides = html`<a class="more-item" href="./docs/index.html" target="_blank"
-    rel="noopener">${t('header-open.guides')}</a>`;
-  return html`<button class="ghost" data-action="more" popovertarget="more"
-      title=${t('header-more')}>${icons.dots}<span>${t('header-more')}</span></button>
-    <div id="more" class="more-menu" popover aria-label=${t('header-more')}>
-      ${wholePageLink(state, href())}
-      ${item('algorithm', showAlgorithm)}${item('glossary')}${item('help')}
-      ${guides}${item('drafts')}
-      ${Object.keys(WIDE_TOOLS).map((part) => item(part))}
-      ${fileInput(store, commands)}${preferences(state, store, languageMenu)}
-    </div>`;
-}
-
-/** @param {State} state @param {Store} store @param {Services} services */
-function header(state, store, services) {
-  /** Opens a part of the page, by default a dialog. @param {string} part @param {unknown} icon */
-  function button(part, icon, open = opener(store, part), action = part) {
-    const text = t(`header-open.${part}`);
-    return html`<button class="ghost ${part in WIDE_TOOLS ? 'wide-only' : ''}" data-action=${action}
-      aria-label=${text} title=${text} @click=${open}>${icon}<span>${text}</span></button>`;
-  }
-  const openProgram = () => services.commands.openProgram().then(scrollToPanel);
-  const settings = html`<button class="ghost" data-action="settings" title=${t('settings-title')}
-    aria-expanded=${state.settingsOpen} aria-controls="settings-panel"
-    @click=${() => store.dispatch({ type: 'settings', open: !state.settingsOpen })}>
-    ${icons.sliders}<span>${t('settings-title')}</span></button>`;
-  const share = html`<button class="primary" data-action="share"
-    @click=${opener(store, 'share')}>${t('header-open.share')}</button>`;
-  const title = titleOf(state) || (state.preview && t('header-no-scenario'));
-  return html`
-    <span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
-    <nav class="crumbs" aria-label=${t('header-open.gallery')}>
-      <button class="plain" @click=${opener(store, 'gallery')}>${t('header-open.gallery')}</button>
-      <span aria-hidden="true">/</span>
-      <h1 class="crumb-title"><bdi>${title}</bdi></h1>
-    </nav>
-    <div class="header-tools">
-      ${settings}
-      ${Object.entries(WIDE_TOOLS).map(([part, icon]) => button(part, icon))}
-      ${button('lessons', icons.book)}${button('gallery', icons.tents)}
-      ${button('ownProgram', icons.pencil, openProgram, 'own-program')}
-      ${menu(state, store, services)}${share}
-    </div>
-    ${wholePageLink(state, services.href())}`;
+function tools(state, store, { commands, languageMenu, href }) {
+  /** @param {DialogName} dialog */
+  const opener = (dialog, className = 'ghost', isCurrent = false) =>
+    html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
+      @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
+  const rest = html`${wholePageLink(state, href())}
+    ${opener('glossary')}${opener('help')}
+    <a href="./docs/index.html" target="_blank" rel="noopener">${t('header-open.guides')}</a>
+    ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
+  return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
+    <button class="ghost" data-action="own-program"
+      @click=${() => commands.openProgram().then(scrollToPanel)}
+      >${t('header-open.ownProgram')}</button>
+    ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}
+    ${opener('share', 'primary')}</div>`;
 }
 
 /** The link to the whole page holds the playhead. @param {State} state */
@@ -125,6 +109,14 @@ const linkedTick = (state) => isFramed() && state.t;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
-  reads: ['preview', titleOf, 'theme', 'settingsOpen', 'lesson', linkedTick],
-  render: (state) => header(state, store, services),
+  reads: ['preview', titleOf, 'theme', 'lesson', linkedTick],
+  render(state) {
+    const { algorithm = '', title = null } = (!state.lesson && state.preview?.valid) || {};
+    // Otherwise the header and the controls say all that the title says.
+    const isNews = title !== null || (algorithm !== '' && !MAIN.includes(algorithm));
+    return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
+      ${algorithms(algorithm, services.commands)}
+      <h1 class="run-title" ?data-news=${isNews}><bdi>${titleOf(state) || 'Bivouac'}</bdi></h1>
+      ${tools(state, store, services)}${wholePageLink(state, services.href())}`;
+  },
 }));

@@ -23,10 +23,8 @@ const SHORTCUTS = {
   tab: ['1', '2', '3', '4', '5'],
   undo: ['Ctrl+z'],
   redo: ['Ctrl+Shift+z', 'Ctrl+y'],
-  gallery: ['g'],
   settings: ['e'],
   share: ['s'],
-  export: ['x'],
   algorithm: ['h'],
   help: ['?'],
   escape: ['Escape'],
@@ -45,11 +43,10 @@ const WITH_FEW_CONTROLS = [
   'escape',
 ];
 
-/** What Escape closes: first the question “Why?”, then the selection, then the settings.
+/** What Escape closes: first the question “Why?”, then the selection.
  * @param {State} state @returns {Action} */
-function escapeAction({ why, selection }) {
-  if (why !== null) return { type: 'why', row: null };
-  return selection ? { type: 'select', target: null } : { type: 'settings', open: false };
+function escapeAction({ why }) {
+  return why === null ? { type: 'select', target: null } : { type: 'why', row: null };
 }
 
 /** @param {Store} store @param {Commands} commands
@@ -70,10 +67,8 @@ function actionsOf(store, commands) {
     tab: (key) => openTab(store, TABS[Number(key) - 1]),
     undo: () => !state.lesson && commands.undo(),
     redo: () => !state.lesson && commands.redo(),
-    gallery: () => dispatch({ type: 'dialog', dialog: 'gallery' }),
-    settings: () => dispatch({ type: 'settings', open: !state.settingsOpen }),
+    settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),
     share: () => dispatch({ type: 'dialog', dialog: 'share' }),
-    export: () => dispatch({ type: 'dialog', dialog: 'export' }),
     algorithm: () => dispatch({ type: 'view', view: 'algorithm' }),
     help: () => dispatch({ type: 'dialog', dialog: 'help' }),
     escape: () => dispatch(escapeAction(state)),
@@ -101,6 +96,8 @@ function isTaken(event) {
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
   if (!(target instanceof Element)) return false;
+  // Undo also takes back the change of a control that still has the focus.
+  if (target.closest('#controls') && chordOf(event).startsWith('Ctrl+')) return false;
   if (target.closest(`${TYPED_INTO}, dialog[open]`)) return true;
   const pressed = key === ' ' && target.closest('button, a, summary, input, [role=tab]');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');

@@ -3,7 +3,6 @@
 import { Client } from '../worker/client.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
 import * as selectionLink from './selection-link.js';
-import * as settingsPanel from '../ui/settings.js';
 import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
@@ -13,15 +12,13 @@ import { createLessons } from '../lessons/index.js';
 import { loadFamily } from './families.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
-import { sameRun } from '../trace/scenario.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
 import { mountWarning } from '../ui/drafts.js';
-import { isFramed, setTimer, sleep } from '../platform/browser.js';
+import { setTimer, sleep } from '../platform/browser.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
-import { GALLERY } from '../scenarios/gallery.js';
 import { convertOldDrafts } from '../store/old-drafts.js';
 import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE, showNotice } from '../store/state.js';
@@ -30,6 +27,8 @@ import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
 import { t } from '../i18n/index.js';
 import * as check from '../views/check.js';
+import * as controls from '../views/controls.js';
+import * as notices from '../views/notices.js';
 import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/narration/view.js';
@@ -61,23 +60,6 @@ const FIRST_RUN_MS = 100;
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** Finds what to look for in a run of the gallery. It is asked at every tick, so it remembers the
- * answer for the last scenario. */
-function createHintFinder() {
-  /** @type {{ scenario: string, hint: string | null }} */
-  let known = { scenario: '', hint: null };
-  return (/** @type {string} */ scenario) => {
-    if (known.scenario !== scenario) {
-      const found = GALLERY.find(({ text }) => sameRun(text, scenario));
-      known = { scenario, hint: found?.sentence ?? null };
-    }
-    return known.hint;
-  };
-}
-
-/** Whether the page is in a sandbox. It may forbid downloads, and the page cannot find out. */
-const isSandboxed = () => isFramed() && window.origin === 'null';
-
 /** Shows the title of the run as the title of the window. @param {Store} store */
 function syncWindowTitle(store) {
   const plain = document.title;
@@ -96,25 +78,25 @@ function mountParts(store, { commands, lessons, scheduler, documents, href, lang
   mountWarning(byId('unsaved'), documents);
   keys.listen(store, commands);
   header.mount(byId('header'), store, { commands, languageMenu, href });
+  controls.mount(byId('controls'), store, { commands });
   stage.mount(byId('stage'), store, { commands, defer: scheduler.paint });
   stageToolbar.mount(byId('stage-toolbar'), store, { commands });
-  placeholder.mount(byId('placeholder'), store);
-  narration.mount(byId('narration'), store, { commands, announce, hintFor: createHintFinder() });
+  placeholder.mount(byId('placeholder'), store, { commands });
+  notices.mount(byId('notices'), store, { commands });
+  narration.mount(byId('narration'), store, { commands, announce });
   selectionLink.mount(byId('selection-link'), store);
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
   check.mount(byId('find-failure'), store, commands);
   timeline.mount(byId('timeline'), store);
   undo.mount(byId('undo'), store, { commands });
-  panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY });
-  settingsPanel.mount(byId('settings-panel'), store, commands);
+  panel.mount(byId('panel'), store, { commands });
   dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
     commands,
     href,
     lessonList: lessons.list,
     documents,
     openDraft: (draft) => commands.openProgramDraft(draft).then(panel.scrollToPanel),
-    saved: isSandboxed() ? t('file-sandboxed') : '',
   });
 }
 
@@ -127,7 +109,8 @@ export function createPage(options) {
   const { client, environment } = options.engine;
   const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
   const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
-  client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
+  const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
+  client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store);
   allowTranslation();
@@ -155,6 +138,7 @@ export function createPage(options) {
   const lessons = createLessons(byId('lesson'), store, {
     commands,
     documents,
+    firstRun: header.FIRST_RUN,
   });
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */

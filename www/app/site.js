@@ -16,7 +16,7 @@ import { followParameters, withoutFrameParameters } from './frame.js';
 import { isSupported, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
 import { addressOfPage as href, isFramed, setTimer } from '../platform/browser.js';
-import { GALLERY } from '../scenarios/gallery.js';
+import { FIRST_RUN } from './header.js';
 import { firstTheme } from './theme.js';
 import { t } from '../i18n/index.js';
 
@@ -48,7 +48,7 @@ async function openAddress({ openRun, openAssignment }, lessons) {
   const notice = tooLong
     ? { code: 'E_LONG', key: null, message: t('notice-link-too-long', { max: LINK_MAX }) }
     : null;
-  return openRun(named || GALLERY[0].text, { from: 'link', notice });
+  return openRun(named || FIRST_RUN, { from: 'link', notice });
 }
 
 /** Follows an item once its run is there. @param {Store} store @param {number} item */
@@ -90,6 +90,7 @@ export function startSite(engine, query) {
   mount(openAddress(commands, lessons));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
+    store.dispatch({ type: 'dialog', dialog: null });
     // A link to a part of the page names no scenario.
     if (isElementId(text)) writeAddress?.();
     else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);

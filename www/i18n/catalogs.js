@@ -10,6 +10,7 @@ import { FluentResource } from '@fluent/bundle';
 const I18N = fileURLToPath(new URL('.', import.meta.url));
 /** Each folder in these has sentences of its own. */
 const PARTS = ['../families', '../content/programs'].map((folder) => join(I18N, folder));
+const EXAMPLES = join(I18N, '../content/examples');
 
 /** @param {string} folder @returns {string[]} the paths of what it contains */
 const pathsIn = (folder) =>
@@ -20,7 +21,7 @@ const pathsIn = (folder) =>
 /** Only in Node. @param {string} language @returns {string[]} the paths of its Fluent files */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
-  ...PARTS.flatMap(pathsIn)
+  ...[EXAMPLES, ...PARTS.flatMap(pathsIn)]
     .map((folder) => join(folder, `${language}.ftl`))
     .filter(existsSync),
 ];

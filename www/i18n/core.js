@@ -115,8 +115,10 @@ export function helpOf(algorithm, key) {
 /** @param {string} name of an algorithm in links @returns {string} its name for readers */
 export const algorithmTitle = (name) => t(`about-${name}`);
 
-const CARD_BY_TITLE = new Map(suffixesOf('card-').map((name) => [inEnglish(`card-${name}`), name]));
+const EXAMPLE_BY_TITLE = new Map(
+  suffixesOf('example-').map((name) => [inEnglish(`example-${name}`), name]),
+);
 
-/** @param {string} title in a scenario @returns {string} translated, if it is of the gallery */
+/** @param {string} title in a scenario @returns {string} translated, if it is that of an example */
 export const scenarioTitle = (title) =>
-  CARD_BY_TITLE.has(title) ? t(`card-${CARD_BY_TITLE.get(title)}`) : title;
+  EXAMPLE_BY_TITLE.has(title) ? t(`example-${EXAMPLE_BY_TITLE.get(title)}`) : title;

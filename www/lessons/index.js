@@ -3,7 +3,6 @@
 
 import { t } from '../i18n/index.js';
 import { unpack } from '../platform/packed-text.js';
-import { GALLERY } from '../scenarios/gallery.js';
 import { createProgress } from './progress.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -26,13 +25,6 @@ const loadModules = () =>
     import('./step-view.js'),
   ]);
 
-/** Shows the first run of the gallery, and why there is no lesson.
- * @param {Commands} commands @param {string} message */
-async function refuse({ openRun }, message) {
-  const notice = { code: 'E_LESSON', key: null, message };
-  await openRun(GALLERY[0].text, { from: 'link', notice });
-}
-
 /** Tells the style sheets about the lesson. @param {Store} store @param {Document} page */
 function followLesson(store, { body }) {
   store.subscribe(({ lesson }) => {
@@ -44,13 +36,20 @@ function followLesson(store, { body }) {
 /**
  * @param {HTMLElement} el where the open lesson is shown
  * @param {Store} store
- * @param {{ commands: Commands, documents: Documents }} services
+ * @param {{ commands: Commands, documents: Documents, firstRun: string }} services the first run is
+ *   shown where there is no lesson
  */
-export function createLessons(el, store, { commands, documents }) {
+export function createLessons(el, store, { commands, documents, firstRun }) {
   const page = el.ownerDocument;
   const progress = createProgress(documents);
   /** @type {LessonControl | null} */
   let loaded = null;
+
+  /** Shows the first run, and why there is no lesson. @param {string} message */
+  async function refuse(message) {
+    const notice = { code: 'E_LESSON', key: null, message };
+    await commands.openRun(firstRun, { from: 'link', notice });
+  }
 
   /** Imports each time, so that each failed download is reported. */
   async function load() {
@@ -62,7 +61,7 @@ export function createLessons(el, store, { commands, documents }) {
       progress,
       opener,
       names: list.LESSONS,
-      firstRun: GALLERY[0].text,
+      firstRun,
     });
     panel.mount(el, store, control);
     stepView.mount(/** @type {HTMLElement} */ (page.getElementById('step-view')), store, commands);
@@ -74,7 +73,7 @@ export function createLessons(el, store, { commands, documents }) {
   /** @param {string} name @param {number} [step] */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
     const { LESSONS } = await import('./list.js');
-    if (!LESSONS.includes(name)) return refuse(commands, t('lesson-unknown-lesson', { name }));
+    if (!LESSONS.includes(name)) return refuse(t('lesson-unknown-lesson', { name }));
     await (await load()).open(name, step);
   }
 
@@ -82,9 +81,7 @@ export function createLessons(el, store, { commands, documents }) {
   async function openAddress({ name, packed, step }) {
     if (name) return open(name, step);
     const text = await unpack(packed, TEXT_BYTES_MAX);
-    return text === null
-      ? refuse(commands, t('lesson-damaged'))
-      : (await load()).openText(text, step);
+    return text === null ? refuse(t('lesson-damaged')) : (await load()).openText(text, step);
   }
 
   followLesson(store, page);

@@ -47,13 +47,13 @@ export async function lessonList(progress, open) {
     return html`<li><button class="lesson-card" data-lesson=${name}
       @click=${() => open(name)}>
       <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
-      <span class="gallery-text"><span class="gallery-title">${title}</span>
-        <span class="gallery-sentence">${hook}</span>
-        ${state ? html`<span class="lesson-state">${state}</span>` : null}</span></button></li>`;
+      <span class="lesson-about"><b>${title}</b>
+        <span class="quiet small">${hook}</span>
+        ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
   return html`<p class="dialog-intro">${t('lesson-intro')}</p>
     ${Object.entries(COURSES).map(
-      ([course, names]) => html`<h3 class="gallery-heading">${t(`lesson-course.${course}`)}</h3>
+      ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
         <ol class="lesson-list">${names.map(card)}</ol>`,
     )}`;
 }

@@ -43,7 +43,7 @@ export const mount = defineView(({ el, store, signal }, commands) => {
     body.ariaLabel = OWN_VIEWS[name] ? t(`lesson-view.${name}`) : viewTitle(name);
     const module = OWN_VIEWS[name] ?? (await viewNamed(name).load());
     if (current !== request) return;
-    current.unmount = module.mount(body, store, { commands, galleryEntries: [] });
+    current.unmount = module.mount(body, store, { commands });
   }
 
   return {

@@ -4,6 +4,8 @@
 /**
  * @typedef {object} Family
  * @property {import('../pkg/types.js').Family} name
+ * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]} controls
+ *   above the stage: five at most, because the seed is the sixth
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  */
 

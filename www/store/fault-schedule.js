@@ -1,15 +1,7 @@
 // Edits the faults of a run: its schedule, and who is faulty from the start. An edit keeps what
 // happened before the playhead, and drops later faults.
 
-import {
-  keysOf,
-  lieIn,
-  listOf,
-  paramsOf,
-  withoutLies,
-  withoutParams,
-  withParams,
-} from '../trace/scenario.js';
+import { keysOf, lieIn, withoutLies, withoutParams, withParams } from '../trace/scenario.js';
 import { tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
@@ -115,17 +107,10 @@ export function isInTransit({ trace: { messages, header } }, message, t) {
   return isSent && messages.queued[message] <= t && t < messages.arrived[message];
 }
 
-/** Who is faulty from the start. A text that is being edited can be newer than the core's answer.
- * @param {string} text @param {Valid} valid @returns {number[]} */
-export function faultyIn(text, valid) {
-  const params = paramsOf(text);
-  return 't' in params ? valid.faulty : listOf(params.faulty).map(Number);
-}
-
 /** The changes that make a node faulty from the start, or honest and without its lies.
  * @param {string} text @param {Valid} valid @param {number} node @returns {Changes} */
-export function toggledFromStart(text, valid, node) {
-  const faulty = new Set(faultyIn(text, valid));
+function toggledFromStart(text, valid, node) {
+  const faulty = new Set(valid.faulty);
   if (!faulty.delete(node)) faulty.add(node);
   return { faulty: [...faulty].sort((a, b) => a - b), t: null, ...withoutLies(text, node) };
 }

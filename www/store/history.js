@@ -1,7 +1,7 @@
 // The scenarios that the reader opened or made, as a list of steps for undo and redo. It is plain
 // data, and keeps only the newest steps.
 
-import { paramsOf, withoutParams, changedKeys } from '../trace/scenario.js';
+import { paramsOf, withoutParams } from '../trace/scenario.js';
 
 /** @import { FaultEdit } from './fault-schedule.js' */
 
@@ -10,7 +10,6 @@ import { paramsOf, withoutParams, changedKeys } from '../trace/scenario.js';
  * @property {string} text the scenario, without a playhead
  * @property {number} t the playhead when it was left
  * @property {FaultEdit | null} edit of the faults that made it; null for any other change
- * @property {boolean} whileMoving it was made while a slider moved
  * @property {boolean} madeHere the reader made it on this page, and did not open it
  */
 /** @typedef {{ steps: Step[], at: number }} History `at` is the position of the current step */
@@ -51,31 +50,16 @@ export function withPlayhead(history, t) {
   return step === null || step.t === t ? history : changed(history, { t });
 }
 
-/** A slider that still moves makes one step, not hundreds. @param {History} history
- * @param {Step} step @param {string} text */
-function continuesStep(history, step, text) {
-  const before = undoStep(history);
-  return (
-    step.whileMoving &&
-    redoStep(history) === null &&
-    before !== null &&
-    changedKeys(before.text, step.text).join() === changedKeys(before.text, text).join()
-  );
-}
-
 /**
  * Adds a scenario that was opened, and makes it the current step. Steps that were undone are dropped.
  * @param {History} history
- * @param {{ text: string, edit?: FaultEdit | null, whileMoving?: boolean,
- *   madeHere?: boolean }} opened
+ * @param {{ text: string, edit?: FaultEdit | null, madeHere?: boolean }} opened
  * @returns {History}
  */
 export function withStep(history, opened) {
-  const { text, edit = null, whileMoving = false, madeHere = false } = opened;
-  const step = current(history);
-  if (step?.text === text) return history;
-  if (step && whileMoving && continuesStep(history, step, text)) return changed(history, { text });
-  const added = { text, t: 0, edit, whileMoving, madeHere };
+  const { text, edit = null, madeHere = false } = opened;
+  if (current(history)?.text === text) return history;
+  const added = { text, t: 0, edit, madeHere };
   const steps = [...history.steps.slice(0, history.at + 1), added].slice(-STEPS_MAX);
   return { steps, at: steps.length - 1 };
 }

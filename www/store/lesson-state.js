@@ -153,13 +153,12 @@ export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...ch
 const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**
- * A lesson has no settings and no export. Nor does it show the answer before the reader has given
+ * A lesson has no settings. Nor does it show the answer before the reader has given
  * one.
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
 export function isBlockedByLesson({ lesson }, action) {
   if (!lesson) return false;
-  if (action.type === 'settings') return true;
-  if (action.type === 'dialog') return action.dialog === 'export';
+  if (action.type === 'dialog') return action.dialog === 'settings';
   return lesson.phase === 'asking' && REVEALING.includes(action.type);
 }

@@ -1,8 +1,7 @@
 // The library: algorithms in Python, one in each folder of content/programs. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
-import { has, inEnglish } from '../i18n/index.js';
-import { paramsOf, withParams } from '../trace/scenario.js';
+import { paramsOf } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**
@@ -29,13 +28,3 @@ export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0])
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
 export const programIn = (scenario) =>
   paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
-
-/** The scenarios that have a card in the gallery. */
-export const CARDS = LIBRARY.flatMap((algorithm) =>
-  Object.entries(algorithm.scenarios).flatMap(([key, { digest }]) => {
-    const name = `${algorithm.name}-${key}`;
-    if (!has(`card-${name}`)) return [];
-    const title = inEnglish(`card-${name}`);
-    return { name, scenario: withParams(scenarioOf(algorithm, key), { title }), digest };
-  }),
-);

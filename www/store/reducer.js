@@ -10,19 +10,19 @@ import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state
 /** What stays selected when a run changes. Only an edit of the faults keeps the messages.
  * @param {State} state */
 function selectionAfterEdit({ opened, selection }) {
-  if (opened?.from === 'settings') return selection?.kind === 'node' ? selection : null;
+  if (['controls', 'settings'].includes(opened?.from ?? ''))
+    return selection?.kind === 'node' ? selection : null;
   return ['faults', 'history'].includes(opened?.from ?? '') ? selection : null;
 }
 
 /** @param {State} state @param {string} text the scenario that was opened */
 function historyWith({ history, opened }, text) {
   if (!text || !opened) return history;
-  const { from, play, edit } = opened;
+  const { from, edit } = opened;
   return withStep(history, {
     text,
     edit,
-    whileMoving: from === 'settings' && !play,
-    madeHere: ['settings', 'faults', 'payment'].includes(from),
+    madeHere: ['controls', 'settings', 'faults', 'payment'].includes(from),
   });
 }
 
@@ -44,44 +44,29 @@ function ifInRun(target, n, messages) {
  */
 const CHANGES = {
   open: (state, { text, from, play = false, edit = null, step }) => {
-    const edited = from === 'settings';
     const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
-    const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
     const history = withPlayhead(state.history, state.t);
     return {
       ...(staysInLesson ? {} : { lesson: null }),
       opened: { text, from, play, edit },
       playing: false,
       history: step === undefined ? history : { ...history, at: step },
-      ...(edited
-        ? { unsavedDraft }
-        : {
-            // The run of a lesson may come late, when the reader has opened another dialog.
-            dialog: from === 'lesson' && state.dialog !== 'lessons' ? state.dialog : null,
-            draft: null,
-            draftPreview: null,
-            editedField: null,
-            unsavedDraft: unsavedDraftOf(state),
-          }),
     };
   },
-  parsed: (state, { preview, family = null, scenario, notices, matchesLink }) => ({
+  parsed: (state, { preview, family = null, scenario, notices }) => ({
     ...NO_RUN,
     family,
     preview,
     scenario,
     notices,
-    matchesLink,
     selection: selectionAfterEdit(state),
     history: historyWith(state, scenario),
     table: { ...DEFAULT_TABLE, show: state.table.show },
     names: (preview.valid?.names ?? []).map(isolateName),
-    // A newer draft stays.
-    ...(state.draft === state.opened?.text ? { draft: null, draftPreview: null } : {}),
   }),
   running: () => ({ phase: 'running', progress: null }),
-  asking: () => ({ phase: 'asking', settingsOpen: true }),
-  refused: () => ({ phase: 'refused', settingsOpen: true }),
+  asking: () => ({ phase: 'asking' }),
+  refused: () => ({ phase: 'refused' }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, { ticks, n, faulty, at, messages = 0 }) => {
@@ -105,10 +90,6 @@ const CHANGES = {
     notices: [...state.notices, notice],
   }),
   descriptionLoaded: (_, { description }) => ({ description }),
-  draft: (_, { text, autoRun, editedField }) => ({ draft: text, autoRun, editedField }),
-  leaveField: () => ({ editedField: null }),
-  draftPreview: (state, { text, preview }) =>
-    state.draft === text ? { draftPreview: preview } : {},
   detailsLoaded: (_, { change }) => change,
   tick: (state, { t }) => {
     const now = clampTick(state, t);
@@ -139,21 +120,13 @@ const CHANGES = {
       ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }
       : {},
   theme: (_, { theme }) => ({ theme }),
-  dialog: (_, { dialog, term = null }) => ({ dialog, term, playing: false }),
-  settings: (_, { open }) => ({ settingsOpen: open }),
+  dialog: (_, { dialog }) => ({ dialog, playing: false }),
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
-  embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
   lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),
-  stalled: (_, { stalled }) => ({ stalled }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
-  discardDraft: () => ({ unsavedDraft: null }),
   notice: (state, { notice }) => ({
     notices: [...state.notices.filter((one) => one.message !== notice.message), notice],
-  }),
-  linkMismatch: (state, { notice }) => ({
-    notices: [...state.notices, notice],
-    matchesLink: false,
   }),
   dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
 };
@@ -170,7 +143,3 @@ export function reduce(state, action) {
   const keys = /** @type {(keyof State)[]} */ (Object.keys(change));
   return keys.some((key) => state[key] !== change[key]) ? { ...state, ...change } : state;
 }
-
-/** A scenario that ran is in the history already. @param {State} state @returns {string | null} */
-const unsavedDraftOf = ({ draft, scenario, unsavedDraft }) =>
-  draft === null || draft === scenario ? unsavedDraft : draft;

@@ -16,8 +16,8 @@ import { decodeValue } from '../trace/scenario.js';
  *   hovered */
 /** @typedef {{ folded: number | null }} ViewSettings how many levels of a report tree are folded */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
-/** @typedef {'gallery' | 'help' | 'share' | 'export'
- *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
+/** @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}`
+ *   | null} DialogName a term is the glossary, opened at this entry */
 /** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
 /** @typedef {{ answers?: Reply, reportTree?: ReportTree }} Details
  *   see commands/queries.js */
@@ -27,25 +27,10 @@ import { decodeValue } from '../trace/scenario.js';
  * The scenario that was opened last.
  * @typedef {object} Opened
  * @property {string} text as it was written
- * @property {'link' | 'gallery' | 'settings' | 'faults' | 'payment' | 'history' | 'file'
- *   | 'lesson'} from
+ * @property {'link' | 'example' | 'controls' | 'settings' | 'faults' | 'payment' | 'history'
+ *   | 'file' | 'lesson'} from
  * @property {boolean} play start playing as soon as the run is ready
  * @property {FaultEdit | null} edit of the faults that made it
- */
-
-/**
- * The field of the settings that the reader edits. It says what was typed until the reader leaves
- * it.
- * @typedef {object} EditedField
- * @property {string} key the field's parameter @property {string} value what was typed
- * @property {string} base the scenario's text when the editing began
- */
-/**
- * The scenario that the reader edits in the settings.
- * @typedef {object} Draft
- * @property {string} text
- * @property {boolean} autoRun it runs by itself if it is quickly computed
- * @property {EditedField | null} editedField
  */
 
 /**
@@ -78,14 +63,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
  *   last, and the scenario that it replaced
  */
-/**
- * The settings of the dialog that embeds this run in another page. Sizes are in px.
- * @typedef {object} EmbedSettings
- * @property {number} width @property {number} height
- * @property {string} controls @property {string} view @property {string} theme
- * @property {'on' | 'off'} moment start at the playhead
- * @property {'on' | 'off'} autoplay @property {'play' | 'hold'} slide
- */
 
 /**
  * @typedef {object} State
@@ -108,12 +85,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
  * @property {string[]} recentViews those that were chosen before, the latest first
  * @property {Theme} theme @property {DialogName} dialog
- * @property {string | null} term the glossary's entry to show
- * @property {boolean} settingsOpen
- * @property {string | null} draft the scenario text in the settings, null until it is edited
- * @property {boolean} autoRun the draft runs by itself when it is cheap
- * @property {EditedField | null} editedField
- * @property {Preview | null} draftPreview the result of parsing the draft
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
  * @property {Reply | null} answers how the selected general would vote now
@@ -122,11 +93,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Notice[]} notices
  * @property {TableSettings} table
  * @property {Check} check
- * @property {EmbedSettings} embed
  * @property {History} history what was opened or made here, step by step
- * @property {boolean} matchesLink false: this is not the run the link asked for
- * @property {string | null} unsavedDraft an edited text that never ran, when another was opened
- * @property {boolean} stalled the engine has been silent for a while
  * @property {LessonState | null} lesson the one that is open
  */
 
@@ -134,15 +101,13 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
  *     & Partial<Opened>)
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
- *       matchesLink: boolean, family?: State['family'] }
+ *       family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, n: number, faulty: number[], at: number, messages?: number }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
- *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
- *   | { type: 'draftPreview', text: string, preview: Preview }
  *   | { type: 'detailsLoaded', change: Details }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
@@ -152,14 +117,11 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
- *   | { type: 'dialog', dialog: DialogName, term?: string }
- *   | { type: 'settings', open: boolean }
+ *   | { type: 'dialog', dialog: DialogName }
  *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
- *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
- *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
- *   | { type: 'notice', notice: Notice } | { type: 'linkMismatch', notice: Notice }
+ *   | { type: 'notice', notice: Notice }
  *   | { type: 'dismiss', notice: Notice }} Action
  */
 
@@ -185,18 +147,6 @@ export const NO_CHECK = Object.freeze({
   step: 0,
   opened: null,
   message: '',
-});
-
-/** @type {EmbedSettings} */
-const DEFAULT_EMBED = Object.freeze({
-  width: 720,
-  height: 480,
-  controls: 'basic',
-  view: 'stage',
-  theme: 'auto',
-  moment: 'off',
-  autoplay: 'off',
-  slide: 'play',
 });
 
 /** @type {ViewSettings} */
@@ -237,22 +187,12 @@ export const INITIAL_STATE = Object.freeze({
   recentViews: [],
   theme: 'auto',
   dialog: null,
-  term: null,
-  settingsOpen: false,
-  draft: null,
-  autoRun: false,
-  editedField: null,
-  draftPreview: null,
   description: null,
   notices: [],
-  matchesLink: true,
   history: NO_HISTORY,
-  unsavedDraft: null,
-  stalled: false,
   program: { text: '', isRestored: false, error: null, assignment: null },
   table: DEFAULT_TABLE,
   check: NO_CHECK,
-  embed: DEFAULT_EMBED,
   lesson: null,
 });
 

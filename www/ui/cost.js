@@ -1,13 +1,14 @@
-// The card that says, before a run starts, how many messages it needs and which conditions hold.
+// Says before a run starts how many messages it needs and which conditions hold.
 
 import { html } from 'lit';
 import { COMMANDER } from './names.js';
-import { coloredText, markedValue } from './values.js';
+import { markedValue } from './values.js';
 import { errorText } from '../i18n/core.js';
+import { labelOf } from './fields.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
 
-/** @import { Valid, Condition, Nearest, Preview } from '../pkg/types.js' */
+/** @import { Valid, Condition, Preview } from '../pkg/types.js' */
 
 /** The sentence of each condition that the core names. @type {Record<string, string>} */
 const CONDITIONS = {
@@ -60,46 +61,22 @@ export function refusalOf(preview) {
   return t(cost.exact ? 'cost-refused-exact' : 'cost-refused-estimate', counts);
 }
 
-/** @param {Nearest[]} nearest @param {(changes: Record<string, string | null>) => void} change */
-function offers(nearest, change) {
-  if (nearest.length === 0) return null;
-  const buttons = nearest.map(
-    ({ key, value, messages }) => html`<button type="button" class="ghost" data-nearest=${key}
-      @click=${() => change({ [key]: String(value) })}
-      >${t('cost-offer', { key, value: String(value), ...countArgs(messages) })}</button> `,
-  );
-  return html`<p>${t('cost-offers')}</p><p class="offers">${buttons}</p>`;
-}
-
-/** @param {Valid} valid */
-function forecastLine(valid) {
-  const text = forecastOf(valid);
-  return text ? html`<p class="forecast" data-forecast>${coloredText(text)}</p>` : null;
-}
-
-/**
- * @param {Valid} valid
- * @param {(changes: Record<string, string | null>) => void} change
- */
+/** What a run costs, if that is much, and the nearest ones that can run.
+ * @param {Valid} valid @param {(changes: Record<string, string | null>) => void} change */
 export function costCard(valid, change) {
   const { cost } = valid;
-  const refused = cost.band === 'refuse';
-  // Nobody knows how many messages a reader's program sends, so a small estimate is not shown.
-  const unknown = valid.has_program && ['draw', 'run'].includes(cost.band);
-  return html`<section class="cost cost-${cost.band}" aria-live="polite">
-    ${unknown ? null : html`<p class="cost-count">${messageCount(cost)}</p>`}
-    ${
-      refused
-        ? html`<p>${t('cost-too-many')}</p>
-      ${offers(cost.nearest, change)}${forecastLine(valid)}`
-        : null
-    }
-    ${cost.band === 'ask' ? html`<p>${t('cost-slow')}</p>` : null}
-    ${
-      valid.values.rule === 'flat'
-        ? html`<p class="small">${t('cost-no-theorem')}</p>`
-        : conditionList(valid)
-    }</section>`;
+  if (cost.band !== 'ask' && cost.band !== 'refuse') return null;
+  const offers = cost.nearest.map(
+    ({ key, value, messages }) => html`<button type="button" data-nearest=${key}
+      @click=${() => change({ [key]: String(value) })}>${t('cost-offer', {
+        setting: labelOf(valid, key),
+        value: String(value),
+        ...countArgs(messages),
+      })}</button>`,
+  );
+  return html`<p><b>${messageCount(cost)}</b>
+      ${t(cost.band === 'ask' ? 'cost-slow' : 'cost-too-many')}</p>
+    ${offers.length > 0 ? html`<p class="buttons">${t('cost-offers')}${offers}</p>` : null}`;
 }
 
 /** The result of a run that is too large to compute.

@@ -16,9 +16,7 @@ export function withGlossaryLinks(sentence, store) {
     found.push(
       rest.slice(0, hit.index),
       html`<button class="term" title=${t('glossary-link', { term: shown })}
-      @click=${() => store.dispatch({ type: 'dialog', dialog: 'glossary', term })}>${
-        shown
-      }</button>`,
+      @click=${() => store.dispatch({ type: 'dialog', dialog: `term-${term}` })}>${shown}</button>`,
     );
     rest = rest.slice(hit.index + whole.length);
   }
@@ -32,12 +30,12 @@ export const termsIn = (sentence) =>
 /** The content of the glossary dialog. It marks the term that the reader asked about.
  * @param {Store} store */
 export function glossary(store) {
-  const asked = store.state().term;
+  const asked = store.state().dialog;
   return html`<p class="dialog-intro">${t('glossary-intro')}</p>
     <dl class="terms">${suffixesOf('term-').map(
       (key) => html`<div
-      id="term-${key}" class="term-entry ${key === asked ? 'term-asked' : ''}"
-      tabindex=${key === asked ? 0 : -1}><dt>${t(`term-${key}`)}</dt>
+      id="term-${key}" class="term-entry ${`term-${key}` === asked ? 'term-asked' : ''}"
+      tabindex=${`term-${key}` === asked ? 0 : -1}><dt>${t(`term-${key}`)}</dt>
       <dd>${t(`term-${key}.text`)}</dd></div>`,
     )}</dl>`;
 }

@@ -25,16 +25,8 @@ export const plus = icon(svg`<path d="M8 3v10M3 8h10"/>`);
 export const minus = icon(svg`<path d="M3 8h10"/>`);
 export const fit = icon(svg`<path d="M8 2.5v11M5.5 5 8 2.5 10.5 5m-5 6L8 13.5l2.5-2.5"/>`);
 export const expand = icon(svg`<path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10"/>`);
-export const download = icon(svg`<path d="M8 2v8m-3-3 3 3.2L11 7M2.5 11v2.5h11V11"/>`);
-export const code = icon(svg`<path d="m5.5 5-3 3 3 3m5-6 3 3-3 3M9 3.5 7 12.5"/>`);
 export const dice = icon(svg`<rect x="2.5" y="2.5" width="11" height="11" rx="2.5"/>
   <path class="dots" d="M5.5 5.5h.01M10.5 5.5h.01M8 8h.01M5.5 10.5h.01M10.5 10.5h.01"/>`);
-export const sliders = icon(svg`<path d="M2 4.5h6m4 0h2M2 11.5h2m4 0h6"/>
-  <circle cx="10" cy="4.5" r="1.8"/><circle cx="6" cy="11.5" r="1.8"/>`);
-export const tents = icon(svg`<path d="M1.5 13 6 4.5 10.5 13zM8.2 8.6 10.5 5l4 8h-4"/>`);
-export const book = icon(svg`<path d="M8 4.2C6.4 3 4.4 2.7 2 2.8v9.4c2.4-.1 4.4.2 6 1.4
-  1.6-1.2 3.6-1.5 6-1.4V2.8c-2.4-.1-4.4.2-6 1.4zM8 4.2v9.4"/>`);
-export const pencil = icon(svg`<path d="m3 13 .9-3.4 7-7 2.5 2.5-7 7z"/>`);
 export const dots = icon(svg`<path class="dots" d="M3 8h.01M8 8h.01M13 8h.01"/>`);
 export const chevron = icon(svg`<path d="m4 6 4 4 4-4"/>`);
 export const mask = icon(svg`<path d="M2 4c4-1.5 8-1.5 12 0 .4 5-2 9-6 9S1.6 9 2 4z"/>
@@ -52,4 +44,4 @@ export const verdict = {
 export const logo = html`<svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
   <path class="logo-flag" d="M16 7V2l5 2.2L17 6z"/>
   <path class="logo-tent" d="M16 6.5 29 28H3zM16 7v9"/>
-  <path class="logo-door" d="m16 14-4.6 14m4.6-14 4.6 14M16 14v14"/></svg>`;
+  <path d="m16 14-4.6 14m4.6-14 4.6 14M16 14v14"/></svg>`;

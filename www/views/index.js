@@ -7,7 +7,6 @@ import { t } from '../i18n/index.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { GalleryEntry } from '../scenarios/gallery.js' */
 /** @import { Mount } from '../ui/view.js' */
 
 /** From left to right. */
@@ -18,7 +17,7 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
  *   Condition is true if a view can show a run with this scenario */
 /** @typedef {{ mount: Mount<any> }} ViewModule `mount` is made by `defineView`; its services are
  *   `ViewServices` */
-/** @typedef {{ commands: Commands, galleryEntries: GalleryEntry[] }} ViewServices */
+/** @typedef {{ commands: Commands }} ViewServices */
 
 /**
  * @param {string} name in links (`?view=name`) and in the id of its title (`view-name`)

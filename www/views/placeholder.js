@@ -1,15 +1,41 @@
-// A small picture of the camps or peers while there is no run: it is computed, stopped or refused.
+// What stands in the place of the stage while there is no run: its progress, or what to do next.
 
-import { nothing } from 'lit';
-import { peersPicture, generalsPicture } from '../ui/participants.js';
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
 
-export const mount = defineView(() => ({
-  reads: ['phase', 'preview'],
-  render: ({ phase, preview }) => {
-    const valid = preview?.valid;
-    const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
-    if (!valid || !bare) return nothing;
-    return (valid.family === 'generals' ? generalsPicture : peersPicture)(valid.n, valid.faulty);
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Mount } from '../ui/view.js' */
+
+/** @param {State} state @param {Commands} commands */
+function progressBar({ progress }, commands) {
+  const { sent = 0, expected = null } = progress ?? {};
+  const id = expected ? 'narration-progress' : 'narration-progress.open';
+  return html`<div class="working">
+    <progress value=${expected ? sent / expected : nothing}></progress>
+    <span>${t(id, { sent, all: expected || sent })}</span>
+    <button @click=${commands.stopRun}>${t('notice-stop')}</button>
+  </div>`;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: ['phase', 'progress'],
+  render(state) {
+    const { phase } = state;
+    if (phase === 'starting' || phase === 'ready') return nothing;
+    if (phase === 'running') return progressBar(state, commands);
+    if (phase === 'refused') {
+      return html`<button class="primary" data-action="repair"
+        @click=${() => store.dispatch({ type: 'dialog', dialog: 'settings' })}
+        >${t('settings-repair')}</button>`;
+    }
+    const again = () => {
+      const { scenario, opened } = store.state();
+      commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
+    };
+    return html`<button class="primary" data-action="again"
+      @click=${again}>${t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again')}</button>`;
   },
 }));

@@ -23,8 +23,7 @@ export const mount = defineView((_, { commands }) => ({
   render({ history }) {
     // Shown once the reader has changed something. The keyboard also undoes opening a scenario.
     if (!current(history)?.madeHere && !redoStep(history)) return nothing;
-    return html`<div class="undo-tools">
-      ${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
-      ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}</div>`;
+    return html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
+      ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}`;
   },
 }));

@@ -115,7 +115,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     if !is_name(scenario) {
         return combined(scenario, others.chain(programs));
     }
-    if let Some((.., text)) = list::GALLERY.iter().find(|(name, ..)| *name == scenario) {
+    if let Some((.., text)) = list::EXAMPLES.iter().find(|(name, ..)| *name == scenario) {
         return combined(text, others.chain(programs));
     }
     if list::names().all(|name| name != scenario) {

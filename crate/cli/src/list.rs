@@ -1,11 +1,12 @@
-//! `bivouac list`: the algorithms and the scenarios that have a name.
+//! `bivouac list`: the algorithms and the examples.
 
 use crate::sentences;
 use crate::style::{self, BOLD, paint};
 use std::io::{self, Write};
 
-/// The scenarios of the gallery: name, title and text.
-pub(crate) const GALLERY: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/gallery.rs"));
+/// The examples: name, title and text.
+pub(crate) const EXAMPLES: &[(&str, &str, &str)] =
+    include!(concat!(env!("OUT_DIR"), "/examples.rs"));
 
 /// The name and the title of each algorithm.
 pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
@@ -15,20 +16,21 @@ pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
     names.map(|it| (it, title(it).unwrap_or_else(|| sentences::text("algorithms", it)))).collect()
 }
 
-/// The names of all algorithms and scenarios.
+/// The names of all algorithms and examples.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    algorithms().into_iter().map(|(name, _)| name).chain(GALLERY.iter().map(|(name, ..)| *name))
+    algorithms().into_iter().map(|(name, _)| name).chain(EXAMPLES.iter().map(|(name, ..)| *name))
 }
 
 /// Prints both lists.
 pub(crate) fn list() -> io::Result<u8> {
     let mut out = anstream::stdout();
-    let scenarios = GALLERY.iter().map(|&(name, title, _)| (name, title)).collect();
-    for (heading, entries) in [("Algorithms", algorithms()), ("Scenarios", scenarios)] {
+    let examples = EXAMPLES.iter().map(|&(name, title, _)| (name, title)).collect();
+    for (heading, entries) in [("Algorithms", algorithms()), ("Examples", examples)] {
         writeln!(out, "{}", paint(BOLD, heading))?;
         let rows = entries.iter().map(|(name, title)| vec![format!("  {name}"), (*title).into()]);
         style::align(&rows.collect::<Vec<_>>(), &mut out)?;
         writeln!(out)?;
     }
-    writeln!(out, "For example: bivouac open four-one, or bivouac run raft n=5 loss=5%").map(|()| 0)
+    writeln!(out, "For example: bivouac open seven-generals, or bivouac run raft n=5 loss=5%")
+        .map(|()| 0)
 }

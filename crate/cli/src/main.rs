@@ -45,7 +45,7 @@ struct Arguments {
 enum Command {
     /// Open the page in a browser: its first lesson, or the run of a scenario or a program.
     Open(open::Arguments),
-    /// Print the names of the algorithms, and of the scenarios in the gallery.
+    /// Print the names of the algorithms, and of the examples.
     List,
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]

@@ -12,7 +12,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const HOST = '127.0.0.1';
 /** The sources of www/pkg. The page needs it, so a change starts a build at once. */
 const PKG_SOURCES =
-  /\.rs$|Cargo\.toml$|^www\/(content\/(programs|assignments)\/|scenarios\/|worker\/)/;
+  /\.rs$|Cargo\.toml$|^www\/(content\/(programs|assignments|examples)\/|worker\/)/;
 /** Addresses that only the built site has. It is built when a browser asks for them. */
 const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
 

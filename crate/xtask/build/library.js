@@ -1,5 +1,5 @@
-// Finds the algorithms of the library, which are the folders of www/content/programs, and joins their files
-// into one for the page. The page also needs a part of the table of parameters without a worker.
+// Joins the folders of the library and the examples into files for the page. The page also needs a
+// part of the table of parameters without a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
@@ -16,7 +16,6 @@ function algorithm(name) {
 
 /** The parameters, without what only the settings need. */
 function params() {
-  initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
   const rows = call({ describe: {} }).params.map(({ key, role, kind, overridden_by, ...rest }) =>
     JSON.stringify({
       key,
@@ -29,12 +28,35 @@ function params() {
   return `[${[...new Set(rows)]}]`;
 }
 
-/** Writes library.json and params.json into www/pkg. */
+/** The scenarios of content/examples and of the library, each with its algorithm and family.
+ * @param {ReturnType<typeof algorithm>[]} library */
+function examples(library) {
+  const folder = new URL('content/examples/', WWW);
+  const files = readdirSync(folder)
+    .filter((file) => file.endsWith('.bivouac'))
+    .map((file) => [file.split('.')[0], readFileSync(new URL(file, folder), 'utf8').trim()]);
+  const programs = library.flatMap(({ name, scenarios }) =>
+    Object.keys(scenarios).map((key) => [
+      `${name}-${key}`,
+      `v=2&alg=${name}&${scenarios[key].settings}`,
+    ]),
+  );
+  return [...files, ...programs].map(([name, text]) => {
+    const { valid } = call({ parse: { text, file: true } });
+    if (!valid) throw new Error(`the scenario ${name} is not valid: ${text}`);
+    return { name, text, algorithm: valid.algorithm, family: valid.family };
+  });
+}
+
+/** Writes library.json, examples.json and params.json into www/pkg. */
 export function writeLibrary() {
+  initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
   const names = readdirSync(new URL('content/programs/', WWW), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort();
-  writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(names.map(algorithm)));
+  const library = names.map(algorithm);
+  writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(library));
+  writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(examples(library)));
   writeFileSync(new URL('pkg/params.json', WWW), params());
 }

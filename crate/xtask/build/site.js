@@ -23,8 +23,6 @@ async function bundle(config, into, empty = false) {
 }
 
 writeLibrary();
-// The code that draws needs the file of the library, so it is loaded only now.
-(await import('./thumbnails.js')).writeThumbnails();
 await bundle(worker, new URL('pkg/', WWW));
 if (folder) {
   const site = pathToFileURL(`${folder}/`);

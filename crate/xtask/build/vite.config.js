@@ -72,13 +72,6 @@ export const page = {
   },
 };
 
-/** The gallery's pictures would make the one file 2 MB larger, so it draws plain ones.
- * @type {import('vite').Plugin} */
-const withoutThumbnails = {
-  name: 'bivouac-without-thumbnails',
-  load: (id) => (id.endsWith('/scenarios/thumbnails.js') ? 'export const THUMBNAILS = {};' : null),
-};
-
 /** The same page in one file, embed.html. @type {UserConfig} */
 export const embed = {
   root,
@@ -86,7 +79,7 @@ export const embed = {
   publicDir: false,
   resolve,
   css,
-  plugins: [catalogs, withoutThumbnails, oneFile('embed.html')],
+  plugins: [catalogs, oneFile('embed.html')],
   build: {
     emptyOutDir: false,
     target,

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { escapeXml } from '../../../www/draw/svg.js';
-import { goldens } from '../../page/support/gallery.js';
+import { goldens } from '../../page/support/scenarios.js';
 
 /** Four generals, two of them traitors. */
 export const FOUR = 'v=2&alg=om&n=4&t=2&rule=flat&tie=first';

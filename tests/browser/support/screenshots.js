@@ -4,7 +4,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { gallery } from '../../page/support/gallery.js';
+import { scenarios } from '../../page/support/scenarios.js';
 import config from '../playwright.config.js';
 import { serve } from './site.js';
 import { eachView, openView } from './panel.js';
@@ -194,7 +194,7 @@ async function frames(page, url, texts, scheme) {
 }
 
 mkdirSync(OUT, { recursive: true });
-const texts = gallery();
+const texts = scenarios();
 const site = await serve();
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 try {

@@ -1,6 +1,6 @@
 // The pictures that are kept as text, one of every view.
 
-import { NAMED, themed } from '../../../crate/xtask/build/thumbnails.js';
+import { NAMED, themed } from './themed.js';
 import { asSvg } from '../../../www/ui/picture.js';
 import * as graph from '../../../www/families/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
@@ -11,7 +11,7 @@ import { drawTree } from '../../../www/families/generals/tree/draw.js';
 import { layOutTree } from '../../../www/families/generals/tree/layout.js';
 import * as tree from '../../../www/families/generals/tree/view.js';
 import * as votes from '../../../www/families/votes/diagram.js';
-import { gallery } from './gallery.js';
+import { scenarios } from './scenarios.js';
 import { storeAt } from './store.js';
 
 /** @import { State } from '../../../www/store/state.js' */
@@ -122,7 +122,7 @@ const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
 
 /** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as SVG */
 export async function* pictures() {
-  const texts = gallery();
+  const texts = scenarios();
   for (const {
     name,
     scenario,

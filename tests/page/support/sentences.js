@@ -8,7 +8,7 @@ import { plainText } from '../../../www/ui/values.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { run as compute } from './core.js';
-import { REFUSED, goldens } from './gallery.js';
+import { REFUSED, goldens } from './scenarios.js';
 import { LONG } from './long.js';
 
 const FAULTS = [

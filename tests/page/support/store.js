@@ -36,7 +36,6 @@ export function storeAt(text, share = 0.5, change = {}) {
     preview: parse(text),
     scenario: text,
     notices: [],
-    matchesLink: true,
   });
   state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, faulty, ticks, at: t });
   if (order !== null && n > 1) {

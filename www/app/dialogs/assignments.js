@@ -11,9 +11,9 @@ import { scrollToPanel } from '../panel.js';
 export async function assignmentList({ shippedAssignments, openAssignment }) {
   // If the worker is broken, the lessons are listed all the same.
   const all = await shippedAssignments().catch(() => []);
-  return html`<h3 class="gallery-heading">${t('assignment-list')}</h3>
+  return html`<h3>${t('assignment-list')}</h3>
     <p class="dialog-intro">${t('assignment-list.intro')}</p>
-    <p class="assignment-list">${all.map(
+    <p class="buttons">${all.map(
       ([name, { title }]) => html`<button data-assignment=${name}
         @click=${() => openAssignment(name).then(scrollToPanel)}>${translated(title)}</button>`,
     )}</p>`;

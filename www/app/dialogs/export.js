@@ -1,12 +1,13 @@
-// The export dialog: the stage as a picture, the events as a table, and the scenario or the program
-// as a file.
+// The part of Share that saves files: the stage as a picture, the events as a table, the scenario
+// and the program.
 
 import { html } from 'lit';
 import { readPalette } from '../../draw/palette.js';
 import { t } from '../../i18n/index.js';
-import { download, fileName, sleep } from '../../platform/browser.js';
+import { download, fileName, isFramed, sleep } from '../../platform/browser.js';
 import { programOf } from '../../store/state.js';
 import { csvOf } from '../../trace/csv.js';
+import { atTick } from '../../trace/scenario.js';
 import { timeText, titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
 import { picture } from '../../views/stage/view.js';
@@ -14,9 +15,6 @@ import { picture } from '../../views/stage/view.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-
-/** @typedef {{ saved: string }} ExportServices `saved` is a note for pages whose downloads may be
- *   blocked */
 
 const PICTURE_SIZE = { width: 1200, height: 760 };
 const PARTS_PER_PAUSE = 8;
@@ -46,18 +44,28 @@ async function eventsOf({ trace }) {
   return new Blob(blobs, { type: 'text/csv' });
 }
 
-/** What can be saved, by the ending of its file. Null: the browser does not allow it.
- * @type {Record<string, (store: Store, run: Run) => Blob | Promise<Blob | null>>} */
-const FILES = {
-  svg: (store, run) => asSvg(...stageOf(store, run)),
-  png: (store, run) => asPng(...stageOf(store, run), document.createElement('canvas')),
-  csv: (_, run) => eventsOf(run),
-  bivouac: (store) => new Blob([`${store.state().scenario}\n`], { type: 'text/plain' }),
-  py: (store) => new Blob([store.state().program.text], { type: 'text/x-python' }),
-};
+/** What can be saved of a run, by the ending of its file. Null: the browser does not allow it.
+ * @param {Store} store @returns {Record<string, () => Blob | Promise<Blob | null>>} */
+function filesOf(store) {
+  const [state, run] = [store.state(), store.run()];
+  return {
+    ...(run && {
+      svg: () => asSvg(...stageOf(store, run)),
+      png: () => asPng(...stageOf(store, run), document.createElement('canvas')),
+      csv: () => eventsOf(run),
+    }),
+    bivouac: () => new Blob([`${atTick(state.scenario, state.t)}\n`], { type: 'text/plain' }),
+    ...(programOf(state) && {
+      py: () => new Blob([state.program.text], { type: 'text/x-python' }),
+    }),
+  };
+}
 
-/** @param {Store} store @param {ExportServices} services @param {() => void} redraw */
-export function exportDialog(store, { saved }, redraw) {
+/** A sandbox may forbid downloads, and the page cannot find out. */
+const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sandboxed') : '');
+
+/** @param {Store} store @param {() => void} redraw @returns {() => unknown} its template */
+export function exportPart(store, redraw) {
   /** What was done last. */
   let status = '';
 
@@ -67,33 +75,23 @@ export function exportDialog(store, { saved }, redraw) {
     redraw();
   }
 
-  /** @param {string} ending @param {Run} run */
-  async function save(ending, run) {
+  /** @param {string} ending */
+  async function save(ending) {
     if (status === t('export-writing')) return;
     report(t('export-writing'));
     const file = `${fileName(titleOf(store.state()))}.${ending}`;
     try {
-      const blob = await FILES[ending](store, run);
+      const blob = await filesOf(store)[ending]();
       if (blob) download(file, blob);
-      report(blob ? t('export-done', { file }) + saved : t('export-no-png'));
+      report(blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png'));
     } catch {
       report(t('export-failed'));
     }
   }
 
-  return {
-    open() {
-      status = '';
-    },
-    body() {
-      const run = store.run();
-      if (!run) return html`<p>${t('export-no-run')}</p>`;
-      const endings = Object.keys(FILES).filter((one) => one !== 'py' || programOf(store.state()));
-      return html`${endings.map(
-        (ending) => html`<button data-take=${ending} @click=${() => save(ending, run)}
-          >${t(`export-file.${ending}`)}</button>`,
-      )}
-        <p role="status" class="small export-said">${status}</p>`;
-    },
-  };
+  return () =>
+    html`<div class="buttons">${Object.keys(filesOf(store)).map(
+      (ending) => html`<button data-take=${ending} @click=${() => save(ending)}
+      >${t(`export-file.${ending}`)}</button>`,
+    )}</div><p role="status" class="small export-said">${status}</p>`;
 }

@@ -1,4 +1,5 @@
-// The dialog of the page. The state says what it shows: the gallery, the help, or another content.
+// The dialog of the page. The state says what it shows: the lessons, the help, or another content.
+// Only the reader closes it, never a run that arrives.
 
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
@@ -7,22 +8,18 @@ import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
 import { assignmentList } from './assignments.js';
-import { embedDialog } from './embed.js';
-import { exportDialog } from './export.js';
-import { gallery } from './gallery.js';
 import { glossary } from '../../ui/glossary.js';
+import { settingsDialog } from './settings.js';
 import { shareDialog } from './share.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { DraftServices } from '../../ui/drafts.js' */
-/** @import { ExportServices } from './export.js' */
-/** @import { ShareServices } from './share.js' */
 
 /** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
-const READS = /** @type {const} */ (['embed', 'phase', 'scenario']);
+const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
 
 const tutorialLink = () => html`<p><a href="./docs/tutorial.html" target="_blank"
   rel="noopener">${t('lesson-tutorial')}</a></p>`;
@@ -46,26 +43,23 @@ function onLeaving(el, isShown, close) {
 /**
  * @param {HTMLDialogElement} el
  * @param {Store} store
- * @param {ShareServices & ExportServices & DraftServices & { commands: Commands,
+ * @param {DraftServices & { commands: Commands, href: () => string,
  *   lessonList: () => Promise<unknown> }} services
  */
 export function mount(el, store, services) {
   const { commands } = services;
-  const share = shareDialog(store, services, draw);
   /** @type {Record<string, Dialog>} */
   const dialogs = {
-    gallery: { title: t('gallery-title'), body: () => gallery(commands) },
+    settings: { title: t('settings-title'), ...settingsDialog(store, services, draw) },
     help: { title: t('header-open.help'), body: help },
-    share: { title: t('share-title'), ...share },
-    export: { title: t('export-title'), ...exportDialog(store, services, draw) },
-    embed: { title: t('embed-title'), ...embedDialog(store, services, draw) },
+    share: { title: t('share-title'), ...shareDialog(store, services, draw) },
     drafts: { title: t('drafts-title'), body: draftsDialog(store, services, draw) },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
-      body: () => html`${tutorialLink()}
+      body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>${tutorialLink()}
         ${until(services.lessonList(), nothing)}
-        ${until(assignmentList(commands), nothing)}`,
+        ${until(assignmentList(commands), nothing)}</div>`,
     },
   };
   let shown = false;
@@ -75,12 +69,19 @@ export function mount(el, store, services) {
     store.dispatch({ type: 'dialog', dialog: null });
   }
 
+  /** @param {Event} event */
+  function closeAfterChoice({ target }) {
+    if (/** @type {Element} */ (target).closest('button')) close();
+  }
+
+  const current = () => store.state().dialog?.replace(/^term-.*/, 'glossary');
+
   function draw() {
-    const { dialog } = store.state();
+    const dialog = current();
     if (!dialog) return;
     const { title, body } = dialogs[dialog];
     render(
-      html`<div class="dialog-inner dialog-${dialog}"><header class="dialog-head">
+      html`<div class="dialog-parts dialog-${dialog}"><header class="dialog-head">
       <h2 id="dialog-title">${title}</h2>
       <button class="plain icon-only" aria-label=${t('dialog-close')}
         @click=${close}>${icons.close}
@@ -90,10 +91,10 @@ export function mount(el, store, services) {
   }
 
   function show() {
-    const { dialog } = store.state();
+    const dialog = current();
     if (dialog) dialogs[dialog].open?.();
     draw();
-    shown = dialog !== null;
+    shown = dialog !== undefined;
     if (shown && !el.open) el.showModal();
     /** @type {HTMLElement | null} */ (el.querySelector('.term-asked'))?.focus();
     if (!shown && el.open) el.close();
@@ -103,8 +104,7 @@ export function mount(el, store, services) {
   store.subscribe((state, before) => {
     // If a dialog was closed and opened again within one frame, the state looks the same.
     const agrees = (state.dialog !== null) === el.open;
-    if (state.dialog !== before.dialog || state.term !== before.term || !agrees) show();
-    else if (state.dialog === 'share' && state.scenario !== before.scenario) share.open();
+    if (state.dialog !== before.dialog || !agrees) show();
     else if (READS.some((key) => state[key] !== before[key])) draw();
   });
   show();

@@ -27,3 +27,17 @@ runs-formula-eyal-sirer = Formel von Eyal und Sirer
         Eyal und Sirer (2014), Gleichung 8, mit der Rechenleistung und den Gleichständen dieser Läufe.
 runs-formula-power = sein Anteil an der Rechenleistung
     .note = Der Anteil eines ehrlichen Miners an den Blöcken ist sein Anteil an der Rechenleistung.
+
+## The controls above the stage.
+
+control-miners = Miner
+control-attacker = Angreifer
+    .none = keiner
+    .selfish = eigennütziger Miner
+    .private = gibt doppelt aus
+    .withhold = behält seine Blöcke
+    .silent = schweigt
+    .honest = schürft ehrlich
+control-power = Seine Rechenleistung
+control-block-time = Zeit für einen Block
+control-confirmations = Bestätigungen

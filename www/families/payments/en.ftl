@@ -26,3 +26,17 @@ runs-formula-eyal-sirer = Eyal and Sirer’s formula
     .note = Eyal and Sirer (2014), equation 8, with the power and the ties of these runs.
 runs-formula-power = its share of the power
     .note = An honest miner’s share of the blocks is its share of the computing power.
+
+## The controls above the stage.
+
+control-miners = Miners
+control-attacker = Attacker
+    .none = none
+    .selfish = selfish miner
+    .private = spends twice
+    .withhold = keeps its blocks
+    .silent = stays silent
+    .honest = mines honestly
+control-power = Its computing power
+control-block-time = Time for a block
+control-confirmations = Confirmations

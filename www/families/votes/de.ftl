@@ -15,3 +15,15 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
         haben. Klicke auf ein Feld, um dorthin zu springen.
+
+## The controls above the stage.
+
+control-liars = Lügner
+control-strategy = Was sie tun
+control-graph = Graph
+    .ring = Ring
+    .grid = Gitter
+    .random = zufällig
+    .regular = zufällig, regulär
+    .complete = alle verbunden
+    .edges = von Hand gewählt

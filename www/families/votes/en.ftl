@@ -15,3 +15,15 @@ votes-diagram = The value of each node after each round
     .note =
         The value of each node after each round, and how many honest nodes hold the most common
         values. Click a cell to go there.
+
+## The controls above the stage.
+
+control-liars = Liars
+control-strategy = What they do
+control-graph = Graph
+    .ring = ring
+    .grid = grid
+    .random = random
+    .regular = random, regular
+    .complete = all connected
+    .edges = chosen by hand

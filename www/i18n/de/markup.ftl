@@ -1,7 +1,8 @@
 ### The texts of index.html.
 
 markup-title = Bivouac: byzantinische Generäle, Schritt für Schritt
-markup-skip = Zur Steuerung springen
+markup-skip = Zur Zeitleiste springen
+markup-controls = Einstellungen des Laufs
 markup-run = Der Lauf
 markup-panel = Details
 markup-lesson = Lektion

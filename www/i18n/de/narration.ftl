@@ -9,18 +9,12 @@ narration-failed =
     versuchen.
     .heading = Fehler
 narration-unreadable =
-    Dieser Link enthält kein Szenario, das die Seite öffnen kann. Du kannst eines aus der Liste
-    wählen.
+    Dieser Link enthält kein Szenario, das die Seite öffnen kann.
     .heading = Kein Szenario
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { inspector-all-messages } gesendet
     .open = { inspector-all-messages } gesendet
 narration-button =
-    .stop = Anhalten
-    .gallery = Die Szenarien zeigen
-    .again = Noch einmal starten
-    .confirm = Trotzdem starten
-    .dismiss = Schließen
     .play = Diesen Lauf abspielen
 narration-next =
     .general = Weiter: ein General mehr
@@ -33,8 +27,6 @@ narration-decide = Entscheide diese Zahlung ({ $payment }):
     .neighbours = Nachbarn
     .ben-or = Ben-Or
     .program = Dein Programm
-narration-not-shared = Das ist nicht der Lauf, der geteilt wurde.
-narration-more-notices = { $count } weitere
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
 
 narration-heading =

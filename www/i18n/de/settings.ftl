@@ -1,16 +1,30 @@
-settings-algorithm = Algorithmus
-    .help = Der Algorithmus, mit dem die Generäle oder Knoten sich einigen wollen.
-settings-traitors = Wer ist ein Verräter?
-    .box = { $node } ist ein Verräter
-settings-faulty = Welche Knoten sind fehlerhaft?
-    .box = { $node } ist fehlerhaft
-settings-text = Als Text
-settings-title = Einstellungen
-settings-close = Schließen
-settings-more = Weitere Einstellungen
-settings-run-anyway = Trotzdem starten
+## The controls above the stage.
+
+control-nodes = Knoten
+control-faulty = Fehlerhafte Knoten
+control-loss = Verlorene Nachrichten
+control-delay = Laufzeit im Netz
+    .regions = nach Region
+control-time =
+    .milliseconds = { $amount } ms
+    .seconds = { $amount } s
+control-step =
+    .less = { $label }: eins weniger
+    .more = { $label }: eins mehr
+control-range = Von { $least } bis { $most }. Mehr geht unter „Alle Einstellungen“.
+control-seed = Seed { $seed }
+control-another-run = Anderer Lauf
+control-examples = Beispiele
+
+## All settings.
+
+settings-title = Alle Einstellungen
+settings-text = Das Szenario als Text
+settings-repair = Die Einstellungen ändern
 settings-run = Starten
-settings-new-seed = Neuer zufälliger Seed
+settings-run-again = Noch einmal starten
+settings-run-anyway = Trotzdem starten
+settings-new-seed = Zufälliger Seed
 settings-group =
     .size = Größe
     .faulty = Fehlerhafte Knoten
@@ -19,6 +33,7 @@ settings-group =
     .network = Netz
     .model = Modell
     .fault = Weitere Fehler
+    .seed = Zufall
     .label = Beschriftung
 
 cost-refused-exact =
@@ -28,7 +43,6 @@ cost-refused-estimate =
 cost-offers = Das würde gehen:
 cost-too-many = Das sind zu viele Nachrichten für diese Seite.
 cost-slow = Das kann einige Sekunden dauern und viel Speicher brauchen.
-cost-no-theorem = Hier zählt jede Nachricht als eine Stimme. Die Regel n ≥ 3m + 1 gilt nur für OM.
 cost-exact =
     { $single ->
         [true] Genau 1 Nachricht.
@@ -37,8 +51,8 @@ cost-exact =
 cost-estimate = Meist etwa { $count } Nachrichten.
 cost-offer =
     { $single ->
-        [true] { $key } = { $value }: 1 Nachricht
-       *[false] { $key } = { $value }: { $count } Nachrichten
+        [true] { $setting } { $value }: 1 Nachricht
+       *[false] { $setting } { $value }: { $count } Nachrichten
     }
 cost-forecast =
     Eine Formel liefert das Ergebnis. Ein loyaler General würde { $attack }-mal Angriff und
@@ -237,29 +251,3 @@ param-graph_seed = Seed des Graphen
 param-miss = Nachrichten, die nie ankommen
 param-py = Programm
 param-disk = Festplatten am Anfang
-param-generals-n = Generäle
-param-generals-t = Zahl der Verräter
-param-generals-faulty = Ids der Verräter
-param-generals-order =
-    .attack = Angriff
-    .retreat = Rückzug
-    .random = zufällig
-param-generals-rule = Entscheiden durch
-    .recursive = OM
-    .flat = jede Nachricht zählt
-param-generals-tie =
-    .retreat = Rückzug
-    .first = der gehörte Befehl
-param-generals-strategy = Verräter
-    .honest = bleiben ehrlich
-    .retreat = sagen immer Rückzug
-    .attack = sagen immer Angriff
-    .flip = sagen das Gegenteil
-    .alternate = jedem Zweiten das Gegenteil
-    .split = Angriff an gerade, Rückzug an ungerade
-    .equivocate = sagen jedem einen zufälligen Wert
-    .silent = schweigen
-    .random = sagen allen denselben zufälligen Wert
-param-generals-messengers =
-    .own = einer je General
-    .each = einer je Nachricht

@@ -1,22 +1,48 @@
-### The share dialog.
+### Share: the link, the files, and the HTML for a frame.
 
-share-export = Bilder und Daten exportieren
+share-part =
+    .qr = QR-Code
+    .export = Als Datei speichern
+    .embed = In die eigene Seite einbetten
+share-copy = Kopieren
+    .done = Kopiert
 share-copied = Der Link ist kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-link = Link
-share-copy = Kopieren
 share-long = Dieser Link hat { $count } Zeichen. Manche Mail- und Chatprogramme schneiden solche
     Links ab.
 share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.
-share-hide-code = QR-Code verbergen
-share-show-code = QR-Code zeigen
-share-file = Als Datei speichern
-share-file-note = Eine Datei wird nie abgeschnitten. Ziehe sie auf die Seite, um sie zu öffnen.
-share-left-out = Der Link enthält nicht, was du ausgewählt hast, den Zoom, das Tempo und die
-    Ergebnisse vieler Läufe.
-share-with-view = Mit diesen Ansichten öffnen
 share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. Speichere ihn als
     Datei. Ziehe die Datei auf die Seite, um sie wieder zu öffnen.
 share-unshared-edits = Deine letzten Änderungen am Programm sind nicht im Link. Führe es zuerst aus.
 share-title = Diesen Zeitpunkt teilen
+
+export-file =
+    .svg = Bild (SVG)
+    .png = Bild (PNG)
+    .csv = Ereignisse (CSV)
+    .bivouac = Szenario
+    .py = Programm
+export-writing = Wird gespeichert…
+export-done = Gespeichert als { $file }.
+export-failed = Die Datei konnte nicht erstellt werden.
+export-no-png =
+    Dieser Browser lässt eine Seite nicht speichern, was sie gezeichnet hat. Bitte SVG wählen.
+export-caption = Bivouac · { $title } · { $now } von { $end } · Digest { $digest }
+
+embed-preview = Vorschau
+embed-guide = Mehr zum Einbetten (englisch)
+embed-code = Kopiere diesen Code in deine Seite
+embed-controls = Bedienung
+    .full = alles
+    .basic = Zeitleiste
+    .none = keine
+embed-view = Ansicht
+embed-autoplay = Spielt von selbst
+    .off = nein
+    .on = ja
+
+## What a frame says about its parameters.
+
+frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt: { $allowed }. { notice-ignored }

@@ -1,7 +1,8 @@
 ### The texts of index.html.
 
 markup-title = Bivouac: Byzantine generals, step by step
-markup-skip = Skip to the controls
+markup-skip = Skip to the timeline
+markup-controls = Settings of the run
 markup-run = The run
 markup-panel = Details
 markup-lesson = Lesson

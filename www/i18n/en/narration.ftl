@@ -9,17 +9,12 @@ narration-stopped = You stopped this run. You can run it again.
 narration-failed = The run could not be shown. Your scenario is kept. You can try again.
     .heading = Error
 narration-unreadable =
-    This link contains no scenario that the page can open. You can choose one from the list.
+    This link contains no scenario that the page can open.
     .heading = No scenario
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { inspector-all-messages } sent
     .open = { inspector-all-messages } sent
 narration-button =
-    .stop = Stop
-    .gallery = Show the scenarios
-    .again = Run again
-    .confirm = Run anyway
-    .dismiss = Close
     .play = Play this run
 narration-next =
     .general = Next: add a general
@@ -32,8 +27,6 @@ narration-decide = Decide this payment ({ $payment }):
     .neighbours = Neighbours
     .ben-or = Ben-Or
     .program = Your program
-narration-not-shared = This is not the run that was shared.
-narration-more-notices = { $count } more
 narration-long = This may take some seconds and much memory.
 
 ## The parts of the line above the sentence.

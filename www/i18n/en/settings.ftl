@@ -1,18 +1,30 @@
-## The settings panel.
+## The controls above the stage.
 
-settings-algorithm = Algorithm
-    .help = The algorithm with which the generals or nodes try to agree.
-settings-traitors = Who is a traitor?
-    .box = { $node } is a traitor
-settings-faulty = Which nodes are faulty?
-    .box = { $node } is faulty
-settings-text = As text
-settings-title = Settings
-settings-close = Close
-settings-more = More settings
-settings-run-anyway = Run anyway
+control-nodes = Nodes
+control-faulty = Faulty nodes
+control-loss = Lost messages
+control-delay = Network delay
+    .regions = by region
+control-time =
+    .milliseconds = { $amount } ms
+    .seconds = { $amount } s
+control-step =
+    .less = { $label }: one fewer
+    .more = { $label }: one more
+control-range = From { $least } to { $most }. All settings allows more.
+control-seed = Seed { $seed }
+control-another-run = Another run
+control-examples = Examples
+
+## All settings.
+
+settings-title = All settings
+settings-text = The scenario as text
+settings-repair = Change the settings
 settings-run = Run
-settings-new-seed = New random seed
+settings-run-again = Run again
+settings-run-anyway = Run anyway
+settings-new-seed = Random seed
 settings-group =
     .size = Size
     .faulty = Faulty nodes
@@ -21,6 +33,7 @@ settings-group =
     .network = Network
     .model = Model
     .fault = Other faults
+    .seed = Chance
     .label = Labels
 
 ## How many messages a run needs.
@@ -31,7 +44,6 @@ cost-refused-estimate =
 cost-offers = This would work:
 cost-too-many = These are too many messages for this page.
 cost-slow = This may take some seconds and much memory.
-cost-no-theorem = Every message counts as a vote here. The rule n ≥ 3m + 1 is only true for OM.
 cost-exact =
     { $single ->
         [true] Exactly 1 message.
@@ -40,8 +52,8 @@ cost-exact =
 cost-estimate = Usually about { $count } messages.
 cost-offer =
     { $single ->
-        [true] { $key } = { $value }: 1 message
-       *[false] { $key } = { $value }: { $count } messages
+        [true] { $setting } { $value }: 1 message
+       *[false] { $setting } { $value }: { $count } messages
     }
 cost-forecast =
     A formula gives the result. A loyal general would hear attack { $attack } times and retreat
@@ -135,7 +147,7 @@ condition-block-gap =
         There are only { $leftMs } ms between two blocks. That is less than ten times the longest
         delay ({ $rightMs } ms), so there will be forks.
 
-## The name of each setting, and of its options. Generals use param-generals-KEY where it exists.
+## The name of each setting, and of its options. A family may have param-FAMILY-KEY.
 
 param-n = Nodes
 param-m = Depth m
@@ -251,29 +263,3 @@ param-graph_seed = Seed of the graph
 param-miss = Messages that never arrive
 param-py = Program
 param-disk = Disks at the start
-param-generals-n = Generals
-param-generals-t = Number of traitors
-param-generals-faulty = Ids of the traitors
-param-generals-order =
-    .attack = attack
-    .retreat = retreat
-    .random = random
-param-generals-rule = Decide with
-    .recursive = OM
-    .flat = every message counts
-param-generals-tie =
-    .retreat = retreat
-    .first = the order that it heard
-param-generals-strategy = Traitors
-    .honest = stay honest
-    .retreat = always say retreat
-    .attack = always say attack
-    .flip = say the opposite
-    .alternate = the opposite to every second one
-    .split = attack to even, retreat to odd
-    .equivocate = tell everybody a random value
-    .silent = stay silent
-    .random = tell all the same random value
-param-generals-messengers =
-    .own = one per general
-    .each = one per message

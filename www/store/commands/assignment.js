@@ -64,7 +64,7 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
   }
 
   /** @param {string} address @param {Opened['from']} [from] */
-  async function openAssignment(address, from = 'gallery') {
+  async function openAssignment(address, from = 'example') {
     const assignment = await read(address).catch(async (error) => {
       if (!store.state().scenario) await openRun(EXERCISE, { from });
       report(error);

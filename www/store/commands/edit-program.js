@@ -7,7 +7,8 @@ import { stepShows } from '../lesson-state.js';
 import { LINK_MAX } from '../link.js';
 import { programOf } from '../state.js';
 import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
-import { CARDS, programIn } from '../library.js';
+import { EXAMPLES } from '../examples.js';
+import { programIn } from '../library.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { EditedProgram, Opened, State } from '../state.js' */
@@ -22,13 +23,13 @@ export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 /** The exercise keeps its task as long as it keeps its first comment. @param {string} program */
 export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
 
-/** The title of a card of the library does not fit another program. A new problem in the first line
+/** The title of an example does not fit another program. A new problem in the first line
  * replaces that of the scenario, unless an assignment sets it.
  * @param {string} scenario @param {string} py */
 function withProgramText(scenario, py) {
   const { title, problem, assignment } = paramsOf(scenario);
   const before = programIn(scenario);
-  const losesTitle = py !== before && CARDS.some((card) => paramsOf(card.scenario).title === title);
+  const losesTitle = py !== before && EXAMPLES.some(({ text }) => paramsOf(text).title === title);
   const keepsProblem = assignment || firstLineOf(py)?.problem === firstLineOf(before)?.problem;
   return withParams(scenario, {
     py,
@@ -131,7 +132,7 @@ export function createEditProgram(store, client, openRun, drafts) {
   }
 
   /** @param {Draft} draft @param {Opened['from']} [from] */
-  async function openProgramDraft(draft, from = 'gallery') {
+  async function openProgramDraft(draft, from = 'example') {
     runs.show(draft);
     await runs.open(draft.base, from);
     showEditor();
@@ -139,7 +140,7 @@ export function createEditProgram(store, client, openRun, drafts) {
 
   /** Opens a program as a new document, and runs it unless it has an error.
    * @param {string} text @param {string} [scenario] @param {Opened['from']} [from] */
-  async function openProgramText(text, scenario = runs.scenario(), from = 'gallery') {
+  async function openProgramText(text, scenario = runs.scenario(), from = 'example') {
     const withProgram = withProgramText(scenario, text);
     const error = await errorIn(withProgram);
     runs.show(null, text);

@@ -3,7 +3,7 @@
 
 import { createAssignments } from './assignment.js';
 import { createCheck } from './check.js';
-import { createEditDraft } from './edit-draft.js';
+import { createChangeControl } from './controls.js';
 import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
 import { createOpenRun } from './open-run.js';
@@ -47,7 +47,7 @@ export function createCommands(parts) {
         assignment: () => assignments.openAssignmentFile(file),
       })[file.kind](),
     stopRun,
-    editDraft: createEditDraft(store, client, openRun, sleep),
+    changeControl: createChangeControl(store, client, openRun),
     ...createHistoryCommands(store, client, openRun),
     ...createQueries(store, client, sleep),
     ...program,
@@ -59,8 +59,8 @@ export function createCommands(parts) {
     /** @param {string} question as docs/lessons.md describes it
      * @param {string} text the scenario that it is about */
     ask: (question, text) => client.request({ question: { question, text } }),
-    /** @param {string} text */
-    preview: (text) => client.parse(text),
+    /** @param {string} text @param {boolean} [isTyped] only a link must begin with `v=2` */
+    preview: (text, isTyped) => client.parse(text, isTyped),
     /** Gives a worker more time that has not answered for a while. */
     waitForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),

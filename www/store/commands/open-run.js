@@ -6,6 +6,7 @@ import { decodeValue, withoutMoment, withParams } from '../../trace/scenario.js'
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
+import { showNotice } from '../state.js';
 import { latest } from './task.js';
 import { has, t } from '../../i18n/index.js';
 import { sleep } from '../../platform/browser.js';
@@ -30,6 +31,10 @@ import { sleep } from '../../platform/browser.js';
 
 /** Where a scenario comes from that another person may have written. */
 const EXTERNAL = ['link', 'file'];
+/** A run that comes from here replaces the one on the page without an empty stage between them. */
+const SEAMLESS = ['controls', 'example', 'faults', 'history'];
+/** If it takes longer than this, its progress is shown after all. */
+const SEAMLESS_MS = 1000;
 /** In a lesson, the armies march for this share of the run's time after the last decision. */
 const MARCH = 0.25;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
@@ -44,6 +49,9 @@ const HARMLESS = [
   'UNUSED',
   'OVERRIDDEN',
 ];
+
+/** @returns {Notice} */
+const mismatch = () => ({ code: 'MISMATCH', key: null, message: t('notice-not-shared') });
 
 /** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */
@@ -76,10 +84,6 @@ function noticesOf({ errors, notices, valid }) {
  * @param {Request} request */
 const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed;
 
-/** Whether a scenario is computed so quickly that the reader need not be asked or see progress.
- * @param {Preview} preview */
-export const isQuick = ({ ok, valid }) => ok && ['draw', 'run'].includes(valid?.cost.band ?? '');
-
 /** @param {Request} request @param {Preview} preview
  * @returns {Extract<Action, { type: 'parsed' }>} */
 function parsedAction(request, preview) {
@@ -90,7 +94,12 @@ function parsedAction(request, preview) {
     at: null,
     ...(isEdited(request) ? { d: null } : {}),
   });
-  return { type: 'parsed', preview, notices, matchesLink, scenario };
+  return {
+    type: 'parsed',
+    preview,
+    scenario,
+    notices: matchesLink ? notices : [mismatch(), ...notices],
+  };
 }
 
 /** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
@@ -111,10 +120,11 @@ function noticesAfterRun(request, preview, { digest, schedule = [] }) {
   const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
-    found.push({ type: 'linkMismatch', notice: { code: 'E_DIGEST', key: null, message } });
+    found.push({ type: 'notice', notice: mismatch() }, showNotice('E_DIGEST', message));
   }
   const noOp = schedule.find(({ missed }) => missed !== null);
-  if (noOp?.missed) {
+  // After a control, the reader does not expect each fault of the run before to happen again.
+  if (noOp?.missed && request.from !== 'controls') {
     const notice = { code: 'E_MISSED', key: 'schedule', message: missedText(noOp) };
     found.push({ type: 'notice', notice });
   }
@@ -123,7 +133,9 @@ function noticesAfterRun(request, preview, { digest, schedule = [] }) {
 
 /** Where the run is shown first.
  * @param {Store} store @param {Preview} preview @param {Request} request */
-function firstTick(store, preview, { moment }) {
+function firstTick(store, preview, { from, moment }) {
+  // The reader of a control wants to know what it changes.
+  if (from === 'controls') return Infinity;
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
   if (found || !moment) return found?.t ?? preview.valid?.at ?? 0;
@@ -165,20 +177,24 @@ export function createOpenRun(store, client, loadFamily) {
     const family = preview.valid && (await loadFamily(preview.valid.family));
     signal.throwIfAborted();
     const parsed = { ...parsedAction(request, preview), family };
-    // An edited run replaces the one on the page at once, without an empty stage between them.
-    const isEdit = ['faults', 'history'].includes(request.from);
-    const replaces = isEdit && isQuick(preview) && store.state().phase === 'ready';
-    if (!replaces) {
+    const band = preview.valid?.cost.band ?? 'refuse';
+    const waits = band === 'refuse' || (band === 'ask' && !request.confirmed);
+    let replaces = true;
+    const begin = () => {
+      replaces = false;
       store.setRun(null);
       dispatch(parsed);
-      const band = preview.valid?.cost.band ?? 'refuse';
-      if (band === 'refuse') return dispatch({ type: 'refused' });
-      if (band === 'ask' && !request.confirmed) return dispatch({ type: 'asking' });
-      dispatch({ type: 'running' });
-    }
+      dispatch({ type: !waits ? 'running' : band === 'ask' ? 'asking' : 'refused' });
+    };
+    if (waits || !SEAMLESS.includes(request.from) || store.state().phase !== 'ready') begin();
+    if (waits) return;
+    const deadline = performance.now() + SEAMLESS_MS;
     const result = await computeRun(client, parsed.scenario, {
       signal,
-      onProgress: (progress) => dispatch({ type: 'progress', progress }),
+      onProgress(progress) {
+        if (replaces && !signal.aborted && performance.now() > deadline) begin();
+        dispatch({ type: 'progress', progress });
+      },
     });
     const { trace, report } = result;
     store.setRun(result);
@@ -222,7 +238,7 @@ export function createOpenRun(store, client, loadFamily) {
    */
   async function openRun(text, { confirmed, notice, ...options } = {}) {
     describe();
-    dispatch({ type: 'open', from: 'gallery', ...options, text });
+    dispatch({ type: 'open', from: 'example', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
     await open({ ...opened, confirmed, notice });
     return store.state().opened === opened;

@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
+import { EXAMPLES } from '../../store/examples.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { algorithmStepAt } from './step.js';
@@ -15,10 +16,10 @@ import { libraryAlgorithm } from '../../store/library.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { ViewServices } from '../index.js' */
 
-/** Each question is shown `on` the pages of some algorithms, and opens a scenario of the gallery. */
+/** Each question is shown `on` the pages of some algorithms, and opens an example. */
 const QUESTIONS = [
   { id: 'three-m', on: ['om'], file: 'three-m' },
-  { id: 'counting', on: ['om'], file: 'seven-two' },
+  { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
   { id: 'finished', on: ['om'], file: 'notebook-4-2' },
   { id: 'rounds', on: ['majority', 'neighbours', 'ben-or'], file: 'neighbours-cell' },
   {
@@ -51,9 +52,9 @@ const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</
   )}</ol>`;
 
 /** @param {string} algorithm @param {ViewServices} services */
-const questions = (algorithm, { commands, galleryEntries }) =>
+const questions = (algorithm, { commands }) =>
   QUESTIONS.filter(({ on }) => on.includes(algorithm)).map(({ id, file, change }) => {
-    const text = galleryEntries.find((one) => one.file === file)?.text ?? '';
+    const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
     const scenario = change ? withParams(text, { ...change, title: null }) : text;
     return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
       <p>${t(`question-${id}.answer`)}</p>

@@ -1,16 +1,16 @@
-// The sentence above the stage, which screen readers get too, with a button for what to do next and
-// the notices. While there is no run, the sentence says why.
+// The sentence above the stage, which screen readers get too, with a button for what to do next.
+// While there is no run, the sentence says why.
 
-import { html, nothing } from 'lit';
+import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { algorithmTitle } from '../../i18n/core.js';
+import { exampleOf } from '../../store/examples.js';
 import { remarksOn } from '../../store/lesson-state.js';
 import { withParams } from '../../trace/scenario.js';
-import { coloredText, plainText, withKeyAsCode } from '../../ui/values.js';
+import { coloredText, plainText } from '../../ui/values.js';
 import { forecastOf, messageCount, refusalOf } from '../../ui/cost.js';
 import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
-import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/notices.js';
 import { defineView } from '../../ui/view.js';
 import { narrateWorlds } from '../worlds/facts.js';
 import { narrate } from './narrate.js';
@@ -24,10 +24,9 @@ import { narrate } from './narrate.js';
  * @typedef {object} Services
  * @property {Commands} commands
  * @property {(text: string) => void} announce gives a text to screen readers
- * @property {(scenario: string) => string | null} hintFor what to look for in a known run
  */
 
-/** How many notices are shown at once. A bad link may cause hundreds. */
+/** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
 
 /** @param {State} state @param {Run | null} run @param {string | null} hint
@@ -114,76 +113,17 @@ function nextStepButton(state, store, commands) {
     @click=${open}>${t(`narration-next.${next.step}`)}</button>`;
 }
 
-/** @param {State} state @param {Commands} commands */
-function progressBar({ progress }, commands) {
-  const { sent = 0, expected = null } = progress ?? {};
-  const id = expected ? 'narration-progress' : 'narration-progress.open';
-  return html`<div class="working">
-    <progress value=${expected ? sent / expected : nothing}></progress>
-    <span>${t(id, { sent, all: expected || sent })}</span>
-    <button @click=${commands.stopRun}>${t('narration-button.stop')}</button>
-  </div>`;
-}
-
 /** @param {State} state @param {Store} store @param {Commands} commands */
 function action(state, store, commands) {
   const { phase } = state;
   /** @param {string} name @param {unknown} label @param {() => void} onClick */
   const button = (name, label, onClick) =>
     html`<button class="big" data-action=${name} @click=${onClick}>${label}</button>`;
-  if (phase === 'running') return progressBar(state, commands);
-  if (phase === 'refused' && !state.preview?.valid) {
-    return button('open-gallery', t('narration-button.gallery'), () =>
-      store.dispatch({ type: 'dialog', dialog: 'gallery' }),
-    );
-  }
-  if (['stopped', 'failed', 'asking'].includes(phase)) {
-    const text = state.scenario || (state.opened?.text ?? '');
-    const label = t(phase === 'asking' ? 'narration-button.confirm' : 'narration-button.again');
-    return button('again', label, () =>
-      commands.openRun(text, { from: 'settings', confirmed: true }),
-    );
-  }
   if (phase !== 'ready' || state.playing) return null;
   if (!state.notStarted || state.ticks === 0) return nextStepButton(state, store, commands);
   return button('big-play', html`${icons.play} ${t('narration-button.play')}`, () =>
     store.dispatch({ type: 'play', on: true }),
   );
-}
-
-/** @param {State} state @param {Store} store @param {Services} services */
-function notices(state, store, { commands }) {
-  const others = [stallNotice(state, commands), unsavedDraftNotice(state, store, commands)];
-  if (state.notices.length === 0 && others.every((one) => one === null)) return null;
-  const items = state.notices.map(
-    (notice) => html`<li class="notice" data-code=${notice.code}>
-      <span>${withKeyAsCode(notice.message, notice.key)}
-        ${errorReport(state, store, notice)}</span>
-      <button class="plain" aria-label=${t('narration-button.dismiss')}
-        @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button>
-    </li>`,
-  );
-  const more = items.slice(NOTICES_MAX);
-  const overflow = html`<li class="notice"><details class="report">
-    <summary>${t('narration-more-notices', { count: more.length })}</summary>
-    <ul class="notices">${more}</ul>
-  </details></li>`;
-  const mismatch = html`<li class="notice notice-mark">${t('narration-not-shared')}</li>`;
-  return html`<ul class="notices">
-    ${others} ${state.matchesLink ? null : mismatch}
-    ${items.slice(0, NOTICES_MAX)} ${more.length > 0 ? overflow : null}
-  </ul>`;
-}
-
-/** Whether the sentence would cover something on the stage, and needs a strip of its own.
- * @param {State} state */
-function needsStrip(state) {
-  const { family = 'generals', n = 0 } = state.preview?.valid ?? {};
-  const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
-  const { follow = null, view = 'stage', worlds = [] } = state.lesson?.show ?? {};
-  if (follow !== null || view !== 'stage' || worlds.length > 0) return true;
-  if (state.lesson?.remarks.length) return true;
-  return family !== 'generals' || n > 5 || hasProblem;
 }
 
 /** The text for screen readers. It must not answer the open question of a lesson.
@@ -194,17 +134,16 @@ function announcement(state, sentence) {
   return sentences(plainText(sentence), ...messages);
 }
 
-export const mount = defineView(({ el, store }, /** @type {Services} */ services) => {
+export const mount = defineView(({ store }, /** @type {Services} */ services) => {
   let narration = { kicker: '', sentence: '' };
   return {
     render(state) {
-      narration = narrationOf(state, store.run(), services.hintFor(state.scenario));
+      narration = narrationOf(state, store.run(), exampleOf(state.scenario)?.sentence ?? null);
       return html`<p class="kicker">${narration.kicker}</p>
         <p class="narration-text">${coloredText(narration.sentence)}</p>
-        ${action(state, store, services.commands)}${notices(state, store, services)}`;
+        ${action(state, store, services.commands)}`;
     },
     updated(state) {
-      el.classList.toggle('narration-strip', needsStrip(state));
       services.announce(announcement(state, narration.sentence));
     },
     reads: [
@@ -213,13 +152,10 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ services
       'playing',
       'notStarted',
       'notices',
-      'progress',
       'scenario',
       'history',
       'followedItem',
       'description',
-      'unsavedDraft',
-      'stalled',
       'theme',
       'lesson',
     ],

@@ -10,6 +10,6 @@ about-chang-roberts = Leader-Wahl im Ring (Chang-Roberts)
         bei Gleichstand zählt seine Nummer.
     .assumption-3 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
-card-chang-roberts-worst-case = Leader-Wahl im Ring
+example-chang-roberts-worst-case = Leader-Wahl im Ring
     .text = Nur die größte Kennung, 60, läuft um den ganzen Ring. Diese Reihenfolge ist der
         schlechteste Fall: 21 Nachrichten wählen den Leader, und 6 geben ihn bekannt.

@@ -10,6 +10,6 @@ about-chang-roberts = Leader election in a ring (Chang-Roberts)
         number breaks a tie.
     .assumption-3 = Every message arrives, after any delay.
 
-card-chang-roberts-worst-case = Leader election in a ring
+example-chang-roberts-worst-case = Leader election in a ring
     .text = Only the greatest identifier, 60, goes round the whole ring. This order is the worst
         case: 21 messages elect the leader, and 6 announce it.

@@ -8,6 +8,6 @@ about-consistency = Interaktive Konsistenz
     .assumption-1 = Höchstens ein Knoten ist byzantinisch, und es gibt mindestens vier Knoten.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-consistency-holds = Interaktive Konsistenz
+example-consistency-holds = Interaktive Konsistenz
     .text = Jeder Knoten hat einen eigenen Wert, und Knoten 3 lügt. Die ehrlichen Knoten sagen
         einander, was sie gehört haben. So entscheiden sich alle für denselben Vektor.

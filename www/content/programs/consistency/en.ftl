@@ -6,6 +6,6 @@ about-consistency = Interactive consistency
     .assumption-1 = At most one node is Byzantine, and there are at least four nodes.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-consistency-holds = Interactive consistency
+example-consistency-holds = Interactive consistency
     .text = Every node has a value of its own, and node 3 lies. The honest nodes tell each other
         what they heard. So all of them decide the same vector.

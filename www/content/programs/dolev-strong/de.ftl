@@ -11,6 +11,6 @@ about-dolev-strong = Dolev-Strong
         Knotens fälschen.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-dolev-strong-holds = Dolev-Strong
+example-dolev-strong-holds = Dolev-Strong
     .text = Drei von fünf Knoten sind byzantinisch. Mit Signaturen einigen sich die beiden anderen
         nach vier Runden.

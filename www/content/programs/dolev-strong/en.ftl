@@ -7,6 +7,6 @@ about-dolev-strong = Dolev-Strong
     .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-dolev-strong-holds = Dolev-Strong
+example-dolev-strong-holds = Dolev-Strong
     .text = Three of five nodes are Byzantine. With signatures, the other two agree after four
         rounds.

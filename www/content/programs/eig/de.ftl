@@ -11,6 +11,6 @@ about-eig = Exponential Information Gathering (EIG)
     .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-eig-holds = Exponential Information Gathering
+example-eig-holds = Exponential Information Gathering
     .text = Vier Knoten tolerieren einen, der lügt. In der zweiten Runde sagt jeder den anderen, was
         er in der ersten gehört hat.

@@ -7,6 +7,6 @@ about-eig = Exponential information gathering (EIG)
     .assumption-1 = At most f nodes are Byzantine, and n > 3f.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-eig-holds = Exponential information gathering
+example-eig-holds = Exponential information gathering
     .text = Four nodes tolerate one that lies. In the second round each tells the others what it has
         heard in the first.

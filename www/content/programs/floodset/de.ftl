@@ -9,10 +9,10 @@ about-floodset = FloodSet
     .assumption-1 = Höchstens f Knoten fallen aus, und keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-floodset-late-value = FloodSet
+example-floodset-late-value = FloodSet
     .text = Knoten 0 fällt aus, während er A sendet, darum bekommen es nicht alle. In der zweiten
         Runde wird es weitergegeben, und alle entscheiden sich für A.
 
-card-floodset-fails = FloodSet: eine Runde zu wenig
+example-floodset-fails = FloodSet: eine Runde zu wenig
     .text = Ein Ausfall braucht zwei Runden. Hier entscheiden sich die Knoten nach einer, wenn noch
         nicht alle A kennen.

@@ -7,10 +7,10 @@ about-floodset = FloodSet
     .assumption-1 = At most f nodes crash, and none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-floodset-late-value = FloodSet
+example-floodset-late-value = FloodSet
     .text = Node 0 crashes while it sends A, so not all nodes get it. In the second round they pass
         it on, and all decide A.
 
-card-floodset-fails = FloodSet: one round too few
+example-floodset-fails = FloodSet: one round too few
     .text = One crash needs two rounds. Here the nodes decide after one, when not all of them know
         A.

@@ -6,3 +6,7 @@ about-leader = Ein Anführer, der nie fehlerhaft ist
         Knoten für seine Eingabe.
     .assumption-1 = Knoten 0 ist ehrlich.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
+
+example-leader-holds = Ein ehrlicher Anführer
+    .text = Knoten 0 sagt allen Knoten seine Eingabe. Die beiden byzantinischen Knoten können daran
+        nichts ändern.

@@ -4,3 +4,6 @@ about-leader = A leader who is never faulty
     .guarantee-2 = [validity:Validity]: If node 0 is honest, the honest nodes decide its input.
     .assumption-1 = Node 0 is honest.
     .assumption-2 = Every message arrives, after any delay.
+
+example-leader-holds = An honest leader
+    .text = Node 0 tells all nodes its input. The two Byzantine nodes cannot change that.

@@ -8,6 +8,6 @@ about-missing-line = Übung: Eine Zeile fehlt
     .assumption-1 = Bis du die Zeile schreibst, muss Knoten 0 ehrlich sein.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-missing-line-fails = Übung: Eine Zeile fehlt
+example-missing-line-fails = Übung: Eine Zeile fehlt
     .text = Knoten 0 sendet verschiedene Befehle, und die anderen sind uneinig. Öffne das Programm
         und schreibe die fehlende Zeile.

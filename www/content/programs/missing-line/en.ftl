@@ -6,6 +6,6 @@ about-missing-line = Exercise: one line is missing
     .assumption-1 = Until you write the line, node 0 must be honest.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-missing-line-fails = Exercise: one line is missing
+example-missing-line-fails = Exercise: one line is missing
     .text = Node 0 sends different orders, and the others disagree. Open the program and write the
         missing line.

@@ -13,6 +13,6 @@ about-paxos = Paxos
         zugesagt und angenommen haben, liegt auf der Festplatte.
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
-card-paxos-two-proposers = Paxos
+example-paxos-two-proposers = Paxos
     .text = Knoten 0 schlägt A vor. Dann will Knoten 4 mit einer höheren Nummer B vorschlagen. Er
         erfährt, dass A angenommen wurde, und muss auch A vorschlagen.

@@ -10,6 +10,6 @@ about-paxos = Paxos
         accepted is on disk.
     .assumption-2 = Messages may be late, lost or duplicated.
 
-card-paxos-two-proposers = Paxos
+example-paxos-two-proposers = Paxos
     .text = Node 0 proposes A. Then node 4 wants to propose B with a higher ballot. It learns that A
         has been accepted, and must propose A, too.

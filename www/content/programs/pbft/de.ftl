@@ -10,6 +10,6 @@ about-pbft = PBFT
         Signatur eines ehrlichen Knotens fälschen.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
-card-pbft-holds = PBFT
+example-pbft-holds = PBFT
     .text = Vier Knoten tolerieren einen, der lügt. Sie einigen sich in drei Phasen: Pre-Prepare,
         Prepare und Commit.

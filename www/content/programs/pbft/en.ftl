@@ -8,6 +8,6 @@ about-pbft = PBFT
         honest node.
     .assumption-2 = Every message arrives, after any delay.
 
-card-pbft-holds = PBFT
+example-pbft-holds = PBFT
     .text = Four nodes tolerate one that lies. They agree in three phases: pre-prepare, prepare and
         commit.

@@ -10,10 +10,10 @@ about-phase-king = Phase King
     .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 4f.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-phase-king-holds = Phase King
+example-phase-king-holds = Phase King
     .text = Fünf Knoten tolerieren einen, der lügt. Öffne das Programm, ändere eine Zeile, und führe
         es wieder aus.
 
-card-phase-king-fails = Phase King: ein Knoten zu wenig
+example-phase-king-fails = Phase King: ein Knoten zu wenig
     .text = Phase King braucht fünf Knoten, um einen zu tolerieren, der lügt. Hier sind es vier, und
         zwei ehrliche entscheiden sich verschieden.

@@ -7,9 +7,9 @@ about-phase-king = Phase King
     .assumption-1 = At most f nodes are Byzantine, and n > 4f.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-phase-king-holds = Phase King
+example-phase-king-holds = Phase King
     .text = Five nodes tolerate one that lies. Open the program, change a line, and run it again.
 
-card-phase-king-fails = Phase King: one node too few
+example-phase-king-fails = Phase King: one node too few
     .text = Phase King needs five nodes to tolerate one that lies. Here there are four, and two
         honest nodes decide differently.

@@ -12,10 +12,14 @@ about-raft = Raft
         Stimme und Log liegen auf der Festplatte.
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
-card-raft-requests = Raft
+example-raft-requests = Raft
     .text = Fünf Knoten wählen einen Leader, und er repliziert drei Befehle. Wähle den Leader aus,
         und lass ihn ausfallen.
 
-card-raft-holds = Raft: Ausfälle und verlorene Nachrichten
+example-raft-leader-crashes = Raft: Der Leader fällt aus
+    .text = Knoten 0 wird gewählt, repliziert einen Befehl und fällt aus. Die anderen wählen einen
+        neuen Leader, der den nächsten Befehl repliziert.
+
+example-raft-holds = Raft: Ausfälle und verlorene Nachrichten
     .text = Fünf Knoten wählen einen Leader und replizieren sein Log. Zwei von ihnen können
         ausfallen, und Nachrichten gehen verloren.

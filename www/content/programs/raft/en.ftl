@@ -11,10 +11,14 @@ about-raft = Raft
         disk.
     .assumption-2 = Messages may be late, lost or duplicated.
 
-card-raft-requests = Raft
+example-raft-requests = Raft
     .text = Five nodes elect a leader, and it replicates three commands. Select the leader and let
         it crash.
 
-card-raft-holds = Raft: crashes and lost messages
+example-raft-leader-crashes = Raft: the leader crashes
+    .text = Node 0 is elected, replicates one command, and crashes. The others elect a new leader,
+        which replicates the next command.
+
+example-raft-holds = Raft: crashes and lost messages
     .text = Five nodes elect a leader and replicate its log. Two of them can crash, and messages get
         lost.

@@ -9,6 +9,6 @@ about-reliable-broadcast = Zuverlässiger Broadcast
     .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
-card-reliable-broadcast-faulty-sender = Zuverlässiger Broadcast
+example-reliable-broadcast-faulty-sender = Zuverlässiger Broadcast
     .text = Knoten 0 lügt: Er sendet verschiedene Werte. Die anderen sagen einander, was sie gehört
         haben. Darum nehmen nie zwei ehrliche Knoten verschiedene Werte an.

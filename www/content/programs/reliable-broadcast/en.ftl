@@ -7,6 +7,6 @@ about-reliable-broadcast = Reliable broadcast
     .assumption-1 = At most f nodes are Byzantine, and n > 3f.
     .assumption-2 = Every message arrives, after any delay.
 
-card-reliable-broadcast-faulty-sender = Reliable broadcast
+example-reliable-broadcast-faulty-sender = Reliable broadcast
     .text = Node 0 lies: it sends different values. The others tell each other what they heard. So
         no two honest nodes accept different values.

@@ -9,6 +9,6 @@ about-signed-messages = Signierte Nachrichten SM(m)
         Knotens fälschen.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-signed-messages-holds = Signierte Nachrichten
+example-signed-messages-holds = Signierte Nachrichten
     .text = Zwei von vier Knoten sind byzantinisch. Sie können keine Signatur fälschen, darum
         einigen sich die ehrlichen trotzdem.

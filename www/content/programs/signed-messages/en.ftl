@@ -6,6 +6,6 @@ about-signed-messages = Signed messages SM(m)
     .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-signed-messages-holds = Signed messages
+example-signed-messages-holds = Signed messages
     .text = Two of four nodes are Byzantine. They cannot forge a signature, so the honest nodes
         still agree.

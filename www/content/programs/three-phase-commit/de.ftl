@@ -11,6 +11,6 @@ about-three-phase-commit = Drei-Phasen-Commit
     .assumption-1 = Knoten dürfen ausfallen, aber keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-three-phase-commit-new-coordinator = Drei-Phasen-Commit blockiert nicht
+example-three-phase-commit-new-coordinator = Drei-Phasen-Commit blockiert nicht
     .text = Knoten 0 koordiniert und fällt aus, während er „precommit“ sendet. Knoten 1 übernimmt,
         und die anderen entscheiden sich für das Commit.

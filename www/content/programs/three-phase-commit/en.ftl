@@ -8,6 +8,6 @@ about-three-phase-commit = Three-phase commit
     .assumption-1 = Nodes may crash, but none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-three-phase-commit-new-coordinator = Three-phase commit does not block
+example-three-phase-commit-new-coordinator = Three-phase commit does not block
     .text = Node 0 coordinates, and crashes while it sends “precommit”. Node 1 takes over, and the
         others commit.

@@ -6,6 +6,6 @@ about-two-generals = Zwei Generäle
     .assumption-1 = Keine Nachricht geht verloren. Geht die letzte verloren, greift ein General
         allein an. Keine Zahl von Quittungen verhindert das.
 
-card-two-generals-fails = Zwei Generäle
+example-two-generals-fails = Zwei Generäle
     .text = Beide sind loyal, aber die letzte Quittung geht verloren. Ihr Absender kann das nicht
         wissen und greift allein an.

@@ -5,6 +5,6 @@ about-two-generals = Two generals
     .assumption-1 = No message is lost. If the last one is, one general attacks alone. No number of
         receipts prevents that.
 
-card-two-generals-fails = Two generals
+example-two-generals-fails = Two generals
     .text = Both are loyal, but the last receipt is lost. Its sender cannot know that, and attacks
         alone.

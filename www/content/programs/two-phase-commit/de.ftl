@@ -10,5 +10,5 @@ about-two-phase-commit = Zwei-Phasen-Commit
     .assumption-1 = Knoten dürfen ausfallen, aber keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
-card-two-phase-commit-fails = Zwei-Phasen-Commit blockiert
+example-two-phase-commit-fails = Zwei-Phasen-Commit blockiert
     .text = Knoten 0 koordiniert und fällt aus. Die anderen warten für immer.

@@ -8,5 +8,5 @@ about-two-phase-commit = Two-phase commit
     .assumption-1 = Nodes may crash, but none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
-card-two-phase-commit-fails = Two-phase commit blocks
+example-two-phase-commit-fails = Two-phase commit blocks
     .text = Node 0 coordinates and crashes. The others wait for ever.

@@ -1,11 +1,11 @@
-// The shipped scenarios and the digests that every machine must find for them.
+// The examples, further scenarios that tests use, and the digests that every machine must find.
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { CARDS } from '../../../www/store/library.js';
+import { EXAMPLES } from '../../../www/store/examples.js';
+import { LIBRARY } from '../../../www/store/library.js';
 
-const scenarios = new URL('../../../www/scenarios/', import.meta.url);
-const ENDING = '.bivouac';
+const further = new URL('../../data/scenarios/', import.meta.url);
 const golden = new URL('../../data/golden/', import.meta.url);
 
 /** The entry in the table for a scenario that is refused for its cost, so it has no digest. */
@@ -14,25 +14,34 @@ export const REFUSED = '-';
 /** @param {URL} file */
 const read = (file) => readFileSync(file, 'utf8').trim();
 
-/** @returns {Map<string, string>} the text of each shipped scenario by its name */
-export function gallery() {
-  const files = readdirSync(scenarios)
-    .filter((file) => file.endsWith(ENDING))
-    .sort();
-  const all = new Map(
-    files.map((file) => [basename(file, ENDING), read(new URL(file, scenarios))]),
+/** @returns {Map<string, string>} the text of each example and further scenario by its name */
+export const scenarios = () =>
+  new Map([
+    ...readdirSync(further).map(
+      (file) => /** @type {const} */ ([basename(file, '.bivouac'), read(new URL(file, further))]),
+    ),
+    ...EXAMPLES.map(({ name, text }) => /** @type {const} */ ([name, text])),
+  ]);
+
+/** The examples that are programs of the library, which stores their digests. */
+const libraryGoldens = () =>
+  LIBRARY.flatMap(({ name: algorithm, scenarios }) =>
+    Object.entries(scenarios).flatMap(([key, { digest }]) =>
+      EXAMPLES.filter(({ name }) => name === `${algorithm}-${key}`).map(({ name, text }) => ({
+        name,
+        digest,
+        scenario: text,
+      })),
+    ),
   );
-  for (const { name, scenario } of CARDS) all.set(name, scenario);
-  return all;
-}
 
 /** @typedef {{ name: string, digest: string, scenario: string }} Golden */
 
-/** @returns {Golden[]} the shipped scenarios */
+/** @returns {Golden[]} the examples and further scenarios */
 export const goldens = () =>
   rowsOf('digests')
     .map(([name = '', digest = '', scenario = '']) => ({ name, digest, scenario }))
-    .concat(CARDS);
+    .concat(libraryGoldens());
 
 /** @returns {Golden[]} programs that do the same as the built-in algorithms, a thousand of each */
 export const programs = () =>

@@ -1,0 +1,118 @@
+// The controls above the generals: how many they are, who betrays them and how, and their rule.
+
+import { t } from '../../i18n/index.js';
+import { delayControl, lossControl, setting, wholeNumbers } from '../../store/controls.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Control } from '../../store/controls.js' */
+/** @import { Changes } from '../../trace/scenario.js' */
+
+/** OM(4) among 13 generals has 108,384 messages. A larger run would not be there at once. */
+const [GENERALS_MAX, DEPTH_MAX] = [13, 4];
+/** So many generals stay loyal, or there would be nobody to agree with. */
+const LOYAL_MIN = 2;
+const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];
+const MESSENGERS_MAX = 12;
+
+/** @typedef {{ n: number, traitors: number, isCommanderTraitor: boolean, m: number }} Army */
+
+/** The traitors are the last generals, and perhaps the commander. The depth is at most what the
+ * generals allow. @param {Army} army @returns {Changes} */
+function changesFor({ n, traitors, isCommanderTraitor, m }) {
+  const depth = Math.min(m, n - 2, DEPTH_MAX);
+  const who =
+    isCommanderTraitor && traitors > 0
+      ? { t: null, faulty: ['0', ...wholeNumbers(n - traitors + 1, n - 1)] }
+      : { t: String(traitors), faulty: null };
+  return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
+}
+
+/** Another number of traitors gets the depth that tolerates them.
+ * @param {Army} army @param {number} traitors @returns {Army} */
+function withTraitors(army, traitors) {
+  if (traitors === army.traitors) return army;
+  return { ...army, traitors, m: traitors, n: Math.max(army.n, traitors + LOYAL_MIN) };
+}
+
+/** @param {Army} army @returns {Control[]} */
+const armyControls = (army) => [
+  {
+    name: 'n',
+    form: 'stepper',
+    label: t('control-generals'),
+    value: String(army.n),
+    positions: wholeNumbers(LOYAL_MIN + 1, GENERALS_MAX),
+    change: (n) =>
+      changesFor({ ...withTraitors(army, Math.min(army.traitors, +n - LOYAL_MIN)), n: +n }),
+  },
+  {
+    name: 't',
+    form: 'stepper',
+    label: t('control-traitors'),
+    value: String(army.traitors),
+    positions: wholeNumbers(0, GENERALS_MAX - LOYAL_MIN),
+    change: (traitors) => changesFor(withTraitors(army, +traitors)),
+  },
+];
+
+/** @param {Army} army @param {Valid} valid @returns {Control[]} */
+const treasonControls = (army, { values, order }) => [
+  {
+    name: 'strategy',
+    form: 'select',
+    label: t('control-traitors-say'),
+    value: values.strategy,
+    positions: STRATEGIES,
+    textOf: (strategy) => t(`control-traitors-say.${strategy}`),
+    change: (strategy) => ({
+      strategy,
+      ...(army.traitors === 0 && changesFor(withTraitors(army, 1))),
+    }),
+  },
+  {
+    name: 'commander',
+    form: 'select',
+    label: t('control-commander'),
+    value: army.isCommanderTraitor ? 'traitor' : order === 'r' ? 'retreat' : 'attack',
+    positions: ['attack', 'retreat', 'traitor'],
+    textOf: (commander) => t(`control-commander.${commander}`),
+    change: (commander) =>
+      commander === 'traitor'
+        ? changesFor({ ...withTraitors(army, army.traitors || 1), isCommanderTraitor: true })
+        : {
+            order: commander,
+            ...(army.isCommanderTraitor && changesFor({ ...army, isCommanderTraitor: false })),
+          },
+  },
+];
+
+/** @param {Army} army @param {Valid} valid @returns {Control} */
+const ruleControl = ({ n, m }, { values }) => ({
+  name: 'rule',
+  form: 'select',
+  label: t('control-rule'),
+  value: values.rule === 'flat' ? 'flat' : String(m),
+  positions: [...wholeNumbers(0, DEPTH_MAX), 'flat'],
+  textOf: (rule) => (rule === 'flat' ? t('control-rule.flat') : `OM(${rule})`),
+  change: (rule) =>
+    rule === 'flat' ? { rule } : { rule: null, m: rule, n: Math.max(n, +rule + 2) },
+});
+
+/** Two generals run a program, in which each round has one messenger. @param {Valid} valid */
+const messengerControls = (valid) => [
+  setting(valid, 'rounds', {
+    form: 'stepper',
+    label: t('control-messengers'),
+    positions: wholeNumbers(1, MESSENGERS_MAX),
+  }),
+  lossControl(valid),
+  delayControl(valid),
+];
+
+/** @param {Valid} valid @returns {Control[]} */
+export function controls(valid) {
+  const { n, m, faulty } = valid;
+  if (m === null) return messengerControls(valid);
+  const army = { n, m, traitors: faulty.length, isCommanderTraitor: faulty.includes(0) };
+  return [...armyControls(army), ...treasonControls(army, valid), ruleControl(army, valid)];
+}

@@ -1,0 +1,94 @@
+// The controls above the lottery, with its miners and its attacker, and those above gossip.
+
+import { t } from '../../i18n/index.js';
+import {
+  delayControl,
+  durationText,
+  lossControl,
+  setting,
+  percentText,
+  sizeControls,
+  wholeNumbers,
+} from '../../store/controls.js';
+import { listOf } from '../../trace/scenario.js';
+import { choiceControl } from '../../ui/fields.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Control } from '../../store/controls.js' */
+
+const [MINERS_MAX, NODES_MAX, CONFIRMATIONS_MAX] = [16, 40, 12];
+const POWERS = wholeNumbers(1, 12).map((twentieths) => String(+twentieths / 20));
+const USUAL_POWER = '0.4';
+const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
+
+/** The share of the faulty miners together. A scenario gives it, or lists the power of each miner,
+ * or gives all the same. @param {Valid} valid @returns {string} */
+function attackerPower({ n, faulty, values }) {
+  const listed = listOf(values.power).map(Number);
+  if (listed.length === 1) return values.power;
+  const sum = (/** @type {number[]} */ miners) =>
+    miners.reduce((total, miner) => total + (listed[miner] ?? 1), 0);
+  return String(sum(faulty) / sum([...Array(n).keys()]));
+}
+
+/** @param {Valid} valid @returns {Control} */
+const attackerControl = ({ faulty, values }) => ({
+  name: 'attacker',
+  form: 'select',
+  label: t('control-attacker'),
+  value: faulty.length > 0 ? values.strategy : 'none',
+  positions: ['none', 'selfish', 'private'],
+  textOf: (strategy) => t(`control-attacker.${strategy}`),
+  // The strategy decides whether there is a merchant, and how many blocks show its effect.
+  change: (strategy) => ({
+    client: null,
+    blocks: null,
+    until: null,
+    leader: null,
+    ...(strategy === 'none'
+      ? { strategy: null, t: null, faulty: null, power: null }
+      : { strategy, ...(faulty.length === 0 && { t: '1', power: USUAL_POWER }) }),
+  }),
+});
+
+/** @param {Valid} valid @returns {Control[]} */
+function lotteryControls(valid) {
+  const [miners] = sizeControls(valid, { least: 2, most: MINERS_MAX });
+  const hasAttacker = valid.faulty.length > 0;
+  const power = setting(valid, 'power', {
+    form: 'slider',
+    label: t('control-power'),
+    positions: POWERS,
+    textOf: percentText,
+  });
+  const blockTime = setting(valid, 'block_time', {
+    form: 'slider',
+    label: t('control-block-time'),
+    positions: BLOCK_TIMES,
+    textOf: durationText,
+  });
+  const confirmations = setting(valid, 'confirmations', {
+    form: 'stepper',
+    label: t('control-confirmations'),
+    positions: wholeNumbers(1, CONFIRMATIONS_MAX),
+  });
+  return [
+    { ...miners, label: t('control-miners') },
+    attackerControl(valid),
+    ...(hasAttacker ? [{ ...power, value: attackerPower(valid) }] : []),
+    blockTime,
+    hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),
+  ];
+}
+
+/** @param {Valid} valid @returns {Control[]} */
+const gossipControls = (valid) => [
+  ...sizeControls(valid, { most: NODES_MAX }),
+  choiceControl(valid, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
+  choiceControl(valid, 'client', ['honest', 'conflicting']),
+  lossControl(valid),
+];
+
+/** @param {Valid} valid @returns {Control[]} */
+export const controls = (valid) =>
+  valid.algorithm === 'lottery' ? lotteryControls(valid) : gossipControls(valid);

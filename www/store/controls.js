@@ -1,0 +1,95 @@
+// What a control above the stage is, and the controls that several families have. A control is
+// plain data: views/controls.js draws it, and commands/controls.js applies its changes.
+
+import { formatNumber, formatPercent, t } from '../i18n/index.js';
+import { amountOf } from '../trace/scenario.js';
+
+/** @import { Valid } from '../pkg/types.js' */
+/** @import { Changes } from '../trace/scenario.js' */
+
+/**
+ * @typedef {object} Control
+ * @property {string} name
+ * @property {'stepper' | 'select' | 'slider'} form
+ * @property {string} label
+ * @property {string} value that of the scenario; a link may have one that is no position
+ * @property {string[]} positions in order
+ * @property {(value: string) => string} [textOf] a value in words; a stepper shows the number
+ * @property {(position: string) => Changes} change also moves what would not fit the position
+ */
+
+const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
+const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
+/** The value of the delay where it depends on the regions of the nodes. */
+const BY_REGION = 'regions';
+const TICKS_PER_SECOND = 1_000_000;
+
+/** @param {number} first @param {number} last @returns {string[]} the whole numbers between them */
+export const wholeNumbers = (first, last) =>
+  Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
+
+/** @param {string} time such as `250ms` @returns {string} in the reader's language */
+export function durationText(time) {
+  const seconds = amountOf(time) / TICKS_PER_SECOND;
+  const amount = formatNumber(seconds < 1 ? seconds * 1000 : seconds);
+  return t(seconds < 1 ? 'control-time.milliseconds' : 'control-time.seconds', { amount });
+}
+
+/** @param {string} share such as `0.05` */
+export const percentText = (share) => formatPercent(amountOf(share));
+
+/** A control that sets one key of the scenario and nothing else.
+ * @param {Valid} valid @param {string} key
+ * @param {Omit<Control, 'name' | 'value' | 'change'>} looks @returns {Control} */
+export const setting = ({ values }, key, looks) => ({
+  name: key,
+  value: values[key],
+  change: (position) => ({ [key]: position }),
+  ...looks,
+});
+
+/** How many nodes there are, and how many of them are faulty. At least one is not.
+ * @param {Valid} valid
+ * @param {{ most: number, least?: number, faultyLabel?: string }} range of the number of nodes
+ * @returns {Control[]} */
+export const sizeControls = ({ n, faulty }, { most, least = 3, faultyLabel }) => [
+  {
+    name: 'n',
+    form: 'stepper',
+    label: t('control-nodes'),
+    value: String(n),
+    positions: wholeNumbers(least, most),
+    change: (nodes) => ({ n: nodes, ...(faulty.length >= +nodes && { t: String(+nodes - 1) }) }),
+  },
+  {
+    name: 't',
+    form: 'stepper',
+    label: faultyLabel ?? t('control-faulty'),
+    value: String(faulty.length),
+    positions: wholeNumbers(0, most - 1),
+    change: (count) => ({ t: count, n: Math.max(n, +count + 1) }),
+  },
+];
+
+/** @param {Valid} valid */
+export const lossControl = (valid) =>
+  setting(valid, 'loss', {
+    form: 'slider',
+    label: t('control-loss'),
+    positions: LOSSES,
+    textOf: percentText,
+  });
+
+/** @param {Valid} valid @returns {Control} */
+export const delayControl = ({ values }) => ({
+  name: 'delay',
+  form: 'slider',
+  label: t('control-delay'),
+  value: values.latency || values.network !== 'ideal' ? BY_REGION : values.delay,
+  positions: DELAYS,
+  textOf: (delay) => (delay === BY_REGION ? t('control-delay.regions') : durationText(delay)),
+  change: (delay) => ({ delay, network: null, latency: null, regions: null }),
+});
+
+/** The same scenario with the next seed. @param {Valid} valid @returns {Changes} */
+export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });

@@ -1,0 +1,39 @@
+// The examples: ready scenarios, each of which shows one idea. The build collects their texts from
+// content/examples and from the library. A sentence `example-<name>` makes one an example, and the
+// English sentences give the order.
+
+import { inEnglish, suffixesOf, t } from '../i18n/index.js';
+import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
+import { sameRun, withParams } from '../trace/scenario.js';
+
+/**
+ * @typedef {object} Example
+ * @property {string} name
+ * @property {string} algorithm
+ * @property {string} family
+ * @property {string} title
+ * @property {string} sentence what to look for
+ * @property {string} text the scenario
+ */
+
+/** @type {Example[]} */
+export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
+  SCENARIOS.filter((scenario) => scenario.name === name).map((scenario) => ({
+    ...scenario,
+    title: t(`example-${name}`),
+    sentence: t(`example-${name}.text`),
+    text: withParams(scenario.text, { title: inEnglish(`example-${name}`) }),
+  })),
+);
+
+/** It is asked at every tick, so it remembers the last answer.
+ * @type {{ scenario: string, example?: Example }} */
+let known = { scenario: '' };
+
+/** @param {string} scenario @returns {Example | undefined} the example that has the same run */
+export function exampleOf(scenario) {
+  if (known.scenario !== scenario) {
+    known = { scenario, example: EXAMPLES.find(({ text }) => sameRun(text, scenario)) };
+  }
+  return known.example;
+}

@@ -1,0 +1,34 @@
+// A button with a menu below it. The menu is a popover, so the browser opens it, closes it, and
+// leads the keyboard through it.
+
+import { html } from 'lit';
+
+/** The least distance from the edge of the window, and from the button, in px. */
+const GAP = 6;
+
+/** Puts a menu that opens below its button. @param {Event} event */
+function place({ target }) {
+  const list = /** @type {HTMLElement} */ (target);
+  const { left, bottom } = /** @type {Element} */ (
+    list.previousElementSibling
+  ).getBoundingClientRect();
+  list.style.setProperty('--x', `${Math.max(left, GAP)}px`);
+  list.style.setProperty('--y', `${bottom + GAP}px`);
+}
+
+/** @param {Event} event */
+function closeAfterChoice({ target, currentTarget }) {
+  const isChoice = /** @type {Element} */ (target).closest('button, a');
+  if (isChoice) /** @type {HTMLElement} */ (currentTarget).hidePopover();
+}
+
+/**
+ * @param {{ id: string, label: unknown, name?: string, isCurrent?: boolean }} button `name` is for
+ *   screen readers, if the label is an icon
+ * @param {unknown} items
+ */
+export const menu = ({ id, label, name, isCurrent = false }, items) =>
+  html`<button class="ghost" data-action=${id} popovertarget=${id} aria-current=${isCurrent}
+      .title=${name ?? ''}>${label}</button>
+    <div id=${id} class="menu" popover @beforetoggle=${place}
+      @click=${closeAfterChoice}>${items}</div>`;

@@ -1,0 +1,126 @@
+// The row above the stage: the controls of the run's family, another seed, the examples of its
+// algorithm, and the way to all settings.
+
+import { html, nothing } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { t } from '../i18n/index.js';
+import { nextSeed } from '../store/controls.js';
+import { exampleOf, EXAMPLES } from '../store/examples.js';
+import { amountOf } from '../trace/scenario.js';
+import { options } from '../ui/fields.js';
+import * as icons from '../ui/icons.js';
+import { menu } from '../ui/menu.js';
+import { defineView, inputValue } from '../ui/view.js';
+
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Control } from '../store/controls.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Mount } from '../ui/view.js' */
+
+/** @typedef {(control: Control, move: (position: string) => void) => unknown} Form */
+
+/** A typed number that is out of range becomes the nearest one within it. @type {Form} */
+function stepper({ name, label, value, positions }, move) {
+  const [least, most] = [Number(positions[0]), Number(positions.at(-1))];
+  const within = (/** @type {number} */ number) => String(Math.min(Math.max(number, least), most));
+  /** A disabled button would lose the focus. @param {'less' | 'more'} way @param {boolean} isEnd */
+  const button = (way, isEnd) => html`<button class="ghost" data-step=${way} tabindex="-1"
+    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${isEnd}
+    @click=${() => isEnd || move(within(+value + (way === 'less' ? -1 : 1)))}
+    >${way === 'less' ? icons.minus : icons.plus}</button>`;
+  const typed = (/** @type {Event} */ event) => {
+    const field = /** @type {HTMLInputElement} */ (event.target);
+    field.value = field.value === '' ? value : within(Math.round(field.valueAsNumber));
+    if (field.value !== value) move(field.value);
+  };
+  return html`<span class="field counter">${button('less', +value <= least)}
+    <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
+      title=${t('control-range', { least, most })} @change=${typed}>
+    ${button('more', +value >= most)}</span>`;
+}
+
+/** @type {Form} */
+function select({ name, value, positions, textOf = String }, move) {
+  const all = positions.includes(value) ? positions : [...positions, value];
+  return html`<select id="control-${name}" class="field"
+    @change=${(/** @type {Event} */ event) => move(inputValue(event))}
+    >${options(all, value, textOf)}</select>`;
+}
+
+/** For a value between two positions, the knob stands at the lower one. @type {Form} */
+function slider({ name, value, positions, textOf = String }, move) {
+  const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
+  return html`<span class="slider"><input id="control-${name}" type="range"
+      max=${positions.length - 1} .value=${live(String(Math.max(index, 0)))}
+      aria-valuetext=${textOf(value)}
+      @input=${(/** @type {Event} */ event) => move(positions[Number(inputValue(event))])}>
+    <b aria-hidden="true">${textOf(value)}</b></span>`;
+}
+
+const FORMS = { stepper, select, slider };
+
+/** @param {State} state @param {Commands} commands */
+function examples({ preview, scenario }, { openRun }) {
+  const own = EXAMPLES.filter(({ algorithm }) => algorithm === preview?.valid?.algorithm);
+  if (own.length === 0) return nothing;
+  return menu(
+    { id: 'examples', label: html`${t('control-examples')}${icons.chevron}` },
+    own.map(
+      (example) => html`<button data-example=${example.name}
+        aria-current=${example === exampleOf(scenario)}
+        @click=${() => openRun(example.text)}>${example.title}</button>`,
+    ),
+  );
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store, update }, { commands }) => {
+  /** The positions that the reader chose, by control, until their runs are shown.
+   * @type {Map<string, { position: string }>} */
+  const chosen = new Map();
+
+  /** @param {Control} control @param {string} position */
+  async function move({ name }, position) {
+    const { family } = store.state();
+    const choice = { position };
+    chosen.set(name, choice);
+    update();
+    await commands.changeControl((valid) => {
+      const control = family?.controls(valid).find((one) => one.name === name);
+      return control?.change(position) ?? {};
+    });
+    if (chosen.get(name) === choice) chosen.delete(name);
+    update();
+  }
+
+  /** @param {Control} control */
+  function labelled(control) {
+    const { name, label, form } = control;
+    const shown = { ...control, value: chosen.get(name)?.position ?? control.value };
+    return html`<div class="control" data-control=${name}>
+      <label for="control-${name}">${label}</label>
+      ${FORMS[form](shown, (position) => move(control, position))}</div>`;
+  }
+
+  /** @param {string} seed */
+  const anotherRun = (seed) => html`<div class="control">
+    <span id="seed">${t('control-seed', { seed })}</span>
+    <button class="field" data-action="another-run" aria-describedby="seed"
+      @click=${() => commands.changeControl(nextSeed)}
+      >${icons.dice}${t('control-another-run')}</button></div>`;
+
+  return {
+    reads: ['preview', 'family', 'scenario'],
+    render(state) {
+      const valid = state.preview?.valid;
+      const controls = (valid && state.family?.controls(valid)) || [];
+      return html`<div class="control-row">
+          ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>
+        <div class="control-links">${examples(state, commands)}
+          <button class="ghost" data-action="settings"
+            @click=${() => store.dispatch({ type: 'dialog', dialog: 'settings' })}
+            >${t('settings-title')}</button></div>`;
+    },
+  };
+});

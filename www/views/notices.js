@@ -1,0 +1,66 @@
+// The notices above the run: what is wrong with a link, and what has happened to the worker.
+
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
+import { copyText } from '../platform/browser.js';
+import { showNotice } from '../store/state.js';
+import { shortened } from '../trace/scenario.js';
+import * as icons from '../ui/icons.js';
+import { withKeyAsCode } from '../ui/values.js';
+import { defineView } from '../ui/view.js';
+
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Notice, State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Mount } from '../ui/view.js' */
+
+/** Codes of errors of the engine. For these there is a report. */
+const FAILURES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
+
+/**
+ * The text of an error report. It says nothing about the reader.
+ * @param {State} state @param {Notice} notice @param {string} agent the name and version of the
+ * browser
+ */
+export function reportOf({ scenario, opened, description }, notice, agent) {
+  const asked = opened?.text ?? '';
+  return [
+    `Bivouac, major version ${description?.engine ?? 'unknown'}`,
+    `${notice.code}: ${notice.detail ?? notice.message}`,
+    shortened(scenario),
+    ...(asked === scenario ? [] : [`asked for: ${shortened(asked)}`]),
+    agent,
+  ].join('\n');
+}
+
+/** @param {string} name @param {string} text @param {() => void} act */
+const action = (name, text, act) =>
+  html`<button class="plain link" data-action=${name} @click=${act}>${text}</button>`;
+
+/** What the reader can do about a notice.
+ * @param {Notice} notice @param {Store} store @param {Commands} commands */
+function remedy(notice, store, { stopEngine, waitForEngine }) {
+  if (notice.code === 'QUIET') {
+    return html`${action('halt', t('notice-stop'), stopEngine)}
+      ${action('wait', t('notice-keep-waiting'), waitForEngine)}`;
+  }
+  if (!FAILURES.includes(notice.code)) return nothing;
+  const text = reportOf(store.state(), notice, navigator.userAgent);
+  const copy = async () => {
+    if (await copyText(text)) store.dispatch(showNotice('COPIED', t('notice-report-copied')));
+  };
+  return html`<details class="report"><summary>${t('notice-report')}</summary>
+    <pre>${text}</pre>${action('copy-report', t('notice-copy-report'), copy)}</details>`;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: ['notices'],
+  render: ({ notices }) =>
+    notices.map(
+      (notice) => html`<li class="notice" data-code=${notice.code}>
+        <span>${withKeyAsCode(notice.message, notice.key)} ${remedy(notice, store, commands)}</span>
+        <button class="plain" aria-label=${t('notice-dismiss')}
+          @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`,
+    ),
+}));
