@@ -5,7 +5,7 @@
 
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, Verdict, preview};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 use std::path::PathBuf;
@@ -15,14 +15,12 @@ fn root() -> PathBuf {
 }
 
 /// The examples and the further scenarios by name.
-fn scenarios() -> Vec<(String, String)> {
-    let files = ["www/content/examples", "tests/data/scenarios"]
+fn scenarios() -> BTreeMap<String, String> {
+    ["www/content/examples", "tests/data/scenarios"]
         .into_iter()
-        .flat_map(|folder| fs::read_dir(root().join(folder)).expect("a folder of scenarios"));
-    let paths: BTreeSet<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
-    let scenarios =
-        paths.into_iter().filter(|path| path.extension().is_some_and(|e| e == "bivouac"));
-    scenarios
+        .flat_map(|folder| fs::read_dir(root().join(folder)).expect("a folder of scenarios"))
+        .map(|file| file.expect("a file").path())
+        .filter(|path| path.extension().is_some_and(|ending| ending == "bivouac"))
         .map(|path| {
             let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
             (name, fs::read_to_string(&path).expect("a readable scenario").trim().to_owned())
@@ -67,8 +65,7 @@ fn the_texts_of_the_scenarios_are_canonical() {
 #[test]
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
-        let (_, text) = scenarios().into_iter().find(|(other, _)| other == name).expect("a file");
-        Run::begin(&text).expect("a run").finish().report().generals.expect("generals")
+        Run::begin(&scenarios()[name]).expect("a run").finish().report().generals.expect("generals")
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
     assert_eq!(said("three-m").recursive.agreement, violated);
@@ -84,7 +81,7 @@ fn scenarios_of_the_generals_end_as_the_theory_says() {
 /// Seed row 64.
 #[test]
 fn the_same_scenario_has_the_same_trace_each_time() {
-    for (_, text) in scenarios() {
+    for text in scenarios().into_values() {
         if let (Ok(one), Ok(two)) = (Run::begin(&text), Run::begin(&text)) {
             assert_eq!(one.finish().take(), two.finish().take(), "{text}");
         }
@@ -137,7 +134,7 @@ fn an_estimate_is_near_what_is_sent() {
         "alg=gossip&n=128",
         "alg=ben-or&n=60&t=5",
     ];
-    let texts = scenarios().into_iter().map(|(_, text)| text);
+    let texts = scenarios().into_values();
     for text in texts.chain(others.map(String::from)) {
         let cost = preview(&text, Source::File).valid.expect("a valid scenario").cost;
         let scenario = Scenario::parse(&text).expect("a valid scenario");
