@@ -90,8 +90,8 @@ function open(store, scenario, from) {
 test('opening a scenario first writes the last moment of the old one, then adds an entry', () => {
   const { store, written, seek } = watched();
   seek(5);
-  open(store, 'v=2&n=4', 'gallery');
-  open(store, 'v=2&n=5', 'gallery');
+  open(store, 'v=2&n=4', 'example');
+  open(store, 'v=2&n=5', 'example');
   assert.deepEqual(written, [
     `${PAGE}#${TEXT}&at=0.005ms`,
     `new ${PAGE}#v=2&n=4`,
@@ -144,7 +144,7 @@ test('a lesson gets an entry, and its steps share it', () => {
   // Back writes the address first, and then opens the lesson that it names.
   browser.address = `${PAGE}#lesson=a.2`;
   openStep('a', 1);
-  open(store, 'v=2&n=9', 'gallery');
+  open(store, 'v=2&n=9', 'example');
   assert.deepEqual(written.slice(4), [`new ${PAGE}#v=2&n=9`]);
 });
 

@@ -63,7 +63,7 @@ const stateOf = (scenario, check = {}) => ({
   check,
 });
 
-test('each built-in scenario of the gallery can be checked, if the page offers it', () => {
+test('each built-in example can be checked, if the page offers it', () => {
   const folder = new URL('../../www/scenarios/', import.meta.url);
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.bivouac'))) {
     const state = stateOf(readFileSync(new URL(file, folder), 'utf8').trim());

@@ -132,7 +132,7 @@ test('every id is used', () => {
     [...catalog.values()].flatMap((sentence) => sentence.references),
   );
   // The build reads the first, and the command the others.
-  const elsewhere = ['language', 'core-sweep.*', 'core-measures.*'];
+  const elsewhere = ['language', 'core-sweep.*', 'core-measures.*', 'core-units.*'];
   const patterns = distinct([
     ...code.flatMap(patternsOf),
     ...inMarkup,
@@ -169,11 +169,11 @@ test('a missing argument and an unknown id fail the test in which they occur', (
 
 test('what a translation lacks or has broken is shown in English', async (context) => {
   context.after(() => setLanguage('en'));
-  await setLanguage('fr', async () => 'gallery-title = {\ncard-raft-requests = Le\n  radeau\n');
+  await setLanguage('fr', async () => 'settings-title = {\nexample-raft-requests = Le\n  radeau\n');
   assert.equal(scenarioTitle('Raft'), 'Le radeau');
   assert.equal(scenarioTitle('My own title'), 'My own title');
-  assert.match(t('card-raft-requests.text'), /^Five nodes/);
-  assert.equal(t('gallery-title'), 'Scenarios');
+  assert.match(t('example-raft-requests.text'), /^Five nodes/);
+  assert.equal(t('settings-title'), 'All settings');
   assert.equal(t('glossary-title'), 'Glossary');
 });
 

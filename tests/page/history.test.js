@@ -30,17 +30,6 @@ test('repeating a step adds none', () => {
   assert.equal(withStep(one, { text: 'a' }), one);
 });
 
-test('successive changes of one control are one step', () => {
-  const start = withStep(NO_HISTORY, { text: 'n=4&m=1' });
-  const moving = ['n=5&m=1', 'n=6&m=1', 'n=7&m=1'].reduce(
-    (history, text) => withStep(history, { text, whileMoving: true }),
-    start,
-  );
-  assert.equal(moving.steps.length, 2);
-  assert.equal(current(moving)?.text, 'n=7&m=1');
-  assert.equal(withStep(moving, { text: 'n=7&m=2', whileMoving: true }).steps.length, 3);
-});
-
 test('a history has a limit, and the oldest steps are dropped', () => {
   const texts = Array.from({ length: 200 }, (_, position) => String(position));
   const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);

@@ -1,8 +1,9 @@
-// There is a sentence for everything that the core can say and for each scenario of the gallery.
+// There is a sentence for everything that the core can say and for each example.
 // The page chooses its language, and writes numbers in it.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import {
@@ -17,7 +18,9 @@ import {
 import { languageOf } from '../../www/i18n/preference.js';
 import { describe, parse } from './support/core.js';
 import { sentencesOf } from './support/fluent.js';
-import { scenarios } from './support/scenarios.js';
+import { goldens } from './support/scenarios.js';
+import { EXAMPLES } from '../../www/store/examples.js';
+import { paramsOf } from '../../www/trace/scenario.js';
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
 const WRONG = [
@@ -161,13 +164,16 @@ test('every error and warning of the core has a sentence', () => {
   }
 });
 
-test('every scenario of the gallery has a title and says what to look for', () => {
-  const shipped = scenarios();
-  assert.deepEqual(suffixesOf('card-').sort(), [...shipped.keys()].sort());
-  for (const [name, text] of shipped) {
-    assert.equal(t(`card-${name}`), decodeURIComponent(/&title=([^&]*)/.exec(text)?.[1] ?? ''));
-    assert.ok(has(`card-${name}.text`), name);
+test('every example has a title and says what to look for', () => {
+  const files = readdirSync(new URL('../../www/content/examples/', import.meta.url));
+  const names = EXAMPLES.map(({ name }) => name);
+  assert.deepEqual(names, suffixesOf('example-'), 'each title has a scenario');
+  for (const file of files.filter((name) => name.endsWith('.bivouac'))) {
+    const name = file.replace('.bivouac', '');
+    const { scenario = '' } = goldens().find((golden) => golden.name === name) ?? {};
+    assert.equal(t(`example-${name}`), paramsOf(scenario).title);
   }
+  for (const name of names) assert.ok(has(`example-${name}.text`), name);
 });
 
 /** The parts of a window that the choice of the language reads. @param {string | null} kept

@@ -308,9 +308,8 @@ test('before the reader has guessed, the page shows no more of the run', () => {
     assert.notEqual(reduce(playing, action), playing, action.type);
     assert.notEqual(reduce(closed, action), closed, action.type);
   }
-  assert.equal(reduce(asking, { type: 'dialog', dialog: 'export' }).dialog, null);
-  assert.equal(reduce(asking, { type: 'settings', open: true }).settingsOpen, false);
-  assert.equal(reduce(closed, { type: 'dialog', dialog: 'export' }).dialog, 'export');
+  assert.equal(reduce(asking, { type: 'dialog', dialog: 'settings' }).dialog, null);
+  assert.equal(reduce(closed, { type: 'dialog', dialog: 'settings' }).dialog, 'settings');
 });
 
 test('another run on the page closes the lesson', () => {

@@ -1,17 +1,16 @@
-// What the reader must not lose: an edited text when something else is opened, the contents of an
-// error report, and the view and the QR code of a link.
+// What the reader must not lose: the contents of an error report, and the view and the QR code of a
+// link.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/values.js';
 import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/link.js';
-import { reportOf } from '../../www/ui/notices.js';
+import { reportOf } from '../../www/views/notices.js';
 import { qrPath } from '../../www/ui/qr-code.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
-/** @typedef {import('../../www/store/state.js').Action} Action */
 /** @typedef {import('../../www/store/state.js').State} State */
 
 const LINK = 'v=2&alg=om&n=4';
@@ -28,29 +27,6 @@ function opened(state, from, text) {
     notices: [],
   });
 }
-
-/** @param {string} text @returns {Action} */
-const draft = (text) => ({ type: 'draft', text, autoRun: false, editedField: null });
-
-test('an edited text that never ran is kept when something else is opened', () => {
-  const shown = opened(INITIAL_STATE, 'link', LINK);
-  const drafted = reduce(shown, draft(`${LINK}&faulty=9`));
-  for (const from of /** @type {const} */ (['link', 'file', 'gallery'])) {
-    const over = opened(drafted, from, 'v=2&alg=om&n=5');
-    assert.deepEqual([over.unsavedDraft, over.draft], [`${LINK}&faulty=9`, null], from);
-    assert.equal(opened(over, 'link', LINK).unsavedDraft, `${LINK}&faulty=9`);
-  }
-});
-
-test('an unchanged text is not kept, nor one that the reader restored or discarded', () => {
-  const shown = opened(INITIAL_STATE, 'link', LINK);
-  assert.equal(opened(shown, 'gallery', 'v=2&alg=om&n=5').unsavedDraft, null);
-  const drafted = reduce(shown, draft(`${LINK}&seed=7`));
-  const over = opened(drafted, 'gallery', 'v=2&alg=om&n=5');
-  const back = opened(over, 'settings', over.unsavedDraft ?? '');
-  assert.deepEqual([back.scenario, back.unsavedDraft], [`${LINK}&seed=7`, null]);
-  assert.equal(reduce(over, { type: 'discardDraft' }).unsavedDraft, null);
-});
 
 test('an error report says what failed and how to repeat it, and nothing about the reader', () => {
   const state = {

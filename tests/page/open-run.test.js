@@ -33,7 +33,9 @@ function page() {
 async function opened({ text = TEXT, from = 'link' }) {
   const { store, openRun } = page();
   await openRun(text, { from });
-  const { phase, notices, matchesLink, scenario } = store.state();
+  const { phase, notices: all, scenario } = store.state();
+  const notices = all.filter(({ code }) => code !== 'MISMATCH');
+  const matchesLink = notices.length === all.length;
   return { phase, codes: notices.map(({ code }) => code), notices, matchesLink, scenario };
 }
 
@@ -77,24 +79,13 @@ test('of two scenarios that are opened at once the second is shown', async () =>
   assert.deepEqual([store.state().phase, store.state().n], ['ready', 5]);
 });
 
-test('the end of a run does not replace the text that the reader is writing', async () => {
+test('no run closes a dialog that the reader has opened', async () => {
   const { store, openRun } = page();
-  await openRun(TEXT);
-  const draft = (/** @type {string} */ text) =>
-    store.dispatch({
-      type: 'draft',
-      text,
-      autoRun: true,
-      editedField: { key: 'title', value: text.slice(-1), base: TEXT },
-    });
-  draft(`${TEXT}&title=a`);
-  const older = openRun(`${TEXT}&title=a`, { from: 'settings' });
-  draft(`${TEXT}&title=b`);
-  await older;
-  assert.equal(store.state().draft, `${TEXT}&title=b`);
-  assert.equal(store.state().editedField?.value, 'b');
-  await openRun(`${TEXT}&title=b`, { from: 'settings' });
-  assert.deepEqual([store.state().draft, store.state().scenario], [null, `${TEXT}&title=b`]);
+  store.dispatch({ type: 'dialog', dialog: 'lessons' });
+  for (const from of /** @type {const} */ (['lesson', 'link', 'example', 'controls'])) {
+    await openRun(TEXT, { from });
+    assert.equal(store.state().dialog, 'lessons', from);
+  }
 });
 
 test('a link that a chat changed opens with a notice, and is the shared run', async () => {

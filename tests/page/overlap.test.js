@@ -1,5 +1,5 @@
 // No text of the animation covers another one or leaves the picture, and no peer and no waiting
-// messenger covers a name: in every scenario of the gallery, on many screens, at three moments.
+// messenger covers a name: in every example, on many screens, at three moments.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -5,10 +5,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { scenarios } from './support/scenarios.js';
-import { KEPT, pictures, UNSENT } from './support/pictures.js';
+import { KEPT, pictures } from './support/pictures.js';
 
-const THUMBNAILS = new URL('../../www/pkg/thumbnails/', import.meta.url);
 const VIEWS = new URL('../data/golden/pictures/', import.meta.url);
 const HAIR = 0.021;
 const BYTES_MAX = 3_500_000;
@@ -44,16 +42,6 @@ const namesIn = (folder) =>
   readdirSync(folder)
     .map((file) => file.replace(/\.svg$/, ''))
     .sort();
-
-test('the gallery has a picture of every scenario whose messages are sent', () => {
-  const sent = [...scenarios().keys()].filter((name) => !UNSENT.includes(name));
-  assert.deepEqual(namesIn(THUMBNAILS), sent.sort());
-  for (const name of sent) {
-    const svg = readFileSync(new URL(`${name}.svg`, THUMBNAILS), 'utf8');
-    assert.doesNotMatch(svg, /NaN|undefined|Infinity|null/, name);
-    assert.ok(svg.split('<path').length > 3, `${name} is empty`);
-  }
-});
 
 test('every view is drawn as in its approved picture', async () => {
   for await (const picture of pictures()) keep(VIEWS, picture);

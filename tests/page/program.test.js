@@ -22,7 +22,7 @@ import { markupOf } from './support/template.js';
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { ViewServices } from '../../www/views/index.js' */
 
-const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({ galleryEntries: [] }));
+const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({}));
 
 /** @param {string} lines of the function `start` @param {string} settings */
 const scenario = (lines, settings) =>

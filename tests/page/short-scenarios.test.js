@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reportOf } from '../../www/ui/notices.js';
+import { reportOf } from '../../www/views/notices.js';
 import { storeAt } from './support/store.js';
 
 const TEXT = 'v=2&alg=program&n=2&py=def%20start%28me%29%3A%0A%20%20pass&seed=5';

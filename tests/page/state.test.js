@@ -75,13 +75,6 @@ test('a run that was requested with Play plays as soon as it arrives', () => {
   assert.deepEqual([state.playing, state.notStarted], [true, false]);
 });
 
-test('the result of parsing an older draft is dropped', () => {
-  const state = after(READY, { type: 'draft', text: 'new', autoRun: true, editedField: null });
-  const preview = { ok: true, errors: [], notices: [], valid: null };
-  assert.equal(reduce(state, { type: 'draftPreview', text: 'old', preview }), state);
-  assert.equal(reduce(state, { type: 'draftPreview', text: 'new', preview }).draftPreview, preview);
-});
-
 test('listeners are called once a frame, with the first state and the last', () => {
   /** @type {((now: number) => void)[]} */
   const asked = [];

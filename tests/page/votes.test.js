@@ -3,7 +3,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
@@ -130,33 +129,6 @@ test('a proposal of no value has its own name', () => {
   assert.equal(valueName({ values: ['a', 'b'] }, UNSURE), 'u');
   assert.equal(valueName({ values: ['a', 'b'] }, 1), 'b');
   assert.equal(valueName({ values: ['a', 'b'] }, null), null);
-});
-
-test('each algorithm has its own settings, and each topology its own keys', () => {
-  const keys = (/** @type {string} */ algorithm, /** @type {string} */ topology) => {
-    const { main, rest } = settingsOf(describe(), algorithm, () => topology);
-    return [...main, ...rest].map(({ key }) => key);
-  };
-  assert.ok(keys('om', 'complete').includes('m'));
-  assert.ok(!keys('om', 'complete').includes('values'));
-  assert.ok(keys('neighbours', 'random').includes('p'));
-  assert.ok(!keys('neighbours', 'random').includes('degree'));
-  assert.ok(keys('neighbours', 'regular').includes('degree'));
-  assert.ok(!keys('neighbours', 'regular').includes('p'));
-  assert.ok(keys('ben-or', 'complete').includes('coin'));
-  for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or']) {
-    assert.equal(
-      new Set(keys(algorithm, 'random')).size,
-      keys(algorithm, 'random').length,
-      algorithm,
-    );
-  }
-});
-
-test('a change of algorithm keeps the number of participants, the faulty ones and the seed', () => {
-  const text = forAlgorithm('v=2&alg=om&n=7&faulty=5,6&m=2&order=retreat&seed=9&title=X', 'ben-or');
-  assert.equal(text, 'v=2&alg=ben-or&n=7&faulty=5,6&seed=9');
-  assert.equal(parse(text).ok, true);
 });
 
 test('the heading of Ben-Or’s algorithm never goes back in time', () => {

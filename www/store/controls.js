@@ -50,9 +50,9 @@ export const setting = ({ values }, key, looks) => ({
 
 /** How many nodes there are, and how many of them are faulty. At least one is not.
  * @param {Valid} valid
- * @param {{ most: number, least?: number, faultyLabel?: string }} range of the number of nodes
+ * @param {{ most: number, least?: number, faultyMost?: number }} range of the number of nodes
  * @returns {Control[]} */
-export const sizeControls = ({ n, faulty }, { most, least = 3, faultyLabel }) => [
+export const sizeControls = ({ n, faulty }, { most, least = 3, faultyMost = most - 1 }) => [
   {
     name: 'n',
     form: 'stepper',
@@ -64,9 +64,9 @@ export const sizeControls = ({ n, faulty }, { most, least = 3, faultyLabel }) =>
   {
     name: 't',
     form: 'stepper',
-    label: faultyLabel ?? t('control-faulty'),
+    label: t('control-faulty'),
     value: String(faulty.length),
-    positions: wholeNumbers(0, most - 1),
+    positions: wholeNumbers(0, faultyMost),
     change: (count) => ({ t: count, n: Math.max(n, +count + 1) }),
   },
 ];

@@ -4,12 +4,12 @@ import { delayControl, lossControl, sizeControls } from '../../store/controls.js
 
 /** @import { Valid } from '../../pkg/types.js' */
 
-/** More nodes do not fit as cards, and a program needs time for each of them. */
-const NODES_MAX = 9;
+/** With more, a program whose messages grow exponentially runs out of steps. */
+const [NODES_MAX, FAULTY_MAX] = [7, 3];
 
 /** @param {Valid} valid */
 export const controls = (valid) => [
-  ...sizeControls(valid, { most: NODES_MAX }),
+  ...sizeControls(valid, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
   lossControl(valid),
   delayControl(valid),
 ];

@@ -8,8 +8,9 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 /** @import { Control } from '../../store/controls.js' */
 
 const NODES_MAX = 36;
-/** Ben-Or's algorithm may need a thousand rounds, in each of which all nodes tell all others. */
 const BEN_OR_NODES_MAX = 25;
+/** A vote that never ends would go on for a thousand rounds, and not be there at once. */
+const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
 /** Starting values that the scenario lists would hide the change. @param {Valid} valid
@@ -42,7 +43,7 @@ const strategyControl = (valid) => ({
 });
 
 /** @param {Valid} valid @returns {Control[]} */
-export function controls(valid) {
+function controlsOf(valid) {
   if (valid.algorithm === 'ben-or') {
     return [
       ...sizeControls(valid, { most: BEN_OR_NODES_MAX }),
@@ -59,7 +60,22 @@ export function controls(valid) {
       choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
     ];
   }
-  const [nodes, liars] = sizeControls(valid, { most: NODES_MAX, faultyLabel: t('control-liars') });
+  const [nodes, liars] = sizeControls(valid, { most: NODES_MAX });
   const update = choiceControl(valid, 'update', ['in_place', 'sync']);
-  return [nodes, graphControl(valid), liars, valuesControl(valid), update];
+  return [
+    nodes,
+    graphControl(valid),
+    { ...liars, label: t('control-liars') },
+    valuesControl(valid),
+    update,
+  ];
+}
+
+/** @param {Valid} valid @returns {Control[]} */
+export function controls(valid) {
+  const rounds = Math.min(Number(valid.values.rounds), ROUNDS_MAX);
+  return controlsOf(valid).map((control) => ({
+    ...control,
+    change: (position) => ({ ...control.change(position), rounds }),
+  }));
 }

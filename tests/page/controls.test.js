@@ -1,0 +1,162 @@
+// The controls above the stage, against the real core. Each test opens a scenario, moves controls
+// as the page does, and looks at the state that results.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { loadFamily } from '../../www/app/families.js';
+import { createChangeControl } from '../../www/store/commands/controls.js';
+import { createHistoryCommands } from '../../www/store/commands/history.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { nextSeed } from '../../www/store/controls.js';
+import { EXAMPLES } from '../../www/store/examples.js';
+import { reduce } from '../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { call, describe, run } from './support/core.js';
+import { LONG } from './support/long.js';
+
+/** @import { Valid } from '../../www/pkg/types.js' */
+
+const client = /** @type {any} */ ({
+  describe: async () => describe(),
+  parse: async (/** @type {string} */ text) => call({ parse: { text, file: true } }),
+  run: async (/** @type {string} */ text) => run(text),
+});
+
+/** A page that shows a scenario. @param {string} text */
+async function pageWith(text) {
+  const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
+  const { openRun } = createOpenRun(store, client, loadFamily);
+  const changeControl = createChangeControl(store, client, openRun);
+  await openRun(text, { from: 'link' });
+  const valid = () => /** @type {Valid} */ (store.state().preview?.valid);
+  const controls = (of = valid()) => store.state().family?.controls(of) ?? [];
+  /** @param {string} name @param {Valid} [of] */
+  const control = (name, of) => controls(of).find((one) => one.name === name) ?? assert.fail(name);
+  return {
+    store,
+    valid,
+    controls,
+    ...createHistoryCommands(store, client, openRun),
+    /** @param {string} name @param {string} position */
+    move: (name, position) => changeControl((of) => control(name, of).change(position)),
+    anotherRun: () => changeControl(nextSeed),
+    /** @param {string} name @returns {string} what the control says */
+    shown: (name) => (control(name).textOf ?? String)(control(name).value).replace(/\s/g, ' '),
+  };
+}
+
+/** @param {string} text @param {...[string, string]} moves @returns {Promise<string>} */
+async function after(text, ...moves) {
+  const page = await pageWith(`v=2&${text}`);
+  for (const move of moves) await page.move(...move);
+  return page.store.state().scenario.replace('v=2&', '');
+}
+
+/** Lehmer's generator, so that a failure can be repeated. @param {number} seed */
+function picker(seed) {
+  /** @type {<T>(items: T[]) => T} */
+  return (items) => items[(seed = (seed * 48271) % 2147483647) % items.length];
+}
+
+for (const [index, { name, text }] of EXAMPLES.entries()) {
+  test(`random changes of the controls of ${name} give runs without a notice`, async () => {
+    const page = await pageWith(text);
+    const pick = picker(7919 * (index + 1));
+    for (let step = 0; step < (LONG ? 100 : 4); step++) {
+      const before = page.store.state().scenario;
+      const control = pick(page.controls());
+      const position = pick(control.positions);
+      await page.move(control.name, position);
+      const { phase, notices, scenario } = page.store.state();
+      const what = `${control.name}=${position} after ${before} gives ${scenario}`;
+      assert.deepEqual([phase, notices], ['ready', []], what);
+      assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
+      assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
+      assert.ok(page.controls().length <= 5, 'the seed is the sixth');
+    }
+  });
+}
+
+test('each algorithm has one to five examples', () => {
+  for (const { name } of describe().algorithms) {
+    const count = EXAMPLES.filter(({ algorithm }) => algorithm === name).length;
+    assert.ok(count >= 1 && count <= 5, `${name} has ${count}`);
+  }
+});
+
+test('a value that does not fit the others moves them', async () => {
+  assert.equal(await after('alg=om&n=4&t=1', ['t', '3']), 'alg=om&n=5&t=3');
+  assert.equal(await after('alg=om&n=7&t=2', ['n', '3']), 'alg=om&n=3&t=1');
+  assert.equal(await after('alg=om&n=4&t=1', ['rule', '3']), 'alg=om&n=5&m=3&t=1');
+  assert.equal(await after('alg=om&n=4', ['commander', 'traitor']), 'alg=om&n=4&faulty=0');
+  assert.equal(
+    await after('alg=majority&n=3&inputs=a,b,a', ['n', '4']),
+    'alg=majority&n=4&rounds=40',
+  );
+});
+
+test('the depth follows the traitors, as far as the run is there at once', async () => {
+  assert.equal(await after('alg=om&n=10&t=2&m=1', ['t', '3']), 'alg=om&n=10&t=3');
+  assert.equal(await after('alg=om&n=8&t=2', ['t', '6']), 'alg=om&n=8&m=4&t=6');
+});
+
+test('an attacker comes with its power, and a double spender with confirmations', async () => {
+  const page = await pageWith('v=2&alg=lottery&n=3');
+  const names = () => page.controls().map(({ name }) => name);
+  await page.move('attacker', 'selfish');
+  assert.deepEqual([page.valid().faulty, page.shown('power')], [[2], '40 %']);
+  assert.ok(!names().includes('confirmations'));
+  await page.move('attacker', 'private');
+  assert.ok(names().includes('confirmations'));
+  await page.move('attacker', 'none');
+  assert.equal(page.store.state().scenario, 'v=2&alg=lottery&n=3');
+});
+
+test('a random graph is connected after every other run', async () => {
+  const page = await pageWith('v=2&alg=neighbours&n=4&graph=random&p=0.1');
+  for (let step = 0; step < 10; step++) {
+    await page.anotherRun();
+    assert.deepEqual(page.store.state().notices, [], page.store.state().scenario);
+  }
+});
+
+test('a value of a link that is no position is shown as it is, and stays', async () => {
+  const page = await pageWith('v=2&alg=lottery&n=20&faulty=0&power=0.33&block_time=1500ms');
+  await page.move('delay', '5ms');
+  assert.deepEqual(['n', 'attacker', 'power', 'block_time'].map(page.shown), [
+    '20',
+    'keeps its blocks',
+    '33 %',
+    '1.5 s',
+  ]);
+  const listed = await pageWith('v=2&alg=lottery&n=3&faulty=0&power=1,2,5&network=p2psimpy');
+  assert.deepEqual(['power', 'delay'].map(listed.shown), ['12.5 %', 'by region']);
+});
+
+test('quick changes build on each other, and the stage is never empty', async () => {
+  const page = await pageWith('v=2&alg=om&n=7&t=2');
+  const phases = new Set();
+  page.store.subscribe(({ phase }) => phases.add(page.store.run() && phase));
+  await Promise.all([page.move('n', '10'), page.move('t', '3'), page.anotherRun()]);
+  const { scenario, t, ticks } = page.store.state();
+  assert.equal(scenario, 'v=2&alg=om&n=10&t=3&seed=2');
+  assert.equal(t, ticks, 'the result is shown');
+  assert.deepEqual([...phases], ['ready']);
+});
+
+test('a change can be undone', async () => {
+  const page = await pageWith('v=2&alg=om&n=7&t=2');
+  await page.move('n', '6');
+  page.undo();
+  assert.equal(page.store.state().opened?.text, 'v=2&alg=om&n=7&t=2');
+});
+
+test('lies go with their strategy and their number of nodes, and other faults stay', async () => {
+  const lying = 'alg=om&n=4&faulty=3&strategy=honest&schedule=alter-3-to-1-round-2-says-r';
+  assert.equal(await after(lying, ['strategy', 'flip']), 'alg=om&n=4&faulty=3&strategy=flip');
+  assert.equal(await after(lying, ['n', '5']), 'alg=om&n=5&t=1');
+  const crash = 'alg=floodset&n=5&schedule=crash-4-at-1ms';
+  assert.match(await after(crash, ['n', '6']), /schedule=crash-4/);
+  assert.equal(await after(crash, ['n', '4']), 'alg=floodset&n=4');
+});
