@@ -22,7 +22,7 @@ await compare(
   'Processor time of a sweep in WebAssembly, against the command',
   () => {
     const before = process.cpuUsage();
-    sample(AGREEMENT, 2000);
+    sample(AGREEMENT, 'all', 2000);
     const { user, system } = process.cpuUsage(before);
     return (user + system) / 1000;
   },

@@ -52,18 +52,13 @@ const STATES = {
     await page.goto(`./embed.html?controls=basic&view=graph#${SEVEN}`);
     await page.locator('#panel svg').first().waitFor();
   },
-  'with the map of a vote and its histogram': async (page) => {
+  'with many runs of a vote and their histogram': async (page) => {
     await page.goto(`./#${VOTE}`);
     await openView(page, 'votes');
     await openView(page, 'inspector');
     await page.locator('[data-digest]').first().waitFor();
-    await openView(page, 'map');
-    await page.locator('.map-settings summary').click();
-    await page.locator('[data-values=across]').fill('1');
-    await page.locator('[data-values=down]').fill('6, 11');
-    await page.locator('[data-action=map-draw]').click();
-    await page.locator('[role=gridcell][data-kind=share]').first().click();
-    await page.locator('[data-bar]').first().waitFor();
+    await openView(page, 'many-runs');
+    await page.locator('[data-sweep=done]').waitFor();
   },
   'with the log': async (page) => {
     await openView(page, 'log');
@@ -136,12 +131,12 @@ const STATES = {
     await page.locator('[data-fault=partition]').click();
     await page.locator('[data-action=undo]').waitFor();
   },
-  'with the chart of a vote': async (page) => {
+  'with the diagram of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
     await openView(page, 'votes');
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[role=slider]').click();
-    await page.locator('[data-holds]').first().waitFor();
+    await page.locator('svg.diagram').waitFor();
   },
   'at the end of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);

@@ -2,7 +2,6 @@
 // same run again. A title goes when the run that it described does.
 
 import { expect, test } from './support/test.js';
-import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -39,17 +38,6 @@ test('Back and Forward go through the scenarios that were opened @firefox', asyn
   await expect(heading(page)).toHaveText('Seven generals');
   await page.goForward();
   await expect(heading(page)).toContainText('Four generals');
-});
-
-test('Back leaves the run of a cell of the map', async ({ page }) => {
-  await open(page, 'v=2&alg=majority&n=5&t=1&rounds=3');
-  await openView(page, 'map');
-  await expect(page.locator('[data-map=idle]')).toBeVisible();
-  await page.locator('[role=gridcell][data-kind=share]').nth(8).click();
-  await expect.poll(() => page.url()).not.toMatch(/rounds=3&?$|n=5&t=1/);
-  await page.goBack();
-  await says(page, 'n=5');
-  await says(page, 't=1');
 });
 
 test('a run that is too large to trace is there again after a reload', async ({ page }) => {

@@ -66,19 +66,13 @@ test('a remark without room on the stage stands above the text, with its figure'
   await expect(remarks).toBeHidden();
 });
 
-test('the table of votes and the remark appear after the answer, and follow the playhead', async ({
-  page,
-}) => {
+test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
   await page.goto('./#lesson=crash-or-lie.1');
-  const row = page.getByRole('group', { name: 'Table of votes' }).getByRole('row').last();
-  await expect(row).toHaveText('Node 2');
   await page.getByRole('button', { name: 'In all' }).click();
-  await expect(page.locator('.lesson-runs')).toBeVisible();
+  await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
   await page.locator('#timeline [role=slider]').press('End');
-  await expect(row).toContainText('3×B');
   await expect(page.locator('#narration')).toContainText('Crashed nodes say nothing wrong');
   await page.locator('#timeline [role=slider]').press('Home');
-  await expect(row).toHaveText('Node 2');
   await expect(page.locator('#narration')).not.toContainText('Crashed nodes say nothing wrong');
 });
 

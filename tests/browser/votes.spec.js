@@ -1,8 +1,7 @@
 // A vote among neighbours: the reader opens it by its link, plays it and moves to the end. The
-// verdict and the counts of the chart agree with the trace.
+// verdicts and the last sentence agree with the trace.
 
 import { expect, test } from './support/test.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
@@ -15,41 +14,21 @@ const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
-/** @param {Page} page @returns {Promise<Record<string, number>>} what the chart says is held */
-const charted = (page) =>
-  page.evaluate(() =>
-    Object.fromEntries(
-      Array.from(document.querySelectorAll('[data-holds]'), (part) => [
-        part.getAttribute('data-holds'),
-        Number(part.getAttribute('data-count')),
-      ]),
-    ),
-  );
-
 // Seed row 62.
 test('a vote plays, and the sentence at its end agrees with the trace', async ({ page }) => {
   const { report, buffer } = run(VOTE);
-  const trace = decode(buffer);
-  const { votes } = indexTrace(trace);
-  const { values, ticks } = trace.header;
-  const counts = (/** @type {number} */ t) =>
-    Object.fromEntries(values.map((name, value) => [name, votes?.counts(t)[value]]));
+  const { ticks } = decode(buffer).header;
 
   await page.goto(`./#${VOTE}`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
-  await openView(page, 'votes');
-  await expect.poll(() => charted(page)).toEqual(counts(0));
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect.poll(() => page.getByRole('button', { name: 'Play', exact: true }).count()).toBe(1);
-  const paused = counts(await playhead(page));
-  await expect.poll(() => charted(page)).toEqual(paused);
 
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect.poll(() => playhead(page)).toBe(ticks);
-  await expect.poll(() => charted(page)).toEqual(counts(ticks));
   for (const [name, verdict] of Object.entries(report.verdict)) {
     await expect(page.locator(`[data-verdict-name=${name}]`)).toHaveAttribute(
       'data-verdict',
@@ -59,14 +38,15 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
   await expect(page.locator('.narration-text')).toContainText(`after ${report.rounds} rounds`);
 });
 
-test('a click in the strip goes to a round and to a node', async ({ page }) => {
+test('a click in the diagram goes to a round and to a node', async ({ page }) => {
   await page.goto('./#v=2&alg=majority&n=25&t=5&values=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await openView(page, 'votes');
-  await page.locator('[data-holds]').first().waitFor();
-  const chart = page.locator('.panel-votes svg');
-  const { width = 0, height = 0 } = (await chart.boundingBox()) ?? {};
-  await chart.click({ position: { x: width - 20, y: height - 20 } });
+  const diagram = page.locator('svg.diagram');
+  const row = await diagram.getByText('round 1', { exact: true }).boundingBox();
+  const column = await diagram.getByText('24', { exact: true }).boundingBox();
+  if (!row || !column) throw new Error('the diagram has no labels');
+  await page.mouse.click(column.x + column.width / 2, row.y + row.height / 2);
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.getByRole('heading', { name: 'Node 24' })).toBeVisible();

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { runState } from '../../www/store/map.js';
+import { cellText } from '../../www/views/many-runs/texts.js';
 import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
@@ -23,13 +23,10 @@ test('the error has a badge and is the last sentence, and no property holds', ()
   }
 });
 
-test('many runs count their errors, and a cell of the map opens the first', () => {
-  const outcome = sample(ALONE, 5);
-  assert.equal(outcome.errors, 5);
-  assert.ok(!('agreement_held' in outcome.verdicts));
-  const { kind, shows } = runState({ outcome }, 'agreement');
-  assert.equal(kind, 'error');
-  assert.ok(run(shows ?? '').report.output?.error);
+test('many runs count their errors, and each of them opens', () => {
+  const runs = sample(ALONE, 'agreement', 5);
+  assert.match(cellText('', runs), /5 of 5: have an error/);
+  assert.ok(run(`${runs.scenario}&seed=${runs.seeds[0]}`).report.output?.error);
 });
 
 test('an error in a property is not called an error of the program', () => {

@@ -121,7 +121,6 @@ const shapeOf = ({ steps }) =>
     show: [
       show.view,
       show.follow,
-      show.table,
       show.parts,
       show.worlds.map((one) => [one.changes, one.groupSize]),
     ],

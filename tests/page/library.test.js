@@ -39,6 +39,6 @@ for (const algorithm of LIBRARY) {
 test('a lesson can ask for the missing line of an algorithm that it names', () => {
   const exercise = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
   const solved = withSettings(exercise, { line: 'me.broadcast(message.value)' });
-  assert.ok(sample(exercise, 50).seeds.agreement_violated);
-  assert.ok(!sample(solved, 50).seeds.agreement_violated);
+  assert.ok(sample(exercise, 'agreement', 50).values.includes('violated'));
+  assert.ok(!sample(solved, 'agreement', 50).values.includes('violated'));
 });

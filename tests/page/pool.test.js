@@ -1,24 +1,24 @@
 // The pool of workers. With the real core in threads: the answers are the same bytes for any number
-// of workers and any size of chunks. With workers that the test controls: some crash, stop
+// of workers. With workers that the test controls: some crash, stop
 // answering or are stopped.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { workerCountFor, Pool } from '../../www/worker/pool.js';
-import { chunkFor, sampleAll } from '../../www/worker/sampler.js';
+import { runSweep } from '../../www/worker/sweep.js';
 import { codeOf, controlledWorkers, settle } from './support/controlled-workers.js';
 import { threads } from './support/workers.js';
 
-const CELLS = [
-  'v=2&alg=om&n=4&t=1&strategy=equivocate&seed=3',
-  'v=2&alg=om&n=6&t=2&strategy=equivocate&faulty=random',
-  'v=2&alg=om&n=3&t=4',
-  'v=2&alg=ben-or&n=6&t=1&strategy=split',
-  'v=2&alg=neighbours&n=12&graph=random&t=2',
-];
+const SWEEP = {
+  text: 'v=2&alg=neighbours&graph=random',
+  axes: ['n=3,12', 't=0,4'],
+  fact: 'rounds',
+  marked: null,
+  runs: 133,
+};
 
-/** @param {number} size @param {number} chunk @param {(worker: any) => void} [prepare] */
-async function sampled(size, chunk, prepare = () => {}) {
+/** @param {number} size @param {(worker: any) => void} [prepare] */
+async function sampled(size, prepare = () => {}) {
   const { environment, started, end } = threads();
   const spawn = () => {
     const worker = environment.spawn();
@@ -26,34 +26,26 @@ async function sampled(size, chunk, prepare = () => {}) {
     return worker;
   };
   try {
-    const outcomes = await sampleAll(new Pool({ ...environment, spawn }, size), CELLS, {
-      seeds: 130,
-      chunk,
-    });
-    return { text: JSON.stringify(outcomes), workers: started.length };
+    const cells = await runSweep(new Pool({ ...environment, spawn }, size), SWEEP);
+    return { text: JSON.stringify(cells), workers: started.length };
   } finally {
     end();
   }
 }
 
-test('1, 2 and 4 workers and chunks of 1, 7 and 64 runs give the same bytes', async () => {
-  const { text, workers } = await sampled(1, 64);
+test('1, 2 and 4 workers give the same bytes', async () => {
+  const { text, workers } = await sampled(1);
   assert.equal(workers, 1);
-  const [, , refused, vote] = JSON.parse(text);
-  assert.deepEqual([refused.runs, refused.refused, vote.runs], [0, 130, 130]);
-  for (const size of [1, 2, 4]) {
-    for (const chunk of [1, 7, 64]) {
-      const other = await sampled(size, chunk);
-      assert.equal(other.text, text, `${size} workers, chunks of ${chunk}`);
-      assert.equal(other.workers, size);
-    }
-  }
+  const counts = JSON.parse(text).map((/** @type {any} */ { seeds }) => new Set(seeds).size);
+  // Four of three nodes cannot be faulty.
+  assert.deepEqual(counts, [133, 0, 133, 133]);
+  for (const size of [2, 4]) assert.deepEqual(await sampled(size), { text, workers: size });
 });
 
 test('if a worker crashes, no run is lost or counted twice', async () => {
-  const { text } = await sampled(2, 64);
+  const { text } = await sampled(2);
   let died = 0;
-  const killed = await sampled(2, 16, (worker) => {
+  const killed = await sampled(2, (worker) => {
     const plain = worker.postMessage;
     worker.postMessage = (/** @type {any} */ message) => {
       if (died > 0 || !message.request?.sample) return plain(message);
@@ -72,7 +64,7 @@ function stage(size) {
 }
 
 /** @type {import('../../www/pkg/bivouac_wasm.js').Request[]} */
-const TASKS = ['a', 'b', 'c'].map((text) => ({ sample: { text, from: 0, to: 5 } }));
+const TASKS = ['a', 'b', 'c'].map((text) => ({ sample: { text, fact: 'all', from: 0, to: 5 } }));
 /** @param {any} worker the text of its last task */
 const taskOf = (worker) => worker.asked('sample').request.sample.text;
 
@@ -103,7 +95,7 @@ test('a task at which three workers fail is given up, and the others go on', asy
   }
   await assert.rejects(failed, {
     code: 'CRASH',
-    message: '{"sample":{"text":"a","from":0,"to":5}} failed 3 times. out of memory',
+    message: '{"sample":{"text":"a","fact":"all","from":0,"to":5}} failed 3 times. out of memory',
   });
   await settle();
   workers[3].answer('sample', 'B');
@@ -152,12 +144,12 @@ test('an error of the core ends its job with its code, and the next job runs', a
   const { pool, workers } = stage(1);
   const refused = pool.run(TASKS);
   await settle();
-  const first = pool.run([{ outcome: { text: 'z', parts: [] } }], { first: true });
+  const first = pool.run([{ cells: { text: 'z', axes: [] } }], { first: true });
   const error = { code: 'E_VALUE', message: 'n got 0', errors: [{ code: 'E_VALUE' }] };
   workers[0].fail('sample', error);
   await assert.rejects(refused, error);
   await settle();
-  workers[0].answer('outcome', 'Z');
+  workers[0].answer('cells', 'Z');
   assert.deepEqual(await first, ['Z']);
   assert.deepEqual(await pool.run([]), []);
 });
@@ -182,8 +174,4 @@ test('there is a worker for each core, at least one and not too many', () => {
     workerCountFor({ hardwareConcurrency: cores }),
   );
   assert.deepEqual(counts, [1, 1, 1, 2, 8]);
-  assert.deepEqual(
-    [chunkFor('fast', 4), chunkFor('medium', 11), chunkFor('fast', 10000), chunkFor('slow', 25)],
-    [64, 8, 1, 2],
-  );
 });

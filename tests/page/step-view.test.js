@@ -16,9 +16,7 @@ import { sourcesOf } from '../../www/families/generals/sources.js';
 import { UNSURE } from '../../www/trace/votes.js';
 import { inboxTable } from '../../www/families/generals/inbox.js';
 import { arrowsOf } from '../../www/families/generals/camps/arrows.js';
-import { chanceOfEqual, thresholdsOf, worstCaseOf } from '../../www/families/votes/limits.js';
 import { knownTable } from '../../www/families/generals/worlds/votes.js';
-import { voteTable, votesOf } from '../../www/families/votes/tables.js';
 import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
 import { ask, parse, reportTree } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -195,30 +193,12 @@ test('only if they pass messages on twice do two generals know all that a traito
   ]);
 });
 
-test('the worst round leaves enough true proposals exactly if n > 5f', () => {
-  for (let f = 0; f <= 4; f++) {
-    for (let n = f + 1; n <= 25; n++) {
-      const { sure, needed } = worstCaseOf({ n, settings: { variant: 'byzantine', f: String(f) } });
-      assert.equal(sure >= needed, n > 5 * f, `n=${n}, f=${f}`);
-    }
-  }
-});
-
-test('the chance of equal coins is that of counting all tosses', () => {
-  const heads = Array.from(
-    { length: 512 },
-    (_, bits) => bits.toString(2).replaceAll('0', '').length,
-  );
-  const equal = heads.filter((count) => count >= 7 || count <= 2).length;
-  assert.ok(Math.abs(chanceOfEqual(7, 9) - equal / 512) < 1e-12);
-});
-
-test('a node proposes a value exactly if it has counted as many as the tables name', () => {
-  for (const settings of ['n=7&t=2&variant=crash&strategy=crash', 'n=11&t=2&strategy=split']) {
+test('a node proposes a value exactly if it has counted as many as the lessons name', () => {
+  const NEEDED = { 'n=7&t=2&variant=crash&strategy=crash': 4, 'n=11&t=2&strategy=split': 7 };
+  for (const [settings, needed] of Object.entries(NEEDED)) {
     for (let seed = 1; seed <= 5; seed++) {
       const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
       const { header, messages, rows } = trace;
-      const needed = thresholdsOf(header)?.propose ?? NaN;
       for (const node of index.votes?.loyal ?? []) {
         const heard = Array.from(index.arrivals(Infinity, node), (row) => rows.message[row])
           .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
@@ -230,43 +210,6 @@ test('a node proposes a value exactly if it has counted as many as the tables na
       }
     }
   }
-});
-
-/** How many votes a node counts for each value. @param {string} scenario */
-function countedIn(scenario) {
-  const run = load(scenario);
-  const { votes, decision } = run.index;
-  assert.ok(votes);
-  return votes.loyal.map((node) => {
-    const all = votesOf({ run, votes, tick: run.trace.header.ticks }, node);
-    const counts = run.trace.header.values.map(
-      (_, i) => all.filter(({ value }) => value === i).length,
-    );
-    return { counts, decided: decision(Infinity, node) ?? -1 };
-  });
-}
-
-test('the table of inboxes has the votes by which the core has decided', () => {
-  for (let seed = 1; seed <= 10; seed++) {
-    // Ben-Or (1983): more than f proposals in protocol A, and more than (n + f) / 2 in protocol B.
-    for (const [settings, least] of Object.entries({
-      'n=5&t=2&variant=crash&strategy=crash': 3,
-      'n=6&t=1&strategy=split': 4,
-      'n=11&t=2&strategy=split': 7,
-    })) {
-      const scenario = `v=2&alg=ben-or&${settings}&seed=${seed}`;
-      assert.equal(thresholdsOf(load(scenario).trace.header)?.decide, least);
-      for (const { counts, decided } of countedIn(scenario))
-        assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
-    }
-  }
-});
-
-test('the table of rounds grows with the playhead, up to the last decision', () => {
-  const run = load('v=2&alg=ben-or&n=11&t=2&strategy=split&coin=common&seed=4');
-  const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
-  assert.doesNotMatch(at(0), /all equal|all decide/);
-  assert.match(at(run.trace.header.ticks), /all equal ?2(A ?){9} ?9×A ?all decide Circle/);
 });
 
 test('each remark of the lessons on generals and votes fits a run that its step shows', () => {
@@ -425,7 +368,6 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{from="5"}', /“5”. Allowed: 0ms/],
     ['::remark[A]{rows="2"}', /Follow a general/],
-    ['::show{table="rounds"}', /alg=ben-or/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { wilsonInterval } from '../../www/store/wilson-interval.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
@@ -17,7 +16,7 @@ import {
   tableModel,
 } from '../../www/families/payments/table/model.js';
 import { verdictSentence } from '../../www/families/payments/table/view.js';
-import { parse, run as compute, sample } from './support/core.js';
+import { parse, run as compute } from './support/core.js';
 
 /** @import { TableSettings } from '../../www/store/state.js' */
 /** @import { Items } from '../../www/families/payments/payments.js' */
@@ -182,15 +181,6 @@ test('a new run shows its table from the start, in the chosen form', () => {
     notices: [],
   });
   assert.deepEqual([table.show, table.column], ['balances', 0]);
-});
-
-test('shares of many runs have the core’s interval', () => {
-  const row = sample(BASE, 5);
-  assert.equal(row.runs, 5);
-  for (const share of Object.values(row.verdicts)) {
-    const { low, high } = wilsonInterval(share.count, share.of);
-    assert.ok(Math.abs(low - share.low) < 1e-12 && Math.abs(high - share.high) < 1e-12);
-  }
 });
 
 // Seed row 44.

@@ -50,13 +50,13 @@ test('every run has five tabs, and Diagram and Code begin with what fits the alg
       diagram,
       code,
       'log',
-      'map',
+      'many-runs',
     ]);
   }
 });
 
 test('a link opens the view that it names, and Share writes the same name', () => {
-  const names = 'graph votes table spacetime tree editor algorithm log map';
+  const names = 'graph votes table spacetime tree editor algorithm log many-runs';
   for (const name of names.split(' ')) {
     const states = RUNS.map((text) => stateOf(text, `view=${name}&beside=log`));
     assert.ok(

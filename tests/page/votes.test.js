@@ -9,9 +9,11 @@ import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
 import { badges } from '../../www/views/verdicts.js';
 import { endingOf } from '../../www/views/narration/ending.js';
-import { layOutVotes, votesAt } from '../../www/families/votes/diagram.js';
+import { layOutDiagram } from '../../www/families/votes/diagram.js';
+import { nodeInTable, roundInTable } from '../../www/families/votes/table.js';
 import { describe, parse, run as compute } from './support/core.js';
-import { narrationAt } from './support/store.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load, narrationAt } from './support/store.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
@@ -110,19 +112,25 @@ test('a node that waits for all messages of a phase has heard nobody twice', () 
   }
 });
 
-test('a click on the chart goes to the tick that is drawn there', () => {
-  for (const text of RUNS) {
-    const { trace, votes } = open(text);
-    const layout = layOutVotes(trace, votes, 480);
-    for (const t of [0, 0.2, 0.5, 0.9].map((share) => Math.floor(share * trace.header.ticks))) {
-      assert.ok(Math.abs(layout.t(layout.x(t)) - t) <= 1, `${text} at ${t}`);
-    }
-    const middle = layout.stripTop + layout.cell / 2;
-    assert.deepEqual(votesAt(layout, layout.left + layout.step * 1.5, middle), {
-      t: votes.endOf(1),
-      node: 0,
-    });
+test('a cell of the diagram names its node and its round, also among many nodes', () => {
+  for (const n of [9, 400]) {
+    const run = load(`v=2&alg=neighbours&n=${n}&stable=30`);
+    const table = layOutDiagram(run, 480);
+    const { left, top, cell, nodes } = table;
+    assert.ok(left + nodes.length * cell.width <= 480 && cell.width >= 3);
+    assert.equal(nodeInTable(table, left + 2.5 * cell.width, top), nodes[2]);
+    const [first, last] = [0, table.rows - 1].map((row) => top + (row + 0.5) * cell.height);
+    assert.equal(roundInTable(sceneAt(run, { t: 0 }), table, first), 0);
+    const end = sceneAt(run, { t: run.trace.header.ticks });
+    assert.equal(roundInTable(end, table, last), run.index.votes?.rounds);
   }
+});
+
+test('the table under Ben-Or’s nodes grows with the playhead, and counts the honest ones', () => {
+  const run = load('v=2&alg=ben-or&n=11&t=2&strategy=split&coin=common&seed=4');
+  const at = (/** @type {number} */ t) => draw(sceneAt(run, { t })).text;
+  assert.doesNotMatch(at(0), /round 1|9×A/);
+  assert.match(at(run.trace.header.ticks), />round 2<.*>9×A</s);
 });
 
 test('a proposal of no value has its own name', () => {

@@ -68,12 +68,11 @@ const SCENES = {
       await page.locator('.lie-forms summary').click();
     },
   },
-  map: {
+  'many-runs': {
     run: 'four-one',
     go: async (page) => {
-      await openView(page, 'map');
-      await page.locator('[data-map=idle]').waitFor({ timeout: 60000 });
-      await page.locator('[role=gridcell]').nth(9).hover();
+      await openView(page, 'many-runs');
+      await page.locator('[data-sweep=done]').waitFor({ timeout: 60000 });
     },
   },
   why: {

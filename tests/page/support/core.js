@@ -28,6 +28,9 @@ export const reportTree = (t, node) => call({ report_tree: { t, node } });
 /** @param {string} question as lessons ask it @param {string} text */
 export const ask = (question, text) => call({ question: { question, text } });
 
-/** What many runs of a scenario led to. @param {string} text @param {number} runs @returns {any} */
-export const sample = (text, runs) =>
-  call({ outcome: { text, parts: [call({ sample: { text, from: 0, to: runs } })] } });
+/** One fact about many runs of a scenario.
+ * @param {string} text @param {string} fact @param {number} count */
+export function sample(text, fact, count) {
+  const runs = call({ sample: { text, fact, from: 0, to: count } });
+  return call({ run_set: { text, fact, marked: null, runs } });
+}

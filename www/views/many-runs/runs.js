@@ -52,7 +52,7 @@ function squares(runs, { name, shown, open }) {
 export function barsOf(values) {
   const numbers = values.map(Number).filter(Number.isFinite);
   const least = Math.min(...numbers);
-  const range = Math.max(...numbers, least - 1) - least + 1 || 0;
+  const range = numbers.length > 0 ? Math.max(...numbers) - least + 1 : 0;
   const width = Math.ceil(range / BARS_MAX) || 1;
   const where = (/** @type {(value: string) => boolean} */ fits) =>
     [...values.keys()].filter((i) => fits(values[i]));

@@ -1,0 +1,78 @@
+// Many runs with the real workers of the browser: it starts by itself and can be stopped, and its
+// squares and bars open runs, also by keyboard and on a phone.
+
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
+
+/** @import { Page } from '@playwright/test' */
+
+const GENERALS = '?view=many-runs#v=2&alg=om&n=4&t=1';
+
+/** @param {Page} page @param {string | RegExp} name */
+const radio = (page, name) => page.getByRole('radio', { name });
+/** @param {Page} page @param {string} phase */
+const isIn = (page, phase) =>
+  expect(page.locator('[data-sweep]')).toHaveAttribute('data-sweep', phase);
+
+test('by keyboard a cell shows its runs, and one opens while the chart stays', async ({ page }) => {
+  await page.goto(`./${GENERALS}`);
+  await isIn(page, 'done');
+  await expect(radio(page, 'Generals: 4, traitors: 1. 100 of 100')).toBeChecked();
+  await radio(page, 'Generals: 7, traitors: 2. 100 of 100').click();
+  await page.keyboard.press('ArrowLeft');
+  const six = radio(page, 'Generals: 6, traitors: 2. 0 of 100');
+  await expect(six).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Space');
+  await expect(page).toHaveURL(/n=6&t=2.*seed=/);
+  await expect(radio(page, 'Run 1: a property is violated')).toBeFocused();
+  await openView(page, 'many-runs');
+  await expect(six).toBeChecked();
+  await page.goBack();
+  await expect(page).toHaveURL(/n=4&t=1/);
+});
+
+test('embed.html draws the formula within its policy, and a bar opens a run @firefox', async ({
+  page,
+}) => {
+  await page.addInitScript(() =>
+    addEventListener('securitypolicyviolation', () => Reflect.set(window, 'isViolated', true)),
+  );
+  await page.goto('./embed.html?view=many-runs#v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4');
+  await isIn(page, 'done');
+  await expect(page.getByText('Eyal and Sirer’s formula')).toBeVisible();
+  await expect(radio(page, /power: 40\s%.* 48.4 by the formula/)).toBeChecked();
+  await page.locator('[data-choices=runs] input').first().click();
+  await expect(page.locator('[data-choices=runs] input').first()).toBeChecked();
+  expect(await page.evaluate(() => Reflect.get(window, 'isViolated'))).toBeUndefined();
+});
+
+test('the sweep can be stopped, started again, and changed', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (!message.request?.sample || Reflect.get(window, 'isReleased'))
+        postMessage.call(this, message);
+    };
+  });
+  await page.goto(`./${GENERALS}`);
+  await expect(page.locator('.many-runs').getByRole('progressbar')).toBeVisible();
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await isIn(page, 'stopped');
+  await page.evaluate(() => Reflect.set(window, 'isReleased', true));
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await isIn(page, 'done');
+  await page.locator('select[name=show]').selectOption('messages');
+  await page.locator('select[name=and]').selectOption('–');
+  // OM(1) among four sends 3 + 3 · 2 messages.
+  await expect(radio(page, 'Generals: 4. 9: messages, on average')).toBeChecked();
+});
+
+test('at 320 px the chart has room, and its cells can be touched', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 844 });
+  await page.goto(`./${GENERALS}`);
+  await isIn(page, 'done');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+  const box = await radio(page, 'Generals: 10, traitors: 3').boundingBox();
+  expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
+});

@@ -1,0 +1,142 @@
+// Many runs: which scenarios the cells have, and what the page says about their runs.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { FAMILIES } from '../../www/app/families.js';
+import { has } from '../../www/i18n/index.js';
+import { paramsOf } from '../../www/trace/scenario.js';
+import { choiceOf, nearestCell, planOf, positionsOf } from '../../www/views/many-runs/plan.js';
+import { barsOf } from '../../www/views/many-runs/runs.js';
+import { cellName, cellText } from '../../www/views/many-runs/texts.js';
+import { runSweep } from '../../www/worker/sweep.js';
+import { call, describe, parse, sample } from './support/core.js';
+
+/** @import { ManyRunsChoice } from '../../www/store/family.js' */
+
+/** @type {any} */
+const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+
+/** @param {string} text @param {ManyRunsChoice | null} [chosen] */
+async function planFor(text, chosen = null) {
+  const { valid } = parse(text);
+  const offer = (await FAMILIES[valid.family]()).default.manyRuns(valid);
+  return { ...planOf(valid.scenario, valid, offer, choiceOf(offer, valid, chosen)), offer, valid };
+}
+
+/** The runs of each cell, by its name.
+ * @param {string} text @param {ManyRunsChoice | null} chosen @param {number} runs */
+async function cellsFor(text, chosen, runs) {
+  const { axes, sweep } = await planFor(text, chosen);
+  const cells = await runSweep(pool, { ...sweep, runs });
+  return Object.fromEntries(positionsOf(axes).map((at, i) => [cellName(axes, at), cells[i]]));
+}
+
+// Seed row 24.
+test('seven are the fewest generals that tolerate two traitors', async () => {
+  const cells = await cellsFor('v=2&alg=om&n=4&t=1', null, 3);
+  const says = (/** @type {number} */ n) => cellText('', cells[`Generals: ${n}, traitors: 2`]);
+  for (const n of [4, 5, 6])
+    assert.match(says(n), /0 of 3: all properties hold\. Beyond the bound: more than three/);
+  assert.match(says(7), /3 of 3: all properties hold\.$/);
+});
+
+// Seed rows 19, 23.
+test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', async () => {
+  const means = async (/** @type {string} */ show) => {
+    const text = 'v=2&alg=om&n=4&t=2&rule=flat&tie=first';
+    const cells = await cellsFor(text, { show, keys: ['n', 't'] }, 3);
+    return [cells['Generals: 9, traitors: 3'].mean, cells['Generals: 4, traitors: 2'].mean];
+  };
+  assert.deepEqual(await means('heard_attack'), [463, 5]);
+  assert.deepEqual(await means('heard_retreat'), [1617, 10]);
+});
+
+// Seed row 54.
+test('a vote among neighbours varies with values, neighbours and faulty nodes', async () => {
+  for (const key of ['values', 'degree', 't']) {
+    const chosen = { show: 'convergence=held', keys: [key] };
+    const cells = Object.values(
+      await cellsFor('v=2&alg=neighbours&n=25&graph=random&t=5', chosen, 20),
+    );
+    assert.ok(
+      cells.every(({ seeds }) => seeds.length === 20),
+      key,
+    );
+    assert.ok(new Set(cells.map(({ share }) => share?.count)).size > 1, key);
+  }
+});
+
+test('selfish mining pays from a third of the power, by the runs and by the formula', async () => {
+  const cells = await cellsFor('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4', null, 100);
+  const [, , , , less, more] = Object.values(cells);
+  assert.deepEqual(
+    [less, more].map(({ scenario }) => paramsOf(scenario).power),
+    ['0.3', '0.35'],
+  );
+  assert.ok(Number(less.mean) < 30 && Number(less.formula?.mean_pm) < 30_000);
+  assert.ok(Number(more.mean) > 35 && Number(more.formula?.mean_pm) > 35_000);
+});
+
+test('Raft needs a majority that is up', async () => {
+  const cells = await cellsFor('v=2&alg=raft&n=5', null, 1);
+  const verdict = (/** @type {number} */ n) => cells[`Nodes: ${n}, faulty nodes: 2`].values[0];
+  assert.deepEqual([verdict(4), verdict(5)], ['violated', 'held']);
+});
+
+test('cells of other sizes leave out what fits one run, and say so', async () => {
+  const text =
+    'v=2&alg=om&n=7&faulty=0,3&m=2&rule=flat&strategy=honest' +
+    '&schedule=alter-0-to-1-round-1-says-a&seed=5&title=Seven';
+  const resized = await planFor(text);
+  const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
+  assert.deepEqual([paramsOf(resized.sweep.text), resized.leftOut], [shared, ['schedule']]);
+  const same = await planFor(text, { show: 'messages', keys: ['loss'] });
+  const { faulty, schedule } = paramsOf(same.sweep.text);
+  assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);
+});
+
+test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
+  const { axes, valid } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
+  const position = positionsOf(axes)[nearestCell(axes, valid)];
+  assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
+});
+
+test('every algorithm has names for its measures, and scenarios along each axis', async () => {
+  const texts = [
+    ...describe().algorithms.map(({ name }) => `v=2&alg=${name}&n=11&t=1`),
+    'v=2&alg=lottery&n=5',
+    'v=2&alg=lottery&n=5&t=1&strategy=private',
+    'v=2&alg=neighbours&n=12&graph=random&p=0.5&shares=1,2',
+  ].map((text) => text.replace('two-generals&n=11&t=1', 'two-generals&n=2'));
+  for (const text of texts) {
+    const { offer } = await planFor(text);
+    for (const measure of offer.measures) assert.ok(has(`runs-fact-${measure.split('=')[0]}`));
+    for (const { key } of offer.axes) {
+      const { sweep } = await planFor(text, { show: 'messages', keys: [key] });
+      for (const cell of call({ cells: { text: sweep.text, axes: sweep.axes } }))
+        assert.deepEqual(parse(cell).errors, [], cell);
+    }
+  }
+});
+
+test('a cell says why it has no figure', () => {
+  const says = (/** @type {string} */ text, fact = 'validity') =>
+    cellText('A', sample(text, fact, 4));
+  assert.equal(cellText('A', undefined), 'A. Not computed yet.');
+  assert.match(says('v=2&alg=om&n=3&t=4'), /not possible/);
+  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. validity: does not apply.');
+  const ring = 'v=2&alg=neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync';
+  assert.equal(says(ring, 'rounds'), 'A. no end.');
+});
+
+test('a histogram has each run in one bar, and a last bar for runs without a number', () => {
+  const bars = (/** @type {string[]} */ ...values) =>
+    barsOf(values).map(({ value, runs }) => `${value}:${runs}`);
+  assert.deepEqual(bars('3', 'open', '1', '3'), ['1:2', '2:', '3:0,3', 'open:1']);
+  assert.deepEqual(bars('open'), ['open:0']);
+  const wide = bars('0', '9', '10', '159');
+  assert.deepEqual(
+    [wide.length, wide[0], wide[1], wide[15]],
+    [16, '0–9:0,1', '10–19:2', '150–159:3'],
+  );
+});
