@@ -54,7 +54,7 @@ test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', asy
 // Seed row 54.
 test('a vote among neighbours varies with values, neighbours and faulty nodes', async () => {
   for (const key of ['values', 'degree', 't']) {
-    const chosen = { show: 'convergence=held', keys: [key] };
+    const chosen = { show: 'rounds', keys: [key] };
     const cells = Object.values(
       await cellsFor('v=2&alg=neighbours&n=25&graph=random&t=5', chosen, 20),
     );
@@ -62,7 +62,7 @@ test('a vote among neighbours varies with values, neighbours and faulty nodes', 
       cells.every(({ seeds }) => seeds.length === 20),
       key,
     );
-    assert.ok(new Set(cells.map(({ share }) => share?.count)).size > 1, key);
+    assert.ok(new Set(cells.map(({ mean }) => mean)).size > 1, key);
   }
 });
 

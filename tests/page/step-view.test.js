@@ -128,17 +128,19 @@ test('what the remarks say of other runs is true', () => {
     longest.map(({ answer }) => answer),
     ['16', '5'],
   );
-  const [slow, fast] = longest.map(({ scenario }) => load(scenario ?? ''));
-  const [sixteen, five] = [slow, fast].map((run) => wordsOf(voteTable('rounds', run, Infinity)));
-  const leaders = [...sixteen.matchAll(/(\d)×[AB]/g)].map(([, count]) => Number(count));
-  assert.equal(
-    leaders.findIndex((count) => count >= 7),
-    14,
+  const [slow, fast] = longest.map(
+    ({ scenario }) => load(scenario ?? '').index.votes ?? assert.fail(),
   );
-  assert.match(sixteen, /9×A ?one node decides.*9×A ?the rest decide/);
-  assert.deepEqual(five.match(/but|all equal/g), ['but', 'but', 'but', 'all equal']);
+  const sevenAgree = (/** @type {number} */ round) =>
+    [0, 1].some(
+      (value) => slow.loyal.filter((id) => slow.heldAfter(round, id) === value).length >= 7,
+    );
+  assert.equal([...Array(17).keys()].find(sevenAgree), 14);
+  const values = (/** @type {number} */ round) =>
+    new Set(fast.loyal.map((id) => fast.heldAfter(round, id))).size;
+  assert.deepEqual([1, 2, 3, 4].map(values), [2, 2, 2, 1]);
   assert.deepEqual(
-    fast.index.votes?.loyal.map((node) => fast.index.votes?.toss(4, node)),
+    fast.loyal.map((node) => fast.toss(4, node)),
     Array(9).fill(0),
   );
 });
@@ -360,7 +362,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::show{view="film"}', /“film”. Allowed: stage, /],
     ['::show{view="table"}', /does not have the view “table”/],
     ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
-    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, table, parts/],
+    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
     ['::show{parts="ids all"}', /“all”. Allowed: ids, /],
     ['::world[A]{with="n=2000"}', /2000/],
     ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],

@@ -10,7 +10,7 @@ runs-bound-n-2f-1 = mehr als zwei Knoten je Absturz
 
 ## The table of nodes by rounds.
 
-votes-key = Kreis: von einer Münze · dicker Rahmen: entscheidet · ohne Farbe: fehlerhaft
+votes-key = Kreis: von einer Münze · Rahmen: entschieden · ohne Farbe: fehlerhaft
 votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte

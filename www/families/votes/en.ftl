@@ -10,7 +10,7 @@ runs-bound-n-2f-1 = more than two nodes for each crash
 
 ## The table of nodes by rounds.
 
-votes-key = circle: from a coin · thick frame: decides · no colour: faulty
+votes-key = circle: from a coin · frame: decided · no colour: faulty
 votes-diagram = The value of each node after each round
     .note =
         The value of each node after each round, and how many honest nodes hold the most common

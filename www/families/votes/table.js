@@ -46,9 +46,10 @@ export function layOutTable(scene, { width, height }) {
   const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 42 * peers + 20)) : width;
   const least = scene.trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
-  const hasRoom = whole - LABEL - NOTE.width >= least * peers;
-  const beside = phases > 1 ? 'counts' : hasRoom ? 'note' : null;
-  const free = whole - LABEL - (beside ? { note: NOTE.width, counts: COUNTS }[beside] : 20);
+  const wanted = phases > 1 ? 'counts' : 'note';
+  const aside = phases > 1 ? COUNTS : NOTE.width;
+  const beside = whole - LABEL - aside >= least * peers ? wanted : null;
+  const free = Math.max(2 * peers, whole - LABEL - (beside ? aside : 14));
   const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
   const most = Math.floor(((isBeside ? height - 36 : 0.42 * height) - note) / cell.height) - 1;
@@ -121,19 +122,32 @@ export function drawTable(pen, scene, table, marked) {
   (historyOf(scene).phases > 1 ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
+/** A node that has decided may go on voting for the others. Its decision is what counts.
+ * @param {Scene} scene @param {number} node @param {number} round */
+function stateAfter(scene, node, round) {
+  const { heldAfter, decidedIn } = historyOf(scene);
+  const hasDecided = (decidedIn(node) ?? Infinity) <= round;
+  const value = hasDecided ? scene.index.decision(Infinity, node) : heldAfter(round, node);
+  return { value, hasDecided };
+}
+
 /** A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
  * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
 function drawCells(pen, scene, cells) {
-  const { heldAfter, toss, decidedIn, endOf } = historyOf(scene);
+  const { toss, endOf } = historyOf(scene);
   for (const { node, round, box } of cells) {
-    const name = valueName(scene.trace.header, heldAfter(round, node)) ?? 'u';
+    const { value, hasDecided } = stateAfter(scene, node, round);
+    const name = valueName(scene.trace.header, value) ?? 'u';
     const isFaulty = scene.index.faults.traitor(Math.min(scene.t, endOf(round)), node);
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    if (isFaulty || toss(round, node) === null) pen.rect(box.x, box.y, box.width, box.height);
+    if (isFaulty || hasDecided || toss(round, node) === null)
+      pen.rect(box.x, box.y, box.width, box.height);
     else pen.ellipse(x, y, Math.min(box.width, box.height) / 2);
     pen.paint(isFaulty ? 'cell-faulty' : `cell.${name}`);
-    if (!isFaulty && decidedIn(node) === round)
-      pen.rect(box.x, box.y, box.width, box.height).paint('decision');
+    if (!isFaulty && hasDecided)
+      pen
+        .rect(box.x, box.y, box.width, box.height)
+        .paint('decision', { width: Math.min(2.4, box.width / 6) });
     const { letter } = valueStyle(name);
     if (box.width >= 10) pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
   }
@@ -142,11 +156,11 @@ function drawCells(pen, scene, cells) {
 /** How many honest nodes hold the two most common values.
  * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x @param {number} y */
 function drawCounts(pen, scene, round, x, y) {
-  const { loyal, heldAfter } = historyOf(scene);
+  const { loyal } = historyOf(scene);
   const done = loyal.filter((node) => round <= roundOf(scene, node));
   const counts = countValues(
     scene.trace.header,
-    done.map((node) => heldAfter(round, node)),
+    done.map((node) => stateAfter(scene, node, round).value),
   ).sort((a, b) => b.count - a.count);
   const room = done.length < 100 ? 2 : 1;
   counts.slice(0, room).forEach(({ letter, count }, i) => {

@@ -91,7 +91,8 @@ function histogram(runs, { name, shown, open }) {
     }),
     ruleY([0]),
   ];
-  const y = { label: t('runs-axis'), ticks: 3, tickFormat: 'd', interval: 1 };
+  const most = Math.max(...bars.map((bar) => bar.runs.length));
+  const y = { label: t('runs-axis'), ticks: Math.min(3, most), tickFormat: 'd' };
   const options = { height: 170, x: steps(ticks, factName(runs.fact)), y, marks };
   return figure(options, name, t('runs-heading', { count: runs.values.length }), [choices]);
 }
