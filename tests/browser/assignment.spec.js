@@ -10,10 +10,10 @@ const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), '
 
 /** @param {import('@playwright/test').Page} page */
 const partsOf = (page) => ({
-  task: page.locator('.assignment-task'),
+  task: page.locator('.task'),
   editor: page.getByRole('textbox', { name: 'Program in Python' }),
-  button: page.locator('[data-action=grade]'),
-  status: page.locator('.assignment [role=status]'),
+  button: page.locator('[data-action=check]'),
+  status: page.locator('.workbench .check-result'),
   cases: page.locator('.assignment-cases > li'),
 });
 
@@ -26,20 +26,16 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(cases.first()).toHaveAttribute('data-result', 'passed');
   await expect(cases.first()).toBeInViewport();
 
-  const failed = cases.nth(1);
-  await failed.getByText('Violated: agreement.').click();
-  const step = failed.getByRole('button', { name: /crashes/ });
-  await expect(step).toBeInViewport();
-  await step.click();
-  await expect(step).toHaveAttribute('aria-current', 'step');
-  await expect(page).toHaveURL(/schedule=crash/);
-  await openView(page, 'spacetime');
-  await openView(page, 'code');
-  await expect(step).toBeInViewport();
+  // The first failed case opens by itself.
+  await expect(page).toHaveURL(/n=3.*schedule=crash/);
+  await cases.nth(2).getByRole('button', { name: 'Violated: agreement.' }).click();
+  await expect(page).toHaveURL(/n=4.*schedule=crash/);
+  await expect(page.locator('.check-steps')).toContainText('crashes');
+  await expect(status).toContainText('Points: 1 of 10.');
 
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText(read('tests/data/assignments/solutions/floodset.py'));
-  await expect(status).toContainText('has changed since these results');
+  await expect(cases.first()).toHaveAttribute('data-result', 'unknown');
   await page.reload();
   await expect(editor).toContainText('passes on each value once');
   await expect(task).toContainText('Write FloodSet');
@@ -51,7 +47,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(status).toContainText('Points: 10 of 10.', { timeout: 120_000 });
 });
 
-test('a violated property shows the nodes, and a new program leaves the assignment', async ({
+test('a violated property shows the nodes, and another program leaves the assignment', async ({
   page,
 }) => {
   const { task, editor, button, cases } = partsOf(page);
@@ -60,19 +56,14 @@ test('a violated property shows the nodes, and a new program leaves the assignme
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText("def start(me): me.role, me.term = 'king', me.id");
   await button.click();
-  await cases.first().getByText('Violated: fields are valid.').click();
-  await expect(cases.first()).toContainText("Node 2 then has role='king', term=2.");
-  await page.locator('#tab-diagram').click();
-  await expect(page.locator('.panel-spacetime')).toBeVisible();
-  await openView(page, 'code');
+  await expect(cases.first()).toContainText('Violated: fields are valid.');
+  await expect(page.locator('.check-heading')).toContainText(
+    "Node 2 then has role='king', term=2.",
+  );
 
-  await page.locator('[data-action=program-library]').selectOption('A new program');
-  await expect(task).toHaveCount(0);
-  await expect(page.locator('.check-result')).toBeEmpty();
-  await page.locator('[data-action=run-program]').click();
-  await expect(page.locator('.narration')).toContainText('End of the run');
-  await page.locator('[data-action=check]').click();
-  await expect(page.locator('.check-result')).toContainText('Violated: agreement.');
+  await page.goto('./#v=2&alg=leader&n=4');
+  await expect(task).toContainText('How it works');
+  await expect(cases).toHaveCount(0);
   await page.locator('[data-action=show-drafts]').click();
   await expect(page.locator('[data-action=open-draft]')).toContainText("Raft's leader election");
 });
@@ -83,7 +74,7 @@ test('each assignment of the page opens from Learn', async ({ page }) => {
   for (const [name, title] of Object.entries(titles)) {
     await page.locator('[data-action=lessons]').click();
     await page.locator(`[data-assignment=${name}]`).click();
-    await expect(partsOf(page).task.locator('summary')).toContainText(title);
+    await expect(partsOf(page).task.locator('> summary')).toContainText(title);
   }
 });
 
@@ -112,9 +103,9 @@ points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custo
   await page.goto(link);
   await expect(task).toContainText('Wait.');
   await button.click();
-  await expect(cases.locator('progress')).toHaveAttribute('value', /^[1-9]/);
+  await expect(page.locator('.workbench progress')).toHaveAttribute('value', /[1-9]/);
   await button.click();
-  await expect(status).toContainText('Stopped');
+  await expect(status).toContainText('stopped');
   await expect(cases).toHaveAttribute('data-result', 'unknown');
 });
 

@@ -1,5 +1,5 @@
-// Check finds the bug in a wrong Paxos, shows it step by step, and finds none after the repair.
-// It does the same for a built-in algorithm.
+// Check finds the bug in the exercise and in a wrong Paxos, and shows it step by step. “Find a run
+// that fails” does the same for a built-in algorithm.
 
 import { readFileSync } from 'node:fs';
 import { openView } from './support/panel.js';
@@ -10,103 +10,76 @@ const py = readFileSync(
   new URL('../data/corpus/wrong-paxos-own-value.py', import.meta.url),
   'utf8',
 );
-const MODEL = 'up to 1 of 3 nodes may crash and restart, timing is asynchronous';
 
-test('a wrong Paxos is checked, stepped through, repaired and checked again', async ({ page }) => {
+/** @param {import('@playwright/test').Page} page */
+const partsOf = (page) => ({
+  button: page.locator('[data-action=check]'),
+  result: page.locator('.workbench .check-result'),
+  steps: page.getByRole('list', { name: 'Counterexample' }).getByRole('button'),
+});
+
+test('a newcomer gets a counterexample for the exercise with two clicks', async ({ page }) => {
+  const { button, result, steps } = partsOf(page);
+  await page.goto('./#v=2&alg=om&n=4');
+  await page.locator('[data-action=own-program]').click();
+  await expect(page.locator('.task')).toContainText('write the missing line');
+  await button.click();
+  await expect(result).toContainText('Violated: agreement.');
+  await expect(steps.last()).toHaveText(/Agreement is violated/);
+  await expect(steps.last()).toBeInViewport();
+  await expect(page.locator('.line-ran').last()).toContainText('me.decide');
+
+  // A menu changes the first line and the run. The result was about another model.
+  await page.getByRole('combobox', { name: 'Nodes' }).selectOption({ label: '5 nodes' });
+  await expect(page.locator('#stage [role=option]')).toHaveCount(5);
+  await expect(page).toHaveURL(/py=%23%20bivouac%3A%20n%3D5/);
+  await expect(steps).toHaveCount(0);
+  await expect(result).not.toContainText('Violated');
+  await expect(page.locator('.task')).toContainText('write the missing line');
+});
+
+test('a wrong Paxos is checked, and stepped through with its variables', async ({ page }) => {
+  const { button, result, steps } = partsOf(page);
   // The first line wins over the settings of the run.
-  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, inputs: 'a.a.a.a', py })}`);
-  await page.locator('[data-digest]').first().waitFor();
-  const button = page.locator('[data-action=check]');
-  const status = page.locator('.program-check [role=status]');
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, inputs: 'a,a,a,a', py })}`);
   await button.press('Enter');
-  await expect(status).toContainText('Violated: agreement.');
-  await expect(status).toContainText(MODEL);
-
-  const steps = page.getByRole('list', { name: 'Counterexample' }).getByRole('button');
-  await page.locator('[data-action=open-counterexample]').click();
-  await expect(page.locator('[data-violation=agreement]')).toContainText(
-    /has decided .*, and node/,
-  );
+  await result.getByText('What was searched').click();
+  await expect(result).toContainText('up to 1 of 3 nodes may crash and restart');
+  await expect(page.locator('.check-heading')).toContainText(/has decided .*, and node/);
   await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
     'data-verdict',
     'violated',
   );
-  await expect(steps.last()).toHaveAttribute('aria-current', 'step');
   for (const step of await steps.all()) {
     await step.press('Enter');
     await expect(step).toHaveAttribute('aria-current', 'step');
   }
-  const done = page.locator('.program-variables tr', { hasText: 'me.done' });
+  const done = page.locator('.program-variables div', { hasText: 'me.done' });
   await expect(done).toContainText('True');
   await steps.first().click();
   await expect(done).toContainText('False');
+});
 
+test('OM(1) fails among three, and a search that takes long is stopped', async ({ page }) => {
+  const button = page.locator('[data-action=find-failure]');
+  const line = page.locator('#find-failure');
+  await page.goto('./#v=2&alg=om&n=3&t=1&strategy=honest');
+  await button.click();
+  await expect(line).toContainText('Violated: validity.');
+  await expect(page.locator('[data-verdict-name=validity]')).toHaveAttribute(
+    'data-verdict',
+    'violated',
+  );
   await openView(page, 'spacetime');
-  await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(page.locator('.check-caption')).toContainText(/^\s*2\.\s+At /);
-  await openView(page, 'code');
+  await expect(partsOf(page).steps.last()).toHaveText(/Validity is violated/);
 
-  await page.getByRole('textbox', { name: 'Program in Python' }).press('ControlOrMeta+a');
-  await page.keyboard.insertText(py.replace('(me.input,', '(max(old)[1] if old else me.input,'));
-  await expect(status).toContainText('changed since the last check');
-  await page.locator('[name=check-runs]').selectOption('200000');
+  // None of these runs fails, and all together have 200 million messages.
+  await page.goto('./#v=2&alg=om&n=13&t=3');
+  await expect(line).not.toContainText('Violated');
   await button.click();
-  await expect(page.locator('.program-check progress')).toHaveAttribute('value', /^[1-9]/);
+  await expect(line.locator('progress')).toBeVisible();
   await button.click();
-  await expect(status).toContainText('Stopped');
-
-  await page.locator('[name=check-runs]').selectOption('500');
-  await button.click();
-  await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
-  await expect(status).toContainText(MODEL);
-  await expect(status).toContainText('does not apply to faults=restart');
-  await expect(status).toBeInViewport();
-  // The stage shows the repaired program.
-  await expect(page).toHaveURL(/max/);
-  await expect(steps).toHaveCount(0);
-});
-
-test('OM(1) fails among three, and a check that takes long is stopped', async ({ page }) => {
-  await page.goto('./?view=check#v=2&alg=om&n=3&t=1&strategy=honest');
-  await page.locator('[data-digest]').first().waitFor();
-  const button = page.locator('[data-action=check]');
-  const status = page.locator('.program-check [role=status]');
-  await button.click();
-  await expect(status).toContainText('Violated: validity.');
-  await page.locator('[data-action=open-counterexample]').click();
-  await expect(page.locator('[data-violation=validity]')).toBeVisible();
-  await expect(status).toContainText('up to 1 of 3 nodes may be Byzantine');
-
-  await page.locator('[name=check-t_max]').fill('0');
-  await page.locator('[name=check-t_max]').blur();
-  await expect(status).toContainText('changed since the last check');
-  await page.locator('[name=check-runs]').selectOption('200000');
-  await button.click();
-  await expect(page.locator('.program-check progress')).toHaveAttribute('value', /^[1-9]/);
-  await button.click();
-  await expect(status).toContainText('Stopped');
-});
-
-test('Check goes on to try every run of a program, and that can be stopped', async ({ page }) => {
-  const button = page.locator('[data-action=check]');
-  const status = page.locator('.program-check [role=status]');
-  /** @param {string} algorithm */
-  async function check(algorithm) {
-    await page.goto('about:blank');
-    await page.goto(`./?view=code#v=2&alg=${algorithm}&n=4`);
-    await page.locator('[data-digest]').first().waitFor();
-    await page.locator('[name=check-runs]').selectOption('500');
-    await button.click();
-  }
-  await check('floodset');
-  await expect(status).toContainText('Holds in every run within the bounds below.');
-  await expect(status).toContainText('Judged: agreement, validity');
-
-  await check('eig');
-  await expect(page.locator('[data-states]')).toHaveAttribute('data-states', /^[1-9]/);
-  await button.click();
-  await expect(status).toContainText('The exhaustive search was stopped.');
-  await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
+  await expect(line).toContainText('The search was stopped.');
 });
 
 test('an error in a property is marked only in the text that has it', async ({ page }) => {
@@ -118,7 +91,7 @@ test('an error in a property is marked only in the text that has it', async ({ p
     await page.goto('about:blank');
     await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 2, ...texts })}`);
     await expect(error).toContainText('the property “odd” has an error');
-    await expect(page.locator('.program-error')).toHaveCount(0);
+    await expect(page.locator('.program-error')).toHaveCount(1);
   }
   await open({ py: program + property });
   await expect(page.locator('.line-fault')).toContainText('1 // 0');

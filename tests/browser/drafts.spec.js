@@ -72,7 +72,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
     },
     async 'another document'() {
       await openDraft(page, 'Mine');
-      await page.locator('[data-action=program-library]').selectOption('leader');
+      await follow(page, 'v=2&alg=leader&n=4');
       await expect(page.locator('.cm-content')).toContainText('They trust it');
       await typeProgram(page, '# Other');
     },
@@ -187,13 +187,22 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
   await expectProgram(page, PROGRAM);
 });
 
-test('neither Check nor Share takes the run for a program that has not run', async ({ page }) => {
+test('a program with an error cannot be checked, but shared to ask for help', async ({
+  page,
+  browser,
+}) => {
+  const program = `# bivouac: faults=crash timing=sync problem=consensus\n${PROGRAM}`;
   await page.goto(`./?view=code#${RUN}`);
-  await typeProgram(page, `# bivouac: faults=crash timing=sync problem=consensus\n${PROGRAM}`);
+  await typeProgram(page, program);
   await press(page, 'check');
   await expect(page.locator('.program-error')).toContainText('line 3');
-  await expect(page.locator('.program')).toContainText('belong to the program before your changes');
-  await expect(page.locator('.program-check [role=status]')).toContainText('could not be checked');
+  await expect(page.locator('.workbench')).toContainText('the program before your changes');
+  await expect(page.locator('.workbench .check-result')).toContainText('could not be checked');
+
   await press(page, 'share');
-  await expect(page.locator('#dialog [role=alert]')).toContainText('not in the link');
+  const friend = await browser.newPage();
+  await friend.goto(await page.locator('#dialog input[readonly]').first().inputValue());
+  await expectProgram(friend, program);
+  await expect(friend.locator('.program-error')).toContainText('line 3');
+  await friend.close();
 });

@@ -43,7 +43,9 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await page.goto('./#v=2&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
   await page.locator('[data-action=own-program]').click();
-  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('One round');
+  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(
+    'One line is',
+  );
 
   await write(page, WRONG);
   await expect(page.locator('.program-error')).toContainText('line 2, column 16');
@@ -65,16 +67,15 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   // The model is never guessed. The reader's choice becomes the first line.
   await page.locator('[data-action=check]').click();
   await expect(page.locator('[name=check-faults]')).toBeFocused();
-  const choices = { faults: 'crash', timing: 'sync', problem: 'broadcast', runs: '500' };
-  for (const [key, value] of Object.entries(choices)) {
-    await page.locator(`[name=check-${key}]`).selectOption(value);
+  const choices = { faults: '1 may crash', timing: 'synchronous', problem: 'broadcast' };
+  for (const [key, label] of Object.entries(choices)) {
+    await page.locator(`[name=check-${key}]`).selectOption({ label });
   }
   await expect(page.locator('.cm-line').first()).toHaveText(
-    '# bivouac: faults=crash timing=sync problem=broadcast',
+    '# bivouac: f=1 faults=crash timing=sync problem=broadcast',
   );
   await page.locator('[data-action=check]').click();
-  await page.locator('[data-action=open-counterexample]').click();
-  await expect(page.locator('[data-violation=termination]')).toBeVisible();
+  await expect(page.locator('.check-heading')).toContainText('Termination is violated');
 
   const digest = (await page.locator('[data-digest]').first().getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=share]').click();
@@ -85,17 +86,13 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await elsewhere.close();
 });
 
-test('Raft opens from the library, and shows its logs', async ({ page }) => {
-  await page.goto('./?view=code#v=2&alg=program&n=3&faulty=2');
-  const digest = page.locator('[data-digest]').first();
-  const before = (await digest.getAttribute('data-digest')) ?? '';
-  await page.locator('[data-action=program-library]').selectOption('raft');
-
-  await expect(digest).not.toHaveAttribute('data-digest', before);
-  await page.locator('[data-action=run-program]').focus();
-  await page.keyboard.press('End');
-  await openView(page, 'inspector');
-  await expect(page.locator('.replicated-logs .committed').first()).toContainText('✓');
+test('the table of logs shows the newest entries, and the names of the nodes', async ({ page }) => {
+  const py = `def start(me):\n    me.log, me.committed = [(1, i) for i in range(40)], 39`;
+  await page.goto(`./?view=diagram#v=2&alg=program&n=3&py=${encodeURIComponent(py)}`);
+  const row = page.locator('.replicated-logs tbody tr').first();
+  await expect(row.getByRole('cell').last()).toHaveText(/39\s+1\s+uncommitted/);
+  await expect(row.getByRole('cell').last()).toBeInViewport();
+  await expect(row.getByRole('rowheader')).toBeInViewport();
 });
 
 test('a program decides about a double spend, and the log shows what it prints', async ({
@@ -113,39 +110,15 @@ test('a program decides about a double spend, and the log shows what it prints',
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await openView(page, 'log');
   await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
-
-  await page.locator('[data-action=settings]').click();
-  await page.locator('#field-alg').selectOption('majority');
-  await expect(page).toHaveURL(/alg=majority/);
-  await openView(page, 'code');
-  await expect(page.locator('#view-editor')).toHaveCount(0);
 });
 
-test('gallery and settings offer the library, and an edit makes a program your own', async ({
-  page,
-}) => {
-  await page.goto('./#v=2&alg=om&n=4');
-  await page.locator('[data-action=gallery]').first().click();
-  await page.locator('[data-scenario=raft-holds] img').click();
-  await expect(page).toHaveURL(/alg=raft&n=5/);
-  await openView(page, 'code');
+test('a program of the library is explained, and an edit makes it your own', async ({ page }) => {
+  await page.goto('./?view=code#v=2&alg=raft&n=5');
   await expect(page.locator('.cm-content')).toContainText('# Raft');
+  await page.locator('.task summary', { hasText: 'How it works' }).click();
+  await expect(page.locator('.task .sources')).toContainText('Ongaro');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/alg=program&n=5.*strategy=crash.*py=def/);
-  await page.locator('[data-action=settings]').click();
-  await page.locator('#field-alg').selectOption({ label: 'Two-phase commit' });
-  await expect(page).toHaveURL(/#v=2&alg=two-phase-commit&n=5&t=2&faulty=random$/);
-  await expect(page.locator('#field-problem')).toHaveValue('commit');
-});
-
-test('the library opens a program with settings that break it', async ({ page }) => {
-  await page.goto('./?view=code#v=2&alg=program&n=4');
-  await page.locator('[data-action=program-library]').selectOption('leader fails');
-  await expect(page).toHaveURL(/#v=2&alg=leader&n=5&faulty=0&strategy=split$/);
-  await page.locator('[data-digest]').first().waitFor();
-  await page.locator('[data-action=run-program]').focus();
-  await page.keyboard.press('End');
-  await expect(page.locator('[data-verdict-name=agreement]')).toContainText('Agreement: violated');
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {
@@ -169,14 +142,14 @@ test('what was written stays while other views and scenarios are open', async ({
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await hasRun(page);
   await page.keyboard.type('# not run yet');
-  await openView(page, 'votes');
+  await openView(page, 'spacetime');
   await openView(page, 'code');
   await expect(editor).toContainText('# not run yet');
   await page.evaluate(() => {
     location.hash = 'v=2&alg=om&n=4&t=1';
   });
-  await expect(page.locator('h1')).toContainText('4 generals');
-  await page.getByRole('button', { name: 'Your own algorithm' }).click();
+  await expect(page.locator('.algorithm')).toContainText('commander');
+  await page.locator('[data-action=own-program]').click();
   await expect(editor).toContainText('me.heard = message.value');
   await expect(editor).toContainText('# not run yet');
 });

@@ -9,21 +9,21 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   const [wrong, right] = await page.locator('pre', { hasText: '# bivouac:' }).allTextContents();
   await page.goto(`./${await page.getByText('#v=2&alg=program').textContent()}`);
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
-  await page.getByRole('button', { name: 'Your own algorithm' }).click();
+  await page.getByRole('tab', { name: 'Code' }).click();
 
   const write = async (/** @type {string} */ program) => {
     await page.getByRole('textbox', { name: 'Program in Python' }).click();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.insertText(program);
   };
-  const check = page.getByRole('region', { name: 'Check' });
+  const check = page.locator('.workbench form');
   await write(wrong);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page).toHaveURL(/end_round.*me\.decide%28me\.value/);
-  await check.getByRole('button', { name: 'Check' }).click();
+  await check.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(check).toContainText('Violated: agreement');
-  await check.getByRole('listitem').last().click();
+  await page.getByRole('button', { name: /node 2 crashes/ }).click();
   await write(right);
-  await check.getByRole('button', { name: 'Check' }).click();
+  await check.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(check).toContainText('Holds in every run', { timeout: 60_000 });
 });

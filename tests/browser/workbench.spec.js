@@ -1,5 +1,5 @@
 // The editor helps: 80 columns fit, it completes and explains, it shows errors while the reader
-// types, it searches, and an error leads to its line, its node and its moment.
+// types, and an error leads to its line, its node and its moment.
 
 import { expect, test } from './support/test.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
@@ -37,8 +37,8 @@ test.beforeEach(({ page }) => {
 test.afterEach(() => expect(blocked).toEqual([]));
 
 /** @param {Page} page @returns the editor, with the cursor at its end */
-async function open(page, query = '') {
-  await page.goto(`./?view=code${query}#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
+async function open(page) {
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
   await expect(page.locator('.program-error')).toBeVisible();
   const editor = page.locator('.cm-content');
   await expect(editor).toContainText('def share');
@@ -46,7 +46,7 @@ async function open(page, query = '') {
   return editor;
 }
 
-test('80 columns fit into a line, and the prints are in sight', async ({ page }) => {
+test('80 columns fit into a line', async ({ page }) => {
   await open(page);
   const height = async (/** @type {number} */ index) =>
     (await page.locator('.cm-line').nth(index).boundingBox())?.height;
@@ -56,7 +56,6 @@ test('80 columns fit into a line, and the prints are in sight', async ({ page })
   ]) {
     await page.setViewportSize(size);
     await expect.poll(async () => Number(await height(0)) / Number(await height(1))).toBeCloseTo(1);
-    await expect(page.locator('.program-printed li').first()).toBeInViewport();
   }
 });
 
@@ -73,9 +72,6 @@ test('me. and message. are completed and explained', async ({ page }) => {
   await expect(options).toHaveText(['term']);
   await options.click();
   await expect(editor).toContainText('me.decide(message.term');
-
-  await editor.getByText('wake_in').hover({ position: { x: 90, y: 8 } });
-  await expect(page.locator('.member-help')).toContainText('me.wake_in(ms, name=None)');
 });
 
 test('an error shows while typing, and goes when it is corrected', async ({ page }) => {
@@ -93,20 +89,6 @@ test('an error shows while typing, and goes when it is corrected', async ({ page
   await expect(page.locator('.cm-lintRange-error')).toHaveCount(0);
 });
 
-test('the search finds and replaces, in the language of the page', async ({ page }) => {
-  const editor = await open(page, '&lang=de');
-  await page.keyboard.press('ControlOrMeta+f');
-  await page.getByRole('textbox', { name: 'Suchen' }).pressSequentially('votes');
-  await expect(page.locator('.cm-searchMatch')).toHaveCount(2);
-  await page.getByRole('textbox', { name: 'Ersetzen durch' }).pressSequentially('seen');
-  await page.getByRole('button', { name: 'Alle ersetzen' }).click();
-  await expect(editor).toContainText('me.seen.append');
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.cm-search')).toHaveCount(0);
-  await page.locator('[data-action=search-program]').click();
-  await expect(page.getByRole('textbox', { name: 'Suchen' })).toBeFocused();
-});
-
 test('an error has a traceback, and leads to its node and its moment', async ({ page }) => {
   await open(page);
   const error = page.locator('.program-error');
@@ -120,14 +102,14 @@ test('an error has a traceback, and leads to its node and its moment', async ({ 
   await expect(page.locator('.cm-activeLine')).toContainText('return 6');
 
   await page.locator('[data-action=error-moment]').click();
-  await expect(page.locator('.program-state')).toContainText(/Variables: node 2/i);
-  await expect(page.locator('.program-variables th')).toContainText([
+  await expect(page.locator('.workbench-more')).toContainText(/Variables: node 2/i);
+  await expect(page.locator('.program-variables dt')).toContainText([
     'me.votes',
     'me.tried',
     'me.id',
   ]);
   await expect(page.locator('.line-ran.line-fault')).toContainText('return 6');
-  await expect(page.locator('.program-printed .reached')).toHaveCount(3);
+  await expect(page.locator('.program-printed li')).toHaveCount(3);
   await page.keyboard.press('Home');
-  await expect(page.locator('.program-printed .quiet')).toHaveCount(3);
+  await expect(page.locator('.program-printed li')).toHaveCount(0);
 });

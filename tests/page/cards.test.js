@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { overlap } from '../../www/draw/text-layout.js';
+import { boxAround, overlap } from '../../www/draw/text-layout.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { nextCommand } from '../../www/store/fault-schedule.js';
 import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
@@ -188,6 +188,44 @@ test('a tally counts the answers that agree, against the quorum', () => {
   }
 });
 
+/** @param {string} svg @returns {string[]} */
+const textsIn = (svg) =>
+  Array.from(svg.matchAll(/>([^<]+)<\/text>/g), ([, text]) => text.replace(/\p{Cf}/gu, ''));
+
+test('a value of wide letters is cut earlier, so that it leaves room for its name', () => {
+  const [narrow, wide] = ['l', 'W'].map((letter) => {
+    const run = program(`def start(me): pass\ndef show(me): return {'status': '${letter}' * 30}`);
+    return textsIn(draw(at(0, run)).text).find((text) => text.startsWith(letter.repeat(2))) ?? '';
+  });
+  // A bold W is 11.6 px wide. The line has 114 px, of which the name takes 34.
+  assert.ok(wide.length > 2 && (wide.length - 1) * 11.6 < 114 - 34, wide);
+  assert.ok(narrow.length > wide.length, narrow);
+});
+
+test('a card has the id of its node, and a long name whole', () => {
+  const texts = textsIn(
+    draw(at(0, program('def start(me): pass', 'n=2&names=Alexandria,Constantinople'))).text,
+  );
+  for (const text of ['0', 'Alexandria', '1', 'Constantinople'])
+    assert.ok(texts.includes(text), text);
+});
+
+test('a message without a kind and a value shows its fields', () => {
+  const run = program('def start(me): me.broadcast(origin=0, number=1)', 'n=2');
+  assert.ok(textsIn(draw(at(5000, run)).text).includes('origin=0, number=1'));
+});
+
+test('no label or envelope of PBFT covers another', () => {
+  const run = load('v=2&alg=pbft&n=4');
+  for (let now = 1000; now < run.trace.header.ticks; now += 1000) {
+    const { text, messages } = draw(at(now, run), SIZES[0]);
+    const boxes = messages
+      .filter(({ id }) => text.includes(`data-message="${id}"`))
+      .map((message) => message.box ?? boxAround(message, 10, 7.5));
+    assert.ok(!boxes.some((a, i) => boxes.slice(0, i).some((b) => overlap(a, b))), String(now));
+  }
+});
+
 /** @param {string} name of a lesson @param {number} step from 0 */
 function stepOf(name, step) {
   const file = new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url);
@@ -202,6 +240,14 @@ function stepAt(name, step, t) {
   const [{ remarks, show }, run] = [stepOf(name, step), runOf(name, step)];
   return sceneAt(run, { t: t ?? run.trace.header.ticks, lesson: { remarks, show, phase: 'done' } });
 }
+
+test('a step shows its program only if it asks for it', () => {
+  const shows = (/** @type {string} */ directive) => {
+    const text = `# A\n\nB\n\n## C\n\n::run{scenario="v=2&alg=two-phase-commit&n=3"}\n${directive}\n\nD\n`;
+    return parseLesson(text).steps[0].show.parts.includes('program');
+  };
+  assert.deepEqual(['', '::show{parts="program"}'].map(shows), [false, true]);
+});
 
 test('two quorums share 2q - n nodes, and in the lessons one of these is honest', () => {
   const found = [

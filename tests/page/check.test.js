@@ -5,11 +5,20 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
 import { LIBRARY, scenarioOf } from '../../www/store/library.js';
-import { checkText, numberedSteps } from '../../www/store/fault-model.js';
+import { createCheck } from '../../www/store/commands/check.js';
+import { createEditProgram } from '../../www/store/commands/edit-program.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { createDocuments } from '../../www/platform/documents.js';
+import { checkText, isChecked, showsCounterexample } from '../../www/store/fault-model.js';
+import { reduce } from '../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
-import { viewsOf } from '../../www/views/index.js';
+import { result } from '../../www/views/check.js';
+import { stepsOf } from '../../www/views/spacetime/steps.js';
 import { runCheck } from '../../www/worker/checker.js';
-import { call, memoryBytes, parse } from './support/core.js';
+import { call, describe, memoryBytes, parse, run } from './support/core.js';
+import { markupOf } from './support/template.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
@@ -67,26 +76,82 @@ test('each built-in example can be checked, if the page offers it', () => {
   const folder = new URL('../../www/scenarios/', import.meta.url);
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.bivouac'))) {
     const state = stateOf(readFileSync(new URL(file, folder), 'utf8').trim());
-    if (!state.preview.ok || !viewsOf(state).some(({ name }) => name === 'check')) continue;
+    if (!state.preview.ok || state.preview.valid.has_program) continue;
     if (state.preview.valid.cost.band !== 'draw') continue;
     assert.doesNotThrow(() => call({ check: { text: checkText(state), from: 0, to: 0 } }), file);
   }
 });
 
+/** A page with a run, and its commands. @param {string} scenario @param {any} [workers] */
+async function visit(scenario, workers = pool) {
+  /** @type {any} */
+  const engine = {
+    describe: async () => describe(),
+    parse: async (/** @type {string} */ text) => parse(text),
+    run: async (/** @type {string} */ text) => run(text),
+  };
+  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
+  const { openRun } = createOpenRun(store, engine);
+  const program = createEditProgram(store, engine, openRun, createDocuments(null).programs);
+  const checks = createCheck(store, workers, openRun, program.runProgram);
+  await openRun(scenario, { from: 'link' });
+  return { ...store, ...program, ...checks, openRun };
+}
+
+/** Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
+ * @param {() => void} onExhaustive */
+const endlessPool = (onExhaustive) => ({
+  /** @param {any[]} requests @param {{ signal: AbortSignal }} options */
+  async run([request], { signal }) {
+    if (!request.check_all) return [request.check ? null : call(request)];
+    return new Promise((_, reject) => {
+      signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
+      onExhaustive();
+    });
+  },
+});
+
 test('OM(1) fails among three, and its counterexample leaves the model as it was', async () => {
   const base = 'v=2&alg=om&n=3&faulty=0&order=retreat&strategy=honest';
-  const text = checkText(stateOf(base));
-  const report = await runCheck(pool, text, 300);
-  assert.equal(report.property, 'validity');
-  assert.match(modelText(report.model), /1 of 3 .* Properties: agreement, validity, termination/);
-  const scenario = report.scenario ?? '';
-  const opened = stateOf(scenario, { report, opened: { scenario, base } });
-  assert.ok(sameRun(checkText(opened), text));
-  assert.deepEqual(
-    numberedSteps(opened).map(({ number }) => number),
-    [...report.story, report.violation].map((_, index) => index + 1),
-  );
-  assert.deepEqual(numberedSteps(stateOf(base, { report })), []);
+  const page = await visit(base);
+  await page.check();
+  assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
+  assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
+  const steps = stepsOf(page.state(), page.run());
+  assert.equal(steps.find(({ isCurrent }) => isCurrent)?.text, 'Validity is violated');
+  await page.openRun(base);
+  assert.deepEqual(stepsOf(page.state(), page.run()), []);
+});
+
+test('after a counterexample, Run returns to the run that the reader had set up', async () => {
+  const base = 'v=2&alg=missing-line&n=4&faulty=3&strategy=equivocate';
+  const page = await visit(base);
+  await page.check();
+  assert.match(page.state().scenario, /schedule=/);
+  await page.runProgram();
+  assert.equal(page.state().scenario, base);
+});
+
+test('a counterexample does not open while the reader writes again', async () => {
+  const page = await visit('v=2&alg=missing-line&n=4', {
+    run(/** @type {any[]} */ requests) {
+      page.typeProgram('# I have an idea');
+      return pool.run(requests);
+    },
+  });
+  await page.check();
+  assert.ok(page.state().check.report?.violation && !showsCounterexample(page.state()));
+  assert.equal(page.state().program.text, '# I have an idea');
+});
+
+test('Stop and another run end the exhaustive search, and the first result stays', async () => {
+  for (const isLeft of [false, true]) {
+    const stop = () => (isLeft ? page.openRun('v=2&alg=om&n=4') : page.check.abort());
+    /** @type {Awaited<ReturnType<typeof visit>>} */
+    const page = await visit('v=2&alg=floodset&n=4', endlessPool(stop));
+    await page.check();
+    assert.match(markupOf(result(page.state().check)), /No violation.*no proof.*was stopped/s);
+  }
 });
 
 test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {

@@ -6,18 +6,22 @@ import { test } from 'node:test';
 import { programOf, INITIAL_STATE } from '../../www/store/state.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
-import { createEditProgram } from '../../www/store/commands/edit-program.js';
+import { createAssignments } from '../../www/store/commands/assignment.js';
+import { shareText } from '../../www/store/share-link.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { createEditProgram, scenarioToShare } from '../../www/store/commands/edit-program.js';
 import { loadFamily } from '../../www/app/families.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
-import { describe, parse, run } from './support/core.js';
+import { call, describe, parse, run } from './support/core.js';
 import { createStorage, tabWith } from './support/storage.js';
 
 const RUN = 'v=2&alg=program&n=5&faulty=0';
 const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('${value}')\n`);
 
 const engine = /** @type {any} */ ({
+  request: async (/** @type {any} */ request) => call(request),
   describe: async () => describe(),
   parse: async (/** @type {string} */ text) => parse(text),
   run: async (/** @type {string} */ text) => run(text),
@@ -27,7 +31,10 @@ const engine = /** @type {any} */ ({
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
   const { openRun } = createOpenRun(store, engine, loadFamily);
-  const commands = createEditProgram(store, engine, openRun, createDocuments(tab).programs);
+  const programDrafts = createDocuments(tab).programs;
+  const program = createEditProgram(store, engine, openRun, programDrafts);
+  const assignments = createAssignments(store, { client: engine, openRun, programDrafts, program });
+  const commands = { ...program, ...assignments, subscribe: store.subscribe };
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };
 }
@@ -140,4 +147,40 @@ test('a new problem in the first line replaces that of the run', async () => {
   assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${ONE}`), 'broadcast');
   await page.openRun(`${page.state().scenario}&problem=election`);
   assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${OTHER}`), 'election');
+});
+
+test('a new size in the first line replaces that of the run', async () => {
+  const page = await visit(tabWith(createStorage()), `${RUN}&inputs=a,a,b,b,b`);
+  page.typeProgram(`# bivouac: n=7 f=2\n${ONE}`);
+  await page.runProgram();
+  const { n, f } = page.state().preview?.valid?.values ?? {};
+  assert.deepEqual([n, f, page.state().notices], ['7', '2', []]);
+});
+
+test('a line typed into a friend’s program does not make it the reader’s draft', async () => {
+  const storage = createStorage();
+  const page = await visit(tabWith(storage));
+  await page.openAssignment('floodset');
+  page.typeProgram(ONE);
+  await page.openRun(withParams(page.state().scenario, { py: OTHER }), { from: 'link' });
+  page.typeProgram(`${OTHER}# Why?`);
+  await page.openAssignment('floodset');
+  assert.equal(page.text(), ONE);
+
+  const later = await visit(tabWith(storage), 'v=2&alg=om&n=4');
+  await later.openProgram();
+  assert.equal(later.text(), ONE);
+  assert.deepEqual(textsIn(storage), [ONE, `${OTHER}# Why?`]);
+});
+
+test('a link has a program with a syntax error, also if it is packed', async () => {
+  for (const text of ['def start(me', `${'# Please help.\n'.repeat(40)}def start(me`]) {
+    const page = await visit(tabWith(createStorage()));
+    page.typeProgram(text);
+    const link = shareText({ ...page.state(), scenario: scenarioToShare(page.state()) });
+    const friend = await visit(tabWith(createStorage()), link);
+    if (!friend.state().program.error)
+      await new Promise((done) => friend.subscribe(({ program }) => program.error && done(null)));
+    assert.deepEqual([friend.text(), friend.state().view], [text, 'code']);
+  }
 });

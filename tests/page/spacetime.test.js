@@ -176,3 +176,19 @@ def receive(me, message):
   assert.deepEqual(labels(0), ['ping']);
   assert.deepEqual(labels(scene.t), ['ping', 'pong']);
 });
+
+test('the steps of a counterexample happen at the height of their sentences', () => {
+  const scene = sceneOf('v=2&alg=om&n=3&t=1');
+  const { departed, arrived } = scene.trace.messages;
+  const step = { text: '', node: 0, row: null, isCurrent: false };
+  const steps = [
+    { ...step, t: departed[0], message: 0, top: 100 },
+    { ...step, t: departed[1], message: 1, top: 150 },
+    { ...step, t: arrived[0], message: 0, top: 400 },
+  ];
+  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
+  const [first, second] = [0, 1].map((id) => lineOf(scene, layout, id));
+  assert.deepEqual([first.y1, second.y1, first.y2], [100, 150, 400]);
+  assert.equal(Math.round(layout.moment(400)), arrived[0]);
+  assert.doesNotMatch(draw(scene, layout), /NaN|undefined|Infinity/);
+});

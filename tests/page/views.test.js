@@ -43,7 +43,7 @@ test('every run has five tabs, and Diagram and Code begin with what fits the alg
     ['majority', 'votes', 'algorithm'],
     ['gossip', 'table', 'algorithm'],
     ['lottery', 'table', 'algorithm'],
-    ['program', 'votes', 'editor'],
+    ['program', 'votes', 'code'],
   ]) {
     assert.deepEqual(firstViews(`v=2&alg=${algorithm}&n=5`), [
       'inspector',
@@ -69,7 +69,7 @@ test('a link opens the view that it names, and Share writes the same name', () =
 
 test('if a run lacks the view, another one of its tab opens, or else Details', () => {
   const [generals, majority] = RUNS;
-  assert.equal(activeView(stateOf(generals, 'view=code')).name, 'algorithm');
+  assert.equal(activeView(stateOf(generals, 'view=code')).name, 'code');
   assert.equal(activeView(stateOf(majority, 'view=graph')).name, 'votes');
   assert.equal(activeView(stateOf(generals, 'view=unknown')).name, 'inspector');
   assert.equal(activeView(stateOf(generals, 'view=stage')).name, 'inspector');

@@ -24,8 +24,7 @@ const STEPS = {
   },
   async check(page) {
     await page.locator('[data-action=check]').click();
-    await page.locator('[data-action=open-counterexample]').click();
-    await page.locator('[data-violation]').waitFor();
+    await page.locator('.check-steps').waitFor();
   },
 };
 
