@@ -203,11 +203,10 @@ test('a value of wide letters is cut earlier, so that it leaves room for its nam
 });
 
 test('a card has the id of its node, and a long name whole', () => {
-  const texts = textsIn(
-    draw(at(0, program('def start(me): pass', 'n=2&names=Alexandria,Constantinople'))).text,
-  );
-  for (const text of ['0', 'Alexandria', '1', 'Constantinople'])
-    assert.ok(texts.includes(text), text);
+  const names = ['Alexandria', 'Constantinople'];
+  const scene = at(0, program('def start(me): pass', 'n=2'));
+  const texts = textsIn(draw({ ...scene, names }).text);
+  for (const text of ['0', '1', ...names]) assert.ok(texts.includes(text), text);
 });
 
 test('a message without a kind and a value shows its fields', () => {

@@ -1,8 +1,9 @@
 // Check on the page, with the real core: what is checked, and what the result says.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { loadFamily } from '../../www/app/families.js';
 import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
 import { LIBRARY, scenarioOf } from '../../www/store/library.js';
 import { createCheck } from '../../www/store/commands/check.js';
@@ -10,6 +11,7 @@ import { createEditProgram } from '../../www/store/commands/edit-program.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { checkText, isChecked, showsCounterexample } from '../../www/store/fault-model.js';
+import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
@@ -72,13 +74,12 @@ const stateOf = (scenario, check = {}) => ({
   check,
 });
 
-test('each built-in example can be checked, if the page offers it', () => {
-  const folder = new URL('../../www/scenarios/', import.meta.url);
-  for (const file of readdirSync(folder).filter((name) => name.endsWith('.bivouac'))) {
-    const state = stateOf(readFileSync(new URL(file, folder), 'utf8').trim());
+test('each example of a built-in algorithm can be checked', () => {
+  for (const { text } of EXAMPLES) {
+    const state = stateOf(text);
     if (!state.preview.ok || state.preview.valid.has_program) continue;
     if (state.preview.valid.cost.band !== 'draw') continue;
-    assert.doesNotThrow(() => call({ check: { text: checkText(state), from: 0, to: 0 } }), file);
+    assert.doesNotThrow(() => call({ check: { text: checkText(state), from: 0, to: 0 } }), text);
   }
 });
 
@@ -91,7 +92,7 @@ async function visit(scenario, workers = pool) {
     run: async (/** @type {string} */ text) => run(text),
   };
   const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine);
+  const { openRun } = createOpenRun(store, engine, loadFamily);
   const program = createEditProgram(store, engine, openRun, createDocuments(null).programs);
   const checks = createCheck(store, workers, openRun, program.runProgram);
   await openRun(scenario, { from: 'link' });

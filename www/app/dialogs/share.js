@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { copyText } from '../../platform/browser.js';
 import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
 import { shareText } from '../../store/share-link.js';
-import { programOf } from '../../store/state.js';
+import { scenarioToShare } from '../../store/commands/edit-program.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';
@@ -18,16 +18,8 @@ import { exportPart } from './export.js';
 const MAIL_MAX = 2000;
 
 /** @param {State} state @returns {string} the fragment of the link */
-const fragmentOf = (state) => (state.lesson ? linkText(state) : shareText(state));
-
-/** A link has the program of the run, which may not be the one in the editor.
- * @param {State} state */
-function unsharedEdits(state) {
-  const program = programOf(state);
-  return program && !state.lesson && program !== state.program.text
-    ? html`<p role="alert"><b>${t('share-unshared-edits')}</b></p>`
-    : nothing;
-}
+const fragmentOf = (state) =>
+  state.lesson ? linkText(state) : shareText({ ...state, scenario: scenarioToShare(state) });
 
 /** @param {string} name @param {unknown} content */
 const section = (name, content) => html`<details name="share">
@@ -63,7 +55,7 @@ export function shareDialog(store, { href }, redraw) {
     link,
   ) => html`<p role="status" data-share=${copied === link ? 'copied' : 'field'}
       >${t(copied === link ? 'share-copied' : 'share-not-copied')}</p>
-    ${copyField(link, t('share-link'), 'share-link')}${unsharedEdits(store.state())}
+    ${copyField(link, t('share-link'), 'share-link')}
     ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
     ${section('qr', link.length > QR_MAX ? html`<p>${t('share-no-code')}</p>` : qrPicture(link, t('share-code')))}`;
 

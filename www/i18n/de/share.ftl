@@ -15,7 +15,6 @@ share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.
 share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. Speichere ihn als
     Datei. Ziehe die Datei auf die Seite, um sie wieder zu öffnen.
-share-unshared-edits = Deine letzten Änderungen am Programm sind nicht im Link. Führe es zuerst aus.
 share-title = Diesen Zeitpunkt teilen
 
 export-file =

@@ -14,7 +14,6 @@ share-code = The link as a QR code
 share-no-code = This link is too long for a QR code. Use the link or the file.
 share-too-long = This run is too long for a link of { $max } characters. Save it as a file. Drop the
     file onto the page to open it again.
-share-unshared-edits = Your last changes to the program are not in the link. Run the program first.
 share-title = Share this moment
 
 export-file =
