@@ -96,7 +96,7 @@ pub enum Problem {
     Lookalike {
         /// Its code point, such as `U+00A0`.
         code: String,
-        /// What it looks like: `space`, `quote`, `minus` or `nothing`.
+        /// What it looks like: `space`, `quote` or `minus`.
         like: String,
     },
     /// The line is indented differently from those above it.

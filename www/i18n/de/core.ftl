@@ -143,8 +143,7 @@ core-allowed =
     .lookalike = SyntaxError: Das Zeichen { $code } ist { $like ->
             [space] ein besonderes Leerzeichen. Schreibe ein gewöhnliches Leerzeichen
             [quote] ein typografisches Anführungszeichen. Schreibe ' oder "
-            [minus] ein Gedankenstrich. Schreibe das Minuszeichen -
-           *[nothing] unsichtbar. Lösche es
+           *[minus] ein Gedankenstrich. Schreibe das Minuszeichen -
         }
     .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
     .unsupported =

@@ -134,8 +134,7 @@ core-allowed =
     .lookalike = SyntaxError: the character { $code } is { $like ->
             [space] a special space. Write an ordinary space
             [quote] a curly quote. Write ' or "
-            [minus] a dash. Write the minus sign -
-           *[nothing] invisible. Delete it
+           *[minus] a dash. Write the minus sign -
         }
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->

@@ -95,7 +95,9 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = (story.at(step) ?? last)?.node ?? violation.nodes.at(-1);
     dispatch({ type: 'seek', t: tickOf(story.at(step) ?? violation) });
-    dispatch({ type: 'select', target: id === undefined ? null : { kind: 'node', id } });
+    // The workbench shows the lines and the variables of the selected node.
+    if (state().view === 'code' && id !== undefined)
+      dispatch({ type: 'select', target: { kind: 'node', id } });
     set({ step });
   }
 

@@ -58,7 +58,7 @@ const questions = (algorithm, { commands }) =>
     const scenario = change ? withParams(text, { ...change, title: null }) : text;
     return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
       <p>${t(`question-${id}.answer`)}</p>
-      <button class="ghost" data-see=${file} @click=${() =>
+      <button data-see=${file} @click=${() =>
         commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button></details>`;
   });
 
@@ -86,7 +86,7 @@ export function algorithmPage(state, store, services) {
     }
     <h3>${t('algorithm-page.sources')}</h3>
     <ul class="sources" lang="en">${sources.map((text) => html`<li>${text}</li>`)}</ul>
-    <button class="ghost algorithm-terms" data-action="glossary" @click=${() =>
+    <button class="algorithm-terms" data-action="glossary" @click=${() =>
       store.dispatch({ type: 'dialog', dialog: 'glossary' })}>
       ${t('algorithm-page.glossary')}</button></article>`;
 }

@@ -169,15 +169,16 @@ export function createEditor(el, { label, run, typed, lint }) {
     ]),
   ];
   const view = new EditorView({ extensions, root, parent: root });
-  const scrollTo = (/** @type {number} */ position) =>
-    EditorView.scrollIntoView(position, { y: 'nearest', yMargin: 60 });
   return {
-    /** Scrolls to a line. @param {number} line */
-    reveal: (line) => view.dispatch({ effects: scrollTo(positionOf(view.state, line)) }),
+    /** Scrolls the editor to a line, but not the page. @param {number} line */
+    reveal(line) {
+      const { top } = view.lineBlockAt(positionOf(view.state, line));
+      view.scrollDOM.scrollTop = top - 0.6 * view.scrollDOM.clientHeight;
+    },
     /** Puts the cursor there. @param {number} line @param {number} [column] */
     goTo(line, column) {
       const anchor = positionOf(view.state, line, column);
-      view.dispatch({ selection: { anchor }, effects: scrollTo(anchor) });
+      view.dispatch({ selection: { anchor }, scrollIntoView: true });
       view.focus();
     },
     /** An edit that can be undone. @param {{ from: number, to: number, insert: string }} changes */
