@@ -45,16 +45,17 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
   await expect(page.locator('#file-drop')).toBeEmpty();
   await expect(page.locator('.run-title')).toHaveText('5 generals, 1 traitor');
   await drag(page, 'drop', 'v=2&'.padEnd(1024 * 1024 + 1, 'x'), 'endless.bivouac');
-  await expect(page.locator('#narration')).toContainText('endless.bivouac is too large');
+  await expect(page.locator('#notices')).toContainText('endless.bivouac is too large');
   await expect(page.locator('.run-title')).toHaveText('5 generals, 1 traitor');
 });
 
 for (const [width, height, target] of [
   [1024, 768, 32],
+  [720, 600, 32],
   [390, 844, 32],
   [320, 640, 32],
 ]) {
-  test(`the header is one line at ${width} px, also in German`, async ({ page }) => {
+  test(`the header fits ${width} px, also in German`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, `./?lang=de#${FOUR}`);
     const boxes = await page
@@ -78,8 +79,7 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
   page,
 }) => {
   await open(page, `./#${FOUR}`);
-  await page.locator('[data-action=more]').click();
-  await page.locator('[data-action=algorithm]').click();
+  await openView(page, 'code');
   const lit = page.locator('.step-now');
   await expect(lit).toHaveAttribute('data-step', 'order');
   await page.keyboard.press('End');
@@ -107,6 +107,11 @@ test('in forced colours all information is there', async ({ page }) => {
     };
   });
   expect(seen).toEqual({ forced: true, verdict: 'solid', play: 'solid', played: true });
+  const tabs = await page.getByRole('tab').evaluateAll((all) =>
+    // A background that is transparent keeps the colour of the canvas.
+    all.map((tab) => getComputedStyle(tab).backgroundColor.match(/\d+/g)?.slice(0, 3).join()),
+  );
+  expect(new Set(tabs.slice(1)).has(tabs[0]), 'the open tab has a colour of its own').toBe(false);
 });
 
 test.describe('on a touch screen', () => {

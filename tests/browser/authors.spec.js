@@ -113,8 +113,8 @@ test('a dropped lesson names its broken line, plays once it is corrected, and ha
 
   await page.locator('[data-action=share]').click();
   const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
-  await page.locator('[data-action=embed-from-share]').click();
-  await expect(page.locator('[data-embed-code]')).toHaveValue(RegExp(`${new URL(link).hash}"`));
+  await page.locator('[data-action=embed]').click();
+  await expect(page.locator('#embed-code')).toHaveValue(RegExp(`${new URL(link).hash}"`));
   const profile = await browser.newContext({ locale: 'en-US' });
   const student = await profile.newPage();
   await student.goto(link);

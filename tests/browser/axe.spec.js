@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from './support/test.js';
+import { openShare } from './support/header.js';
 import { sampleOf } from '../page/support/long.js';
 import { openView } from './support/panel.js';
 
@@ -42,11 +43,11 @@ const STATES = {
     await openView(page, 'log');
     await page.locator('[role=slider]').click();
   },
-  'with the export dialog open': async (page) => {
-    await page.keyboard.press('x');
+  'with the files of Share': async (page) => {
+    await openShare(page, 'export');
   },
-  'with the dialog that writes a frame open': async (page) => {
-    await page.locator('[data-action=embed]').click();
+  'with the frame of Share': async (page) => {
+    await openShare(page, 'embed');
   },
   'in a frame with few controls': async (page) => {
     await page.goto(`./embed.html?controls=basic&view=graph#${SEVEN}`);
@@ -63,12 +64,13 @@ const STATES = {
   'with the log': async (page) => {
     await openView(page, 'log');
   },
-  'with the drawer open': async (page) => {
+  'with all settings': async (page) => {
     await page.keyboard.press('e');
-    await page.locator('details.more summary').click();
   },
-  'with the gallery open': async (page) => {
-    await page.keyboard.press('g');
+  'with the examples of the lottery': async (page) => {
+    await page.goto('./#v=2&alg=lottery&n=3&t=1&strategy=selfish');
+    await page.locator('#control-power').waitFor();
+    await page.locator('[data-action=examples]').click();
   },
   'with how it works, and the menu open': async (page) => {
     await openView(page, 'code');
@@ -154,11 +156,10 @@ const STATES = {
     await page.keyboard.press('End');
     await page.locator('tr[data-node="2"] button').click();
     await page.keyboard.press('e');
-    await page.locator('details.more summary').click();
   },
   'before a run too large': async (page) => {
     await page.goto('./#v=2&alg=om&n=30&m=10');
-    await page.locator('.cost-refuse').waitFor();
+    await page.locator('[data-action=repair]').click();
   },
   'in the editor, with an error, prints and the search': async (page) => {
     const py = encodeURIComponent(

@@ -2,6 +2,7 @@
 // same run again. A title goes when the run that it described does.
 
 import { expect, test } from './support/test.js';
+import { addressHas, openAlgorithm, openExample, runSettings } from './support/header.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -13,27 +14,18 @@ async function open(page, text) {
   await expect(page.locator('[data-digest]').first()).toBeVisible();
 }
 
-/** @param {Page} page @param {string} file */
-async function openFromGallery(page, file) {
-  await page.locator('[data-action=gallery]').click();
-  await page.locator(`[data-scenario="${file}"]`).click();
-}
-
-/** @param {Page} page @param {string} pair */
-const says = (page, pair) => expect.poll(() => page.url()).toMatch(new RegExp(`[#&]${pair}(&|$)`));
-
 /** @param {Page} page */
 const heading = (page) => page.locator('.run-title');
 
 test('Back and Forward go through the scenarios that were opened @firefox', async ({ page }) => {
   await open(page, SEVEN);
-  await openFromGallery(page, 'four-one');
-  await says(page, 'n=4');
-  await openFromGallery(page, 'benor-b');
-  await says(page, 'alg=ben-or');
+  await openExample(page, 'notebook-4-2');
+  await addressHas(page, 'n=4');
+  await openAlgorithm(page, 'ben-or');
+  await addressHas(page, 'alg=ben-or');
   await page.goBack();
   await expect(heading(page)).toContainText('Four generals');
-  await says(page, 'n=4');
+  await addressHas(page, 'n=4');
   await page.goBack();
   await expect(heading(page)).toHaveText('Seven generals');
   await page.goForward();
@@ -42,7 +34,7 @@ test('Back and Forward go through the scenarios that were opened @firefox', asyn
 
 test('a run that is too large to trace is there again after a reload', async ({ page }) => {
   await open(page, SEVEN);
-  await openFromGallery(page, 'fifteen-ten');
+  await openExample(page, 'fifteen-ten');
   await expect(heading(page)).toContainText('Fifteen generals');
   await page.reload();
   await expect(heading(page)).toContainText('Fifteen generals');
@@ -50,39 +42,36 @@ test('a run that is too large to trace is there again after a reload', async ({ 
   await expect(heading(page)).toHaveText('Seven generals');
 });
 
-test('the link to the controls leaves the scenario in the address', async ({ page }) => {
+test('the link to the timeline leaves the scenario in the address', async ({ page }) => {
   await open(page, SEVEN);
   await page.locator('.skip').focus();
   await page.keyboard.press('Enter');
-  await says(page, 'n=7');
+  await addressHas(page, 'n=7');
   await page.reload();
   await expect(heading(page)).toHaveText('Seven generals');
 });
 
 test('all changes of one run are one step back', async ({ page }) => {
   await open(page, SEVEN);
-  await page.locator('[data-action=settings]').click();
   for (const seed of ['2', '3', '4']) {
-    await page.locator('#field-seed').fill(seed);
-    await says(page, `seed=${seed}`);
+    await page.locator('[data-action=another-run]').click();
+    await addressHas(page, `seed=${seed}`);
   }
   await page.goBack();
   await expect.poll(() => page.url()).not.toContain('seed=');
-  await expect(page.locator('#field-seed')).toHaveValue('1');
+  await expect(page.locator('#seed')).toHaveText('Seed 1');
 });
 
 test('a changed run loses its title, unless the reader wrote it', async ({ page }) => {
   await open(page, SEVEN);
-  await page.locator('[data-action=settings]').click();
-  await page.locator('#field-n').fill('4');
-  await says(page, 'n=4');
+  await runSettings(page, { n: '4' });
+  await addressHas(page, 'n=4');
   await expect(heading(page)).toHaveText('4 generals, 2 traitors');
   await expect(page).toHaveTitle(/^4 generals, 2 traitors/);
   expect(page.url()).not.toContain('title=');
-  await page.locator('.settings-form .more summary').click();
-  await page.locator('#field-title').fill('My own');
+  await runSettings(page, { title: 'My own' });
   await expect(heading(page)).toHaveText('My own');
-  await page.locator('#field-n').fill('5');
-  await says(page, 'n=5');
+  await page.locator('[data-control=n] [data-step=more]').click();
+  await addressHas(page, 'n=5');
   await expect(heading(page)).toHaveText('My own');
 });

@@ -179,6 +179,7 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
   await expect(page).toHaveURL(/py=%23%20From/);
   // Undo belongs to one document.
   await page.keyboard.press('ControlOrMeta+z');
+  await press(page, 'share');
   await press(page, 'export');
   const file = await saved(page, () => page.locator('[data-take=py]').click());
   expect([file.name.slice(-3), String(file.bytes)]).toEqual(['.py', program]);

@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
+import { openShare } from './support/header.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 import { ATTACK, STOPPED, tour, TOURED, WATCH } from './support/attacks.js';
@@ -72,6 +73,13 @@ for (const [place, open] of Object.entries(PLACES)) {
   });
 }
 
+test('from a disk, index.html points to embed.html @firefox', async ({ page }) => {
+  await page.goto(fileOf('index.html'));
+  await page.getByRole('link', { name: 'embed.html' }).click();
+  await expect(page.locator('#lesson h2')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'embed.html' })).toBeHidden();
+});
+
 test('a srcdoc shows the run that the name of its frame asks for @firefox', async ({ page }) => {
   const wrong = troubles(page);
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
@@ -90,32 +98,27 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   await line.fill('me.send(1, message.value)');
   await line.press('Enter');
   await expect(frame.getByText('Not yet').first()).toBeVisible();
-  await frame.locator('[data-action=gallery]').click();
-  await frame.locator('[data-scenario=four-one]').click();
-  await expect(frame.locator('.run-title')).toContainText('Four generals');
+  await frame.locator('[data-algorithm=om]').click();
+  await expect(frame.locator('.run-title')).toContainText('Seven generals');
   expect(await entries()).toBe(before);
 });
 
-test('the dialog writes a frame with the chosen options, which links to the whole page', async ({
+test('Share writes a frame with the chosen options, which links to the whole page', async ({
   page,
 }) => {
   await page.goto(`./#${FOUR}&title=%22%3E%3Cb%3E`);
   await shown(page).waitFor();
-  await page.locator('[data-action=embed]').click();
-  await page.locator('[data-embed-key=theme]').selectOption('dark');
-  await page.locator('[data-embed-key=width]').focus();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.type('100');
-  await page.keyboard.press('Tab');
-  const code = page.locator('[data-embed-code]');
-  await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=2.*width="320" height="480"/s);
+  await openShare(page, 'embed');
+  await page.locator('[data-embed-key=autoplay]').selectOption('on');
+  const code = page.locator('#embed-code');
+  await expect(code).toHaveValue(/controls=basic&amp;autoplay=on#v=2/);
   const frame = await host(page, await code.inputValue());
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
-  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(frame.locator('#controls')).toBeHidden();
   await expect(page.locator('iframe')).toHaveAttribute('title', /"><b>/);
   await expect(frame.getByRole('link', { name: 'Open whole page' })).toHaveAttribute(
     'href',
-    /embed\.html\?theme=dark#v=2&alg=om/,
+    /embed\.html#v=2&alg=om/,
   );
 });
 
@@ -140,7 +143,7 @@ test('with few controls the page fits its frame, and says what it cannot show', 
   for (const query of ['controls=none', 'controls=basic&view=graph', 'controls=basic&theme=red']) {
     await page.goto(`./embed.html?${query}#${FOUR}`);
     await page.locator('.stage-canvas:visible, #panel svg.graph').waitFor();
-    await page.keyboard.press('g');
+    await page.keyboard.press('e');
     await expect(
       page.locator('[data-action=share], #dialog').filter({ visible: true }),
     ).toHaveCount(0);

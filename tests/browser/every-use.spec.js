@@ -94,9 +94,10 @@ for (const { name, program } of CASES) {
       const link = await share(page);
       if (!program) expect(link).toMatch(new RegExp(`&alg=${name}&.{0,40}$`));
       await expect(page.locator('[data-share-long]')).toHaveCount(link.length > 2000 ? 1 : 0);
-      const file = await saved(page, () => page.locator('[data-action=save-file]').click());
-      await page.locator('[data-action=embed-from-share]').click();
-      return { link, file, embedCode: await page.locator('[data-embed-code]').inputValue() };
+      await page.locator('[data-action=export]').click();
+      const file = await saved(page, () => page.locator('[data-take=bivouac]').click());
+      await page.locator('[data-action=embed]').click();
+      return { link, file, embedCode: await page.locator('#embed-code').inputValue() };
     });
     const fragment = new URL(link).hash.slice(1);
 

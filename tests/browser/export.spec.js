@@ -1,6 +1,7 @@
-// The export: every button of the dialog is pressed, and every file is read again.
+// The files of Share: every button is pressed, and every file is read again.
 
 import { expect, test } from './support/test.js';
+import { openShare } from './support/header.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { saved, watchSaves } from './support/downloads.js';
@@ -43,7 +44,7 @@ test.beforeEach(({ page }) => watchSaves(page));
 test('the picture and the events can be saved and read again @firefox', async ({ page }) => {
   const { buffer, report } = run(GENERALS);
   await open(page, GENERALS);
-  await page.locator('[data-action=export]').click();
+  await openShare(page, 'export');
   const svg = await take(page, 'svg');
   expect(svg.bytes.toString()).toContain(`digest ${report.digest}`);
   const drawn = await sizeOf(page, svg.bytes, 'image/svg+xml');
@@ -65,7 +66,7 @@ test('a browser that returns noise instead of a picture gets advice and no PNG',
     CanvasRenderingContext2D.prototype.getImageData = () => new ImageData(2, 1);
   });
   await open(page, GENERALS);
-  await page.locator('[data-action=export]').click();
+  await openShare(page, 'export');
   await page.locator('[data-take=png]').click();
   await expect(page.locator('.export-said')).toContainText('Choose SVG instead.');
 });
@@ -74,15 +75,14 @@ test('a browser that returns noise instead of a picture gets advice and no PNG',
 test('an exported scenario file opens again, and another file is refused', async ({ page }) => {
   await open(page, VOTES);
   const digest = run(VOTES).report.digest;
-  await page.locator('[data-action=export]').click();
+  await openShare(page, 'export');
   const { name, bytes } = await take(page, 'bivouac');
   await open(page, 'v=2&alg=om&n=4&t=1');
   await expect(page.locator('[data-digest]').first()).toHaveAttribute(
     'data-digest',
     run('v=2&alg=om&n=4&t=1').report.digest,
   );
-  await page.keyboard.press('e');
-  const choice = page.locator('#settings-panel input[type=file]');
+  const choice = page.locator('#more input[type=file]');
   await choice.setInputFiles({
     name: 'page.bivouac',
     mimeType: 'text/plain',

@@ -76,13 +76,13 @@ test('thirty generals with ten relays are counted, not run', async ({ page }) =>
 test('before a long run the page asks, and Stop ends the run', async ({ page }) => {
   await page.goto(`./#${LONG}`);
   // The page clicks Stop as soon as it appears. On a busy machine the test would be too late.
-  await page.locator('#narration').evaluate((narration) => {
+  await page.locator('#placeholder').evaluate((placeholder) => {
     new MutationObserver((_, observer) => {
-      const stop = narration.querySelector('.working button');
+      const stop = placeholder.querySelector('.working button');
       if (!(stop instanceof HTMLElement) || stop.textContent !== 'Stop') return;
       observer.disconnect();
       stop.click();
-    }).observe(narration, { childList: true, subtree: true });
+    }).observe(placeholder, { childList: true, subtree: true });
   });
   await page.getByRole('button', { name: 'Run anyway' }).first().click();
   await expect(page.getByText('You stopped this run').first()).toBeVisible();

@@ -95,17 +95,12 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
     for await (const view of eachView(page)) {
       expect(await wide(), view).toBeLessThanOrEqual(320);
     }
-    for (const key of ['g', 'x', 's', '?']) {
+    for (const key of ['e', 's', '?']) {
       await page.keyboard.press(key);
       await page.locator('dialog[open] > *').first().waitFor();
       expect(await wide(), `dialog ${key}`).toBeLessThanOrEqual(320);
       await page.keyboard.press('Escape');
       await expect(page.locator('dialog[open]')).toHaveCount(0);
     }
-
-    await page.keyboard.press('e');
-    await page.locator('details.more summary').click();
-    await page.locator('details.more[open] .setting').first().waitFor();
-    expect(await wide(), 'drawer').toBeLessThanOrEqual(320);
   });
 }

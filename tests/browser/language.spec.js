@@ -46,7 +46,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
 
 test('the German page has no English words', async ({ page }) => {
   await open(page, `./?lang=de#${FOUR}&at=60ms`);
-  for (const dialog of ['g', 'x', '?']) {
+  for (const dialog of ['e', 's', '?']) {
     await expect(async () => {
       await page.keyboard.press(dialog);
       await expect(page.locator('dialog[open]')).toBeVisible({ timeout: 500 });
@@ -55,7 +55,6 @@ test('the German page has no English words', async ({ page }) => {
     expect(text, dialog).not.toMatch(/\b(the|and|with|of the|run|general)\b/);
     await page.keyboard.press('Escape');
   }
-  await page.keyboard.press('e');
-  await expect(page.locator('form')).toBeVisible();
+  await expect(page.locator('#controls')).toContainText('Verräter');
   expect(await page.locator('body').innerText()).not.toMatch(/\b(the|and|with|what|general)\b/);
 });

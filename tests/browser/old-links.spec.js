@@ -36,9 +36,9 @@ test('a field changes an old text only after the core has converted it', async (
   await page.goto('./#v=2&alg=om&n=4');
   await page.locator('[data-action=settings]').click();
   await page.locator('#draft-text').fill('v=1&alg=om&n=7&bad=0.3');
-  await expect(page.getByRole('checkbox', { name: 'General 3' })).toBeChecked();
-  await page.getByRole('checkbox', { name: 'General 5' }).check();
-  await expect(page).toHaveURL(/#v=2&alg=om&n=7&faulty=0,3,5$/);
+  await expect(page.locator('#field-faulty')).toHaveValue('0,3');
+  await page.locator('#field-n').fill('8');
+  await expect(page.locator('#draft-text')).toHaveValue('v=2&alg=om&n=8&faulty=0,3');
 });
 
 test('an old draft comes back, with its first line converted', async ({ page }) => {

@@ -1,6 +1,6 @@
-// No text of the page covers another one, and none is cut off: on five screens, at the start, after
+// No text of the page covers another one, and none is cut off: on six screens, at the start, after
 // a step and at the end. The button that plays the run is in view. tests/page/overlap.test.js
-// checks the texts in the animation. LONG_TESTS=1 checks every scenario of the gallery.
+// checks the texts in the animation. LONG_TESTS=1 checks every example.
 
 import { expect, test } from './support/test.js';
 import { scenarios } from '../page/support/scenarios.js';
@@ -14,7 +14,8 @@ const SCREENS = [
   [1024, 768],
   [390, 844],
   [390, 664],
-  [844, 390],
+  [720, 600],
+  [740, 330],
 ];
 const SAMPLE = ['seven-two', 'crash-gossip'];
 const names = [...scenarios().keys()].filter(
@@ -94,6 +95,9 @@ for (const name of names) {
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SCREENS) {
       await page.setViewportSize({ width, height });
+      // On a low screen, the run has a screen of its own below the controls.
+      await page.evaluate(() => window.scrollTo(0, 0));
+      if (height < 560) await page.locator('.run-column').evaluate((run) => run.scrollIntoView());
       await expect(page.locator('.tool-play')).toBeInViewport({ ratio: 1 });
       for (const key of ['Home', 'ArrowRight', 'End']) {
         await page.keyboard.press(key);

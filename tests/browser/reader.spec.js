@@ -167,7 +167,7 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await expect(page.locator('#stage-node-2')).toHaveAttribute('aria-selected', 'true');
   await press('Escape');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(0);
-  for (const key of ['g', 'x', 's', '?']) {
+  for (const key of ['e', 's', '?']) {
     await press(key);
     await expect(page.getByRole('dialog')).toBeVisible();
     const inside = await page.evaluate(() => document.activeElement?.closest('dialog') !== null);
@@ -175,13 +175,10 @@ test('a whole visit by keyboard alone', async ({ page }) => {
     await press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  await press('e');
-  await expect(page.locator('.settings-form')).toBeVisible();
-  await press('Escape', 'g');
-  const card = page.locator('[data-scenario="four-one"]');
-  for (let i = 0; i < 12 && !(await card.evaluate((one) => one === document.activeElement)); i++) {
-    await press('Tab');
-  }
-  await press('Enter');
-  await expect(page.locator('tr[data-node]')).toHaveCount(4);
+  await page.locator('#control-n').focus();
+  await press('ArrowDown', 'Tab', 'ArrowDown');
+  await expect(page.locator('.run-title')).toHaveText('6 generals, 1 traitor');
+  await page.locator('[data-action=examples]').focus();
+  await press('Enter', 'Tab', 'Enter');
+  await expect(page.locator('.run-title')).toHaveText('Seven generals, two traitors');
 });

@@ -11,7 +11,7 @@ import { badges } from '../../www/views/verdicts.js';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { layOutDiagram } from '../../www/families/votes/diagram.js';
 import { nodeInTable, roundInTable } from '../../www/families/votes/table.js';
-import { describe, parse, run as compute } from './support/core.js';
+import { run as compute } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
 

@@ -13,6 +13,8 @@ import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { defineView, inputValue } from '../ui/view.js';
 
+/** @import { Valid } from '../pkg/types.js' */
+/** @import { Changes } from '../trace/scenario.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
 /** @import { State } from '../store/state.js' */
@@ -77,27 +79,36 @@ function examples({ preview, scenario }, { openRun }) {
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
   /** The positions that the reader chose, by control, until their runs are shown.
-   * @type {Map<string, { position: string }>} */
+   * @type {Map<string, string>} */
   const chosen = new Map();
+  /** How many changes have no run yet. */
+  let pending = 0;
 
-  /** @param {Control} control @param {string} position */
-  async function move({ name }, position) {
-    const { family } = store.state();
-    const choice = { position };
-    chosen.set(name, choice);
+  /** @param {(valid: Valid) => Changes} changesOf */
+  async function change(changesOf) {
+    pending += 1;
     update();
-    await commands.changeControl((valid) => {
+    await commands.changeControl(changesOf);
+    pending -= 1;
+    if (pending === 0) chosen.clear();
+    update();
+  }
+
+  /** The change is computed later, from the scenario that the changes before it have made.
+   * @param {Control} control @param {string} position */
+  function move({ name }, position) {
+    const { family } = store.state();
+    chosen.set(name, position);
+    change((valid) => {
       const control = family?.controls(valid).find((one) => one.name === name);
       return control?.change(position) ?? {};
     });
-    if (chosen.get(name) === choice) chosen.delete(name);
-    update();
   }
 
   /** @param {Control} control */
   function labelled(control) {
     const { name, label, form } = control;
-    const shown = { ...control, value: chosen.get(name)?.position ?? control.value };
+    const shown = { ...control, value: chosen.get(name) ?? control.value };
     return html`<div class="control" data-control=${name}>
       <label for="control-${name}">${label}</label>
       ${FORMS[form](shown, (position) => move(control, position))}</div>`;
@@ -107,7 +118,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const anotherRun = (seed) => html`<div class="control">
     <span id="seed">${t('control-seed', { seed })}</span>
     <button class="field" data-action="another-run" aria-describedby="seed"
-      @click=${() => commands.changeControl(nextSeed)}
+      @click=${() => change(nextSeed)}
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   return {
@@ -115,7 +126,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     render(state) {
       const valid = state.preview?.valid;
       const controls = (valid && state.family?.controls(valid)) || [];
-      return html`<div class="control-row">
+      return html`<div class="control-row" aria-busy=${pending > 0}>
           ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>
         <div class="control-links">${examples(state, commands)}
           <button class="ghost" data-action="settings"

@@ -77,7 +77,7 @@ export async function walk(links) {
 
   function seen() {
     const said = /** @type {NodeListOf<HTMLElement>} */ (
-      document.querySelectorAll('.notice[data-code]')
+      document.querySelectorAll('.notice[data-code]:not([data-code=MISMATCH])')
     );
     const codes = new Set([...said].map(({ dataset }) => dataset.code ?? ''));
     const element = /** @type {HTMLElement | null} */ (document.querySelector('[data-digest]'));

@@ -7,6 +7,7 @@ import { chromium } from '@playwright/test';
 import { scenarios } from '../../page/support/scenarios.js';
 import config from '../playwright.config.js';
 import { serve } from './site.js';
+import { openShare } from './header.js';
 import { eachView, openView } from './panel.js';
 
 const OUT = new URL('../../../target/looks/', import.meta.url);
@@ -31,19 +32,12 @@ const RUNS = [
 const MOMENTS = { start: 0, flight: 0.42, end: 1 };
 /** How each dialog opens. @type {Record<string, (page: Page) => Promise<unknown>>} */
 const DIALOGS = {
-  gallery: (page) => page.keyboard.press('g'),
+  examples: (page) => page.locator('[data-action=examples]').click(),
   keys: (page) => page.keyboard.press('?'),
-  export: (page) => page.keyboard.press('x'),
+  export: (page) => openShare(page, 'export'),
   share: (page) => page.locator('[data-action=share]').click(),
-  drawer: (page) => page.keyboard.press('e'),
-  embed: async (page) => {
-    const wide = page.getByRole('button', { name: 'Embed', exact: true });
-    if (await wide.isVisible()) await wide.click();
-    else {
-      await page.locator('[data-action=more]').click();
-      await page.locator('[data-action=embed-too]').click();
-    }
-  },
+  settings: (page) => page.keyboard.press('e'),
+  embed: (page) => openShare(page, 'embed'),
   glossary: async (page) => {
     await openView(page, 'code');
     await page.locator('.algorithm-terms').click();

@@ -1,0 +1,126 @@
+// The header, the controls above the stage, and the examples. tests/page/controls.test.js tries
+// many more sequences of changes.
+
+import { expect, test } from './support/test.js';
+import { addressHas, openAlgorithm, openExample } from './support/header.js';
+
+/** @import { Locator, Page } from '@playwright/test' */
+
+const BUILT_IN = ['om', 'neighbours', 'lottery', 'majority', 'ben-or', 'gossip'];
+const SEVEN = 'v=2&alg=om&n=7&t=2';
+
+/** @param {Page} page @param {string} text */
+async function open(page, text) {
+  await page.goto(`./#${text}`);
+  await page.locator('[data-digest]').first().waitFor();
+}
+
+/** Waits until the run of the last change is shown. @param {Page} page */
+const settled = (page) => expect(page.locator('#controls [aria-busy=false]')).toBeVisible();
+
+/** @param {Page} page @param {string} name @param {'less' | 'more'} way */
+const step = (page, name, way) => page.locator(`[data-control=${name}] [data-step=${way}]`).click();
+
+/** @param {Page} page @param {string} property */
+const verdict = (page, property) => page.locator(`[data-verdict-name=${property}]`);
+
+/** @param {Locator} field of a control @param {'first' | 'last'} end */
+async function moveTo(field, end) {
+  const type = await field.evaluate((/** @type {HTMLInputElement} */ { type }) => type);
+  if (type !== 'number') return field.press(end === 'first' ? 'Home' : 'End');
+  await field.fill((await field.getAttribute(end === 'first' ? 'min' : 'max')) ?? '');
+  return field.press('Enter');
+}
+
+for (const algorithm of BUILT_IN) {
+  test(`each end of each control of ${algorithm} gives a run without a notice`, async ({
+    page,
+  }) => {
+    await open(page, 'v=2&alg=leader&n=3');
+    await openAlgorithm(page, algorithm);
+    const fields = page.locator('[data-control] :is(input, select)');
+    for (const end of /** @type {const} */ (['last', 'first'])) {
+      // A control can bring another one, so they are counted again after each.
+      for (let index = 0; index < (await fields.count()); index++) {
+        await moveTo(fields.nth(index), end);
+        await settled(page);
+        await expect(page.locator('[data-digest]').first()).toBeVisible();
+        await expect(page.locator('.notice, #placeholder *, dialog[open]')).toHaveCount(0);
+        expect(await page.locator('#controls .control').count()).toBeLessThanOrEqual(6);
+      }
+    }
+  });
+}
+
+test('ten generals tolerate three traitors, and six do not tolerate two', async ({ page }) => {
+  await open(page, SEVEN);
+  await step(page, 'n', 'less');
+  await expect(verdict(page, 'validity')).toContainText('violated');
+  for (let clicks = 0; clicks < 4; clicks++) await step(page, 'n', 'more');
+  await step(page, 't', 'more');
+  await addressHas(page, 'n=10&t=3');
+  await expect(page.getByLabel('Rule')).toHaveValue('3');
+  await expect(verdict(page, 'validity')).not.toContainText('violated');
+});
+
+test('a ring of twelve neighbours never agrees if all vote at once', async ({ page }) => {
+  await open(page, SEVEN);
+  await openAlgorithm(page, 'neighbours');
+  await page.getByLabel('Nodes', { exact: true }).fill('12');
+  await page.getByLabel('Graph').selectOption('ring');
+  await page.getByLabel('Nodes vote').selectOption('sync');
+  await addressHas(page, 'n=12');
+  await addressHas(page, 'update=sync');
+  await expect(verdict(page, 'convergence')).toContainText('violated');
+});
+
+test('a selfish miner gets its power from a slider, and the keyboard undoes that', async ({
+  page,
+}) => {
+  await open(page, SEVEN);
+  await openAlgorithm(page, 'lottery');
+  await page.getByLabel('Attacker').selectOption({ label: 'selfish miner' });
+  const power = page.getByRole('slider', { name: 'Its computing power' });
+  await power.press('ArrowLeft');
+  await addressHas(page, 'power=0.35');
+  await expect(power).toHaveAttribute('aria-valuetext', /^35\s%$/);
+  await power.press('ControlOrMeta+z');
+  await expect(power).toHaveAttribute('aria-valuetext', /^40\s%$/);
+});
+
+test('Raft is the first of the other algorithms, and its leader crashes in an example', async ({
+  page,
+}) => {
+  await open(page, SEVEN);
+  await page.getByRole('button', { name: 'More algorithms' }).click();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await addressHas(page, 'alg=raft');
+  await openExample(page, 'raft-leader-crashes');
+  await expect(page.locator('#narration')).toContainText('and crashes');
+  await expect(page.locator('#examples')).toBeHidden();
+});
+
+test('the controls show a link as it is, and a typed number stays in their range', async ({
+  page,
+}) => {
+  await open(page, 'v=2&alg=om&n=30&t=1&strategy=alternate');
+  const generals = page.getByRole('spinbutton', { name: 'Generals' });
+  await expect(generals).toHaveValue('30');
+  await expect(page.getByLabel('Traitors say')).toHaveValue('alternate');
+  await generals.fill('99');
+  await generals.press('Enter');
+  await addressHas(page, 'n=13');
+  await expect(generals).toHaveValue('13');
+});
+
+test('All settings explains a run that is too large, and offers a smaller one', async ({
+  page,
+}) => {
+  await page.goto('./#v=2&alg=om&n=15&t=10');
+  await page.getByRole('button', { name: 'Change the settings' }).click();
+  await expect(page.locator('.cost')).toContainText('19,029,436,804 messages');
+  await page.locator('[data-nearest=m]').click();
+  await expect(page.locator('#draft-text')).toHaveValue(/&m=4$/);
+  await expect(page.locator('[data-action=run]')).toHaveText('Run anyway');
+});
