@@ -67,6 +67,7 @@ test('a ring of twelve neighbours never agrees if all vote at once', async ({ pa
   await open(page, SEVEN);
   await openAlgorithm(page, 'neighbours');
   await page.getByLabel('Nodes', { exact: true }).fill('12');
+  await page.keyboard.press('Enter');
   await page.getByLabel('Graph').selectOption('ring');
   await page.getByLabel('Nodes vote').selectOption('sync');
   await addressHas(page, 'n=12');
