@@ -37,6 +37,6 @@ export function manyRuns({ algorithm, n, given }) {
     measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : [])],
     axes: axes.filter((axis) => axis !== false),
     fixed: tosses && !given.includes('rounds') ? { rounds: ROUNDS } : {},
-    runs: tosses && n > 16 ? 20 : 100,
+    runs: n > (tosses ? 16 : 100) ? 20 : 100,
   };
 }

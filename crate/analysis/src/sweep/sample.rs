@@ -79,6 +79,9 @@ impl RunSet {
 /// without the fact is `vacuous`, and the rounds of a run that does not terminate are `open`.
 pub fn sample(text: &str, name: &str, runs: Range<u64>) -> Vec<(String, String)> {
     sample_by(text, runs, |result| {
+        if name == "all" {
+            return Some(value_of(worst(result), result));
+        }
         if name == "rounds" && !result.terminated && result.error.is_none() {
             return Some(Verdict::Open.name().into());
         }
@@ -106,11 +109,8 @@ fn cell_of(text: &str) -> Grid {
 
 /// The value of a fact; `None` if the run has no such fact.
 pub(crate) fn fact(result: &RunResult, name: &str) -> Option<String> {
-    let has_error = result.error.is_some();
-    let verdict = if name == "all" { Some(worst(result)) } else { result.verdict.get(name) };
-    if let Some(verdict) = verdict {
-        let is_known = !has_error || verdict == Verdict::Violated;
-        return Some(if is_known { verdict.name() } else { ERROR }.into());
+    if let Some(verdict) = result.verdict.get(name) {
+        return Some(value_of(verdict, result));
     }
     let number = match name {
         "rounds" => Some(result.rounds.into()),
@@ -118,7 +118,13 @@ pub(crate) fn fact(result: &RunResult, name: &str) -> Option<String> {
         _ if MEASURES.iter().any(|it| it.name == name) => result.measures.get(name).copied(),
         _ => return None,
     };
-    if has_error { Some(ERROR.into()) } else { number.map(|it: u64| it.to_string()) }
+    if result.error.is_some() { Some(ERROR.into()) } else { number.map(|it: u64| it.to_string()) }
+}
+
+/// After an error, only a violation is known.
+fn value_of(verdict: Verdict, result: &RunResult) -> String {
+    let is_known = result.error.is_none() || verdict == Verdict::Violated;
+    if is_known { verdict.name() } else { ERROR }.into()
 }
 
 /// The verdict on all properties together.
