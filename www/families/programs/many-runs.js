@@ -22,7 +22,7 @@ export function manyRuns({ properties, values, given }) {
       {
         key: 't',
         label: t('runs-setting-t'),
-        values: [0, 1, 2, 3],
+        values: [0, 1, 2],
         needs: { faulty: 'random', strategy },
       },
       {
