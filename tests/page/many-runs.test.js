@@ -134,9 +134,6 @@ test('a histogram has each run in one bar, and a last bar for runs without a num
     barsOf(values).map(({ value, runs }) => `${value}:${runs}`);
   assert.deepEqual(bars('3', 'open', '1', '3'), ['1:2', '2:', '3:0,3', 'open:1']);
   assert.deepEqual(bars('open'), ['open:0']);
-  const wide = bars('0', '9', '10', '159');
-  assert.deepEqual(
-    [wide.length, wide[0], wide[1], wide[15]],
-    [16, '0–9:0,1', '10–19:2', '150–159:3'],
-  );
+  const wide = bars('0', '9', '10', '99');
+  assert.deepEqual([wide.length, wide[0], wide[1], wide[9]], [10, '0–9:0,1', '10–19:2', '90–99:3']);
 });

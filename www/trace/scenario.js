@@ -116,14 +116,6 @@ const runKey = (text) =>
 /** @param {string} one @param {string} other */
 export const sameRun = (one, other) => runKey(one) === runKey(other);
 
-/** @param {string} one @param {string} other @returns {string[]} the keys that differ, sorted */
-export function changedKeys(one, other) {
-  const [a, b] = [paramsOf(one), paramsOf(other)];
-  return Object.keys({ ...a, ...b })
-    .filter((key) => a[key] !== b[key])
-    .sort();
-}
-
 /** @param {string} text @returns {string} the text for people: without its code */
 export function shortened(text) {
   const short = (/** @type {string} */ pair) =>

@@ -18,7 +18,8 @@ import { expectedText, factName, resultText, summaryOf } from './texts.js';
  */
 /** @typedef {{ value: string, tick: string, runs: number[] }} Bar `runs` are indexes */
 
-const BARS_MAX = 16;
+/** More bars would be too narrow to touch. */
+const BARS_MAX = 10;
 /** About so many characters fit under the bars. */
 const AXIS_CHARACTERS = 44;
 /** @type {Record<string, string | undefined>} */
