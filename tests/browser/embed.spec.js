@@ -61,7 +61,7 @@ for (const [place, open] of Object.entries(PLACES)) {
     await expect(time(embed)).not.toHaveAttribute('aria-valuenow', '0');
 
     await embed.locator('[data-action=own-program]').click();
-    await expect(embed.locator('.cm-content')).toContainText('One round');
+    await expect(embed.locator('.cm-content')).toContainText('One line is missing');
     await embed.locator('.cm-content').click();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.press('Delete');

@@ -25,7 +25,7 @@ test('the German sentences are loaded only for German', async ({ page }) => {
   const fetched = await open(page, `./?lang=de#${FOUR}`);
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(page.getByRole('button', { name: 'Abspielen', exact: true })).toBeVisible();
-  await expect(page.locator('a.skip')).toHaveText('Zur Steuerung springen');
+  await expect(page.locator('a.skip')).toHaveText('Zur Zeitleiste springen');
   expect(fetched.some(isGerman)).toBe(true);
 });
 
@@ -36,7 +36,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
   const fragment = new URL(page.url()).hash;
   const digest = await page.locator('[data-digest]').first().getAttribute('data-digest');
   await page.locator('[data-action=more]').click();
-  await page.locator('.language').selectOption('de');
+  await page.locator('[data-action=language]').selectOption('de');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest ?? '');
   await expect.poll(() => new URL(page.url()).hash).toBe(fragment);

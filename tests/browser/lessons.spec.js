@@ -128,7 +128,7 @@ for (const [step, steps, text] of /** @type {const} */ ([
   ['three-generals.3', 1, 'One round'],
   ['own-rule.5', 0, 'me.heard = {}'],
 ])) {
-  test(`${steps} steps after ${step}, “Your own algorithm” has “${text}”`, async ({ page }) => {
+  test(`${steps} steps after ${step}, “Write your own” has “${text}”`, async ({ page }) => {
     await page.goto(`./#lesson=${step}`);
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     if (steps) await page.locator('[data-action=lesson-next]').click();

@@ -58,8 +58,8 @@ export const WATCH = `
   });
 `;
 
-/** The least number of parts that can be opened. */
-export const TOURED = 16;
+/** The least number of parts that can be opened: five tabs, and five buttons of the header. */
+export const TOURED = 10;
 
 /**
  * Opens every part of the page. It runs in the page, so it cannot use anything of this file.
@@ -98,7 +98,7 @@ export async function tour() {
     if (row instanceof HTMLElement) row.click();
     await pause();
   }
-  const doors = document.querySelectorAll('.header [data-action]');
+  const doors = document.querySelectorAll('.header [data-action], .control-links [data-action]');
   for (const door of doors) {
     if (!(door instanceof HTMLElement) || door.offsetParent === null) continue;
     door.click();
