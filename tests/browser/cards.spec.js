@@ -113,7 +113,7 @@ for (const readerOf of [mouse, keyboard]) {
     await expect(selected(page)).not.toContainText('isolated');
     await playUntil(page, reader, /follower, term 2.*log: 1; 2; 2 y, 3 of 3 committed/);
 
-    const now = await page.getByRole('slider').getAttribute('aria-valuenow');
+    const now = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow');
     await expect(page).toHaveURL(new RegExp(`heal.*at=${writeTime(Number(now))}`));
     const other = await context.newPage();
     await open(other, page.url());

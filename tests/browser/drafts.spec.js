@@ -161,7 +161,7 @@ test('without storage the page offers a file, which opens again @firefox', async
   await expect(other.locator('.program-error')).toContainText('line 2');
 });
 
-test('a dropped Python file runs, and Export saves it again', async ({ page }) => {
+test('a dropped Python file runs, and Share saves it again', async ({ page }) => {
   const program = '# From a file\ndef start(me):\n    me.decide(me.input)\n';
   await watchSaves(page);
   await page.goto(`./?view=code#${RUN}`);
@@ -202,7 +202,7 @@ test('a program with an error cannot be checked, but shared to ask for help', as
 
   await press(page, 'share');
   const friend = await browser.newPage();
-  await friend.goto(await page.locator('#dialog input[readonly]').first().inputValue());
+  await friend.goto(await page.locator('#share-link').inputValue());
   await expectProgram(friend, program);
   await expect(friend.locator('.program-error')).toContainText('line 3');
   await friend.close();

@@ -26,7 +26,7 @@ const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
 async function write(page, text) {
   await hasRun(page);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
-  await editor.click();
+  await editor.focus();
   await page.keyboard.press('ControlOrMeta+a');
   // In the editor the keys of the page's shortcuts write text.
   await page.keyboard.type('sxeg1');
@@ -79,7 +79,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
 
   const digest = (await page.locator('[data-digest]').first().getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=share]').click();
-  const link = await page.locator('#dialog input[readonly]').inputValue();
+  const link = await page.locator('#share-link').inputValue();
   const elsewhere = await browser.newPage();
   await elsewhere.goto(link);
   await expect(elsewhere.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
