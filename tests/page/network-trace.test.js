@@ -8,7 +8,7 @@ import {
   isControlMessage,
   itemsIn,
   messageTypeOf,
-} from '../../www/trace/message-types.js';
+} from '../../www/families/payments/messages.js';
 import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startPlayer } from '../../www/app/player.js';
-import { messageTypeOf } from '../../www/trace/message-types.js';
+import { messageTypeOf } from '../../www/families/payments/messages.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { scenarios } from './support/scenarios.js';

@@ -8,12 +8,12 @@ import { serialize, svgPen } from '../../www/draw/svg.js';
 import { lieutenantOf } from '../../www/store/commands/queries.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { drawTree } from '../../www/families/generals/tree/draw.js';
+import { drawTree } from '../../www/families/generals/tree.js';
 import { layOutTree, nodeAt, NODES_MAX } from '../../www/families/generals/tree/layout.js';
 import { messageFor, selectedNode } from '../../www/families/generals/tree/view.js';
 import { reportTree as folded, run } from './support/core.js';
 
-/** @import { TreeScene } from '../../www/families/generals/tree/draw.js' */
+/** @import { TreeScene } from '../../www/families/generals/tree.js' */
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 const ROOM = { width: 540, height: 700 };

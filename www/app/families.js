@@ -13,3 +13,8 @@ export const FAMILIES = {
 
 /** @param {string} name @returns {Promise<Family>} */
 export const loadFamily = async (name) => (await FAMILIES[name]()).default;
+
+/** In a world of a lesson, a program for the problem of the generals is drawn as generals.
+ * @param {import('../pkg/types.js').Header} header */
+export const familyOfWorld = ({ family, settings, n }) =>
+  loadFamily(settings.problem === 'generals' && n === 3 ? 'generals' : family);

@@ -9,7 +9,7 @@ import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
-import { loadFamily } from './families.js';
+import { familyOfWorld, loadFamily } from './families.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
@@ -131,6 +131,7 @@ export function createPage(options) {
     pool: new Pool(environment, workerCountFor(navigator)),
     programDrafts: documents.programs,
     loadFamily,
+    familyOfWorld,
     openLesson: (text) => lessons.openFile(text),
   });
   startPlayer(store, scheduler, () => reducedMotion.matches);

@@ -1,15 +1,13 @@
-// The panel beside the animation: five tabs, the choice between the views of a tab, and the view.
-// A view is loaded when it is first opened.
+// The panel beside the animation: five tabs, the choice between the two diagrams, and the view.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { defineView } from '../ui/view.js';
+import { defineView, switchView } from '../ui/view.js';
 import { whyBar } from '../ui/why.js';
-import { activeView, openTab, TABS, viewsOf, viewTitle } from '../views/index.js';
+import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { Mount } from '../ui/view.js' */
-/** @import { ViewEntry, ViewServices } from '../views/index.js' */
+/** @import { FamilyView } from '../store/family.js' */
 
 /** On a narrow screen the panel is below the visible part of the page. */
 export function scrollToPanel() {
@@ -29,67 +27,50 @@ function moveFocus(event) {
   next?.click();
 }
 
-/** @param {Store} store @param {ViewEntry} active */
+/** @param {Store} store @param {string} active */
 function tabList(store, active) {
   return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
     ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
-        aria-selected=${tab === active.tab} tabindex=${tab === active.tab ? 0 : -1}
-        @click=${() => openTab(store, tab)}>${t(`tab-${tab}`)}</button>`,
+        aria-selected=${tab === active} tabindex=${tab === active ? 0 : -1}
+        @click=${() => store.dispatch({ type: 'view', view: tab })}>${t(`tab-${tab}`)}</button>`,
     )}</div>`;
 }
 
-/** @param {Store} store @param {ViewEntry} active */
-function viewChoice(store, active) {
-  const views = viewsOf(store.state()).filter(({ tab }) => tab === active.tab);
-  if (views.length < 2) return nothing;
-  return html`<div class="view-choice" role="group" aria-labelledby="tab-${active.tab}">
-    ${views.map(
-      ({ name }) => html`<button id="view-${name}" aria-pressed=${name === active.name}
-        @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(name)}</button>`,
+/** @param {Store} store @param {string} active */
+function diagramChoice(store, active) {
+  if (VIEWS[active].tab !== 'diagram' || !ownDiagram(store)) return nothing;
+  return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
+    ${['diagram', 'spacetime'].map(
+      (name) => html`<button id="view-${name}" aria-pressed=${name === active}
+        @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
     )}</div>`;
 }
 
-const mountFailure = defineView(() => ({
-  render: () => html`<p class="quiet pad" role="alert">${t('panel-load-failed')}</p>`,
-}));
+/** @type {FamilyView} */
+const content = switchView((state) => VIEWS[activeView(state)].mount);
 
-/** @type {Mount<ViewServices>} */
+/** @type {FamilyView} */
 export const mount = defineView(({ store }, services) => {
-  const body = Object.assign(document.createElement('div'), { id: 'panel-body', tabIndex: 0 });
-  /** @type {{ view: ViewEntry, unmount?: () => void } | null} */
-  let current = null;
-
-  /** @param {ViewEntry} view */
-  async function open(view) {
-    current?.unmount?.();
-    if (current) body.scrollTo(0, 0);
-    const request = { view };
-    current = request;
-    body.className = `panel-body panel-${view.name}`;
-    body.setAttribute('role', 'group');
-    body.setAttribute('aria-label', viewTitle(view.name));
-    try {
-      const module = await view.load();
-      if (current === request) current.unmount = module.mount(body, store, services);
-    } catch (error) {
-      if (current === request) current.unmount = mountFailure(body, store);
-      console.error(error);
-    }
-  }
-
+  const body = Object.assign(document.createElement('div'), { id: 'panel-body', tabIndex: 0, role: 'group' });
+  /** @type {(() => void) | undefined} */
+  let unmount;
   return {
-    reads: ['view', 'preview', 'why'],
+    reads: ['view', 'preview', 'why', store.run],
     render(state) {
       const active = activeView(state);
-      return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, active)}
-        <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${active.tab}">
-          ${viewChoice(store, active)}${body}</div>`;
+      const { tab } = VIEWS[active];
+      return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, tab)}
+        <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${tab}">
+          ${diagramChoice(store, active)}${body}</div>`;
     },
-    updated(state) {
-      const active = activeView(state);
-      if (active !== current?.view) open(active);
+    updated(state, previous) {
+      body.className = `panel-body panel-${activeView(state)}`;
+      body.ariaLabel = viewTitle(state, activeView(state));
+      if (previous && state.view !== previous.view) body.scrollTo(0, 0);
+      // Views measure themselves, so the body must be in the page first.
+      unmount ??= content(body, store, services);
     },
-    dispose: () => current?.unmount?.(),
+    dispose: () => unmount?.(),
   };
 });

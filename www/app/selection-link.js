@@ -21,7 +21,7 @@ function nameOf(state, { trace }) {
 
 export const mount = defineView(({ store }) => {
   const go = () => {
-    store.dispatch({ type: 'view', view: 'inspector' });
+    store.dispatch({ type: 'view', view: 'details' });
     scrollToPanel();
   };
   return {

@@ -20,7 +20,6 @@ import { FIRST_RUN } from './header.js';
 import { firstTheme } from './theme.js';
 import { t } from '../i18n/index.js';
 
-/** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
@@ -51,20 +50,10 @@ async function openAddress({ openRun, openAssignment }, lessons) {
   return openRun(named || FIRST_RUN, { from: 'link', notice });
 }
 
-/** Follows an item once its run is there. @param {Store} store @param {number} item */
-function followWhenReady(store, item) {
-  const stop = store.subscribe(({ phase }) => {
-    if (phase !== 'ready') return;
-    stop();
-    if (item < (store.run()?.trace.items.length ?? 0)) store.dispatch({ type: 'followItem', item });
-  });
-}
-
 /** Shows the page, where this browser can.
  * @param {Engine} engine @param {URLSearchParams} query of its address */
 export function startSite(engine, query) {
   if (!isSupported()) return;
-  const { followedItem = null, ...viewSettings } = readViewOptions(href());
   /** The address of what is shown now, with its view options. @returns {string} */
   function currentAddress() {
     const state = store.state();
@@ -72,7 +61,7 @@ export function startSite(engine, query) {
   }
   const { store, commands, lessons, mount } = createPage({
     engine,
-    initialState: { theme: firstTheme(query), ...viewSettings },
+    initialState: { theme: firstTheme(query), ...readViewOptions(href()) },
     href: () => withoutFrameParameters(href()),
     languageMenu: languageMenuOf(window, () => currentAddress()),
   });
@@ -86,7 +75,6 @@ export function startSite(engine, query) {
         write: ({ href: next, text, isNew }) =>
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
-  if (followedItem !== null) followWhenReady(store, followedItem);
   mount(openAddress(commands, lessons));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());

@@ -27,7 +27,7 @@ function createBundle(tag, resource) {
         t('node-inflected', {
           name: String(name),
           form: String(form),
-          commander: name === t('node-commander'),
+          key: String(name).replaceAll(' ', '-'),
         }),
     },
   });
@@ -89,6 +89,14 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
  * @param {string} id `message` or `message.attribute` @param {Arguments} [args] @returns {string}
  */
 export const t = (id, args) => format(bundles(), id, args);
+
+/** A family replaces a sentence by one whose id has the family's name in front.
+ * @param {{ family: string }} subject a scenario, or the header of a run @param {string} id */
+export const idFor = ({ family }, id) => (has(`${family}-${id}`) ? `${family}-${id}` : id);
+
+/** A sentence in the words of a family.
+ * @param {{ family: string }} subject @param {string} id @param {Arguments} [args] */
+export const tFor = (subject, id, args) => t(idFor(subject, id), args);
 
 /** For texts that become part of a scenario. @param {string} id */
 export const inEnglish = (id) => format([english().bundle], id);

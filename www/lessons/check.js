@@ -5,8 +5,6 @@ import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
 import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
-import { viewNamed } from '../views/index.js';
-import { isTriangle } from '../views/worlds/facts.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
 import { isWithinReach, withSettings } from './tasks.js';
@@ -66,7 +64,7 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
     const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
     for (const error of errors) problems.push({ line, problem: errorText(error) });
     const n = Math.max(...found.map((one) => nodesIn(one.valid)));
-    if (rows.length > 0 && (show.follow === null || valid?.algorithm !== 'om'))
+    if (rows.length > 0 && show.follow === null)
       problems.push({ line, problem: t('lesson-problem-rows') });
     for (const id of [node ?? 0, ...rows].filter((one) => valid && one >= n)) {
       const wrong = {
@@ -80,18 +78,16 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
   return problems;
 }
 
-/** Whether the run has the view and the node that a step names, and its worlds can be drawn.
+/** Whether the run has the node that a step names, and its worlds can be drawn.
  * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
 async function problemsOfShow({ scenario, show, trial }, preview) {
-  const { view, follow, worlds, line } = show;
+  const { follow, worlds, line } = show;
   if (line === 0) return [];
   const plain = await unpacked(scenario, { preview });
   const { valid } = await preview(withoutMoment(plain).plain);
   if (!valid) return [];
   /** @type {Problem[]} */
   const problems = [];
-  if (!viewNamed(view).applies(valid))
-    problems.push({ line, problem: t('lesson-problem-view', { view }) });
   if (follow !== null && follow >= valid.n) {
     const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
     problems.push({ line, problem: t('lesson-problem-value', wrong) });
@@ -102,7 +98,7 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
     const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
       if (one.errors.length > 0 || !one.valid) return one.errors.map(errorText);
       if (one.valid.cost.band !== 'draw') return t('lesson-problem-large-run');
-      const fits = world.groupSize === 1 || isTriangle(one.valid, world.groupSize);
+      const fits = world.groupSize === 1 || one.valid.n === 3 * world.groupSize;
       return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
     });
     for (const problem of new Set(found)) problems.push({ line: world.line, problem });

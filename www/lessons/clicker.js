@@ -1,5 +1,6 @@
 // The keys with which a lecturer presents a lesson, among them those of a clicker.
 
+import { milestonesOf } from '../trace/milestones.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonControl } from './control.js' */
 
@@ -28,12 +29,9 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
 
 /** Goes to the next moment that the timeline marks. @param {Store} store */
 function nextMark(store) {
-  const { t } = store.state();
-  const next = store
-    .run()
-    ?.index.milestones()
-    .find((one) => one.t > t);
-  if (next) store.dispatch({ type: 'seek', t: next.t });
+  const [{ t, ticks }, run] = [store.state(), store.run()];
+  const later = (run ? milestonesOf(run) : []).map((one) => one.t).filter((tick) => tick > t);
+  if (later.length > 0) store.dispatch({ type: 'seek', t: Math.min(ticks, ...later) });
 }
 
 /**

@@ -7,8 +7,8 @@ import { pack } from '../platform/packed-text.js';
 import { current } from '../store/history.js';
 import { typeset } from '../markdown/parse.js';
 import { fnv1a } from '../store/share-link.js';
-import { INITIAL_STATE, showNotice } from '../store/state.js';
-import { violationIn } from '../views/worlds/facts.js';
+import { showNotice } from '../store/state.js';
+import { violationIn } from '../views/worlds.js';
 import { problemsOfAnswers, readLesson, reasonOf } from './check.js';
 import { worldScenario } from './show.js';
 import { answerTo, withSettings } from './tasks.js';
@@ -82,7 +82,7 @@ export function createOpener(store, { commands, loadLesson, progress }) {
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
-    store.dispatch({ type: 'layout', layout: INITIAL_STATE.layout });
+    store.dispatch({ type: 'stage', options: {} });
     await openStepRun(store, commands, lesson.steps[index], scenario);
   }
 

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/names.js';
-import { orderLabel, orderNumber } from '../ui/values.js';
+import { valueLabel } from '../ui/values.js';
 import { lieEntry, pendingMessages } from '../store/fault-schedule.js';
 import { subjectOf } from '../ui/fault-menus.js';
 import { answerButton } from './templates.js';
@@ -32,8 +32,9 @@ export function createLies(store, control) {
   /** @param {Run} now @param {string[]} lies @param {MessageGroup} group */
   function messages(now, lies, group) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
+    const { header } = now.trace;
     const buttons = group.lines.map((line) => {
-      const label = html`<span>${name(line.to)}</span> ${orderLabel(orderNumber(line.says))}`;
+      const label = html`<span>${name(line.to)}</span> ${valueLabel(header, header.values.indexOf(line.says))}`;
       return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
         flip(lies, line),
       );

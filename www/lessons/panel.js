@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
-import { formatNumber, t } from '../i18n/index.js';
+import { formatNumber, idFor, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
@@ -209,7 +209,7 @@ function faultyNow(state) {
   const { preview, faulty, phase } = state;
   if (phase !== 'ready' || faulty.length === 0) return nothing;
   const names = faulty.map((node) => fullName(state, node)).join(', ');
-  const id = preview?.valid?.family === 'generals' ? 'lesson-traitors' : 'lesson-faulty';
+  const id = idFor(preview?.valid ?? { family: '' }, 'lesson-faulty');
   return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
 }
 
@@ -269,6 +269,9 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 }
 
 /** @param {State} state */
+const isAtStart = ({ t: tick, playing }) => tick === 0 && !playing;
+
+/** @param {State} state */
 const hasEnded = ({ phase, t: now, ticks }) => phase === 'ready' && now >= ticks;
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
@@ -286,7 +289,7 @@ function foot({ step, phase, guess }, steps, control, store) {
   const back = html`<button class="ghost" data-action="lesson-back"
     @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
   const again = html`<button class="ghost" data-action="lesson-again"
-    @click=${control.playAgain}>${t(store.state().notStarted ? 'lesson-play' : 'lesson-again')}</button>`;
+    @click=${control.playAgain}>${t(isAtStart(store.state()) ? 'lesson-play' : 'lesson-again')}</button>`;
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
@@ -338,7 +341,7 @@ export const mount = defineView(({ el, store }, control) => {
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
-    reads: [...reads, 'notStarted', hasEnded],
+    reads: [...reads, isAtStart, hasEnded],
     render: template,
     dispose: unplaced.mount(remarks, store),
     updated: ({ lesson }, before) => {

@@ -1,54 +1,52 @@
-// Shows what a step chooses: its worlds or its view in place of the animation, or beside it the
-// inbox of the followed general.
+// Shows what a step chooses: its worlds or its view in place of the animation, or beside it what the
+// family of the run shows there.
 
-import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { defineView } from '../ui/view.js';
-import * as inbox from '../families/generals/inbox.js';
-import { viewNamed, viewTitle } from '../views/index.js';
-import * as worlds from '../views/worlds/view.js';
+import { switchView } from '../ui/view.js';
+import { VIEWS, viewTitle } from '../views/index.js';
+import * as worlds from '../views/worlds.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
+/** @import { FamilyView } from '../store/family.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
 /** A diagram of the whole run would answer an open question. @param {State} state */
-function chosenView({ lesson, preview }) {
+function chosenView(state) {
+  const { lesson, family } = state;
   if (!lesson) return '';
-  const { view, follow, worlds: all } = lesson.show;
+  const { view, worlds: all } = lesson.show;
   if (all.length > 0) return 'worlds';
   if (view !== 'stage' && lesson.phase !== 'asking') return view;
-  return follow !== null && preview?.valid?.algorithm === 'om' ? 'inbox' : '';
+  return family?.beside?.(state) ? 'beside' : '';
 }
 
-/** @type {Record<string, { mount: Mount<any> } | undefined>} */
-const OWN_VIEWS = { worlds, inbox };
+/** @type {FamilyView} */
+const content = switchView((state) => {
+  const name = chosenView(state);
+  if (name === 'beside') return state.family?.beside?.(state);
+  return name === 'worlds' ? worlds.mount : VIEWS[name]?.mount;
+});
 
 /** @type {Mount<Commands>} */
-export const mount = defineView(({ el, store, signal }, commands) => {
+export function mount(el, store, commands) {
   const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
-  /** @type {{ name: string, unmount?: () => void }} */
-  let current = { name: '' };
+  el.append(body);
   // The stage around this element would take the pointer for its own.
-  el.addEventListener('pointermove', (event) => event.stopPropagation(), { signal });
-
-  /** @param {string} name */
-  async function open(name) {
-    current.unmount?.();
-    const request = { name };
-    current = request;
+  el.addEventListener('pointermove', (event) => event.stopPropagation());
+  function label() {
+    const name = chosenView(store.state());
+    if (name === el.dataset.shows) return;
     el.dataset.shows = name;
-    if (!name) return;
-    body.className = OWN_VIEWS[name] ? 'step-body' : `step-body panel-body panel-${name}`;
-    body.ariaLabel = OWN_VIEWS[name] ? t(`lesson-view.${name}`) : viewTitle(name);
-    const module = OWN_VIEWS[name] ?? (await viewNamed(name).load());
-    if (current !== request) return;
-    current.unmount = module.mount(body, store, { commands });
+    body.className = VIEWS[name] ? `step-body panel-body panel-${name}` : 'step-body';
+    body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t(`lesson-view.${name}`);
   }
-
-  return {
-    reads: [chosenView],
-    render: (state) => (chosenView(state) ? html`${body}` : nothing),
-    updated: (state) => open(chosenView(state)),
+  label();
+  const unsubscribe = store.subscribe(label);
+  const unmount = content(body, store, { commands });
+  return () => {
+    unsubscribe();
+    unmount();
+    body.remove();
   };
-});
+}

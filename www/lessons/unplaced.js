@@ -3,22 +3,21 @@
 import { html, nothing } from 'lit';
 import { fullName } from '../ui/names.js';
 import { defineView, paint } from '../ui/view.js';
-import { quorumsPicture } from '../families/programs/cards/quorums.js';
 
 export const mount = defineView(({ el }) => ({
   responsive: true,
-  reads: ['unplaced', 'names'],
+  reads: ['unplaced'],
   render: (state) =>
     state.unplaced.map(
-      ({ node, text, quorums }) => html`<li><b>${fullName(state, node)}:</b> ${text}
-        ${quorums ? html`<svg aria-hidden="true"></svg>` : nothing}</li>`,
+      ({ node, text, figure }) => html`<li><b>${fullName(state, node)}:</b> ${text}
+        ${figure ? html`<svg aria-hidden="true"></svg>` : nothing}</li>`,
     ),
   updated({ unplaced, lesson }, before) {
     el.hidden = unplaced.length === 0;
     const figures = el.querySelectorAll('svg');
     unplaced
-      .flatMap(({ quorums }) => quorums ?? [])
-      .forEach((quorums, i) => paint(figures[i], quorumsPicture(quorums)));
+      .flatMap(({ figure }) => figure ?? [])
+      .forEach((figure, i) => paint(figures[i], figure));
     // The reader has scrolled to the question, and now watches the run that answers it.
     if (lesson?.phase !== 'playing' || el.hidden || unplaced === before?.unplaced) return;
     el.closest('.lesson')?.scrollTo(0, 0);

@@ -1,5 +1,19 @@
-// What a family of algorithms gives to the page. The core names the family of a scenario,
-// app/families.js loads it, and the state holds it. Nothing else knows which one it is.
+// What a family of algorithms gives to the page. The core names the family of a scenario, and
+// app/families.js loads it. Nothing else knows which one it is.
+
+/** @import { Size } from '../draw/pen.js' */
+/** @import { MilestoneRows } from '../trace/milestones.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { EventWords, RunEvent } from '../ui/events.js' */
+/** @import { Mount } from '../ui/view.js' */
+/** @import { Details } from '../views/details/parts.js' */
+/** @import { Narration } from '../views/narration/narrate.js' */
+/** @import { Scene, Skin } from '../views/stage/scene.js' */
+/** @import { WorldParts } from '../views/worlds.js' */
+/** @import { Commands } from './commands/index.js' */
+/** @import { State } from './state.js' */
+
+/** @typedef {Mount<{ commands: Commands }>} FamilyView */
 
 /**
  * @typedef {object} Family
@@ -7,6 +21,19 @@
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]} controls
  *   above the stage: five at most, because the seed is the sixth
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
+ * @property {(scene: Scene, size: Size) => Skin<any>} skin how the stage draws a run
+ * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
+ *   screen readers
+ * @property {Narration} narration the sentence above the stage
+ * @property {Details} details of a node and of a message
+ * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
+ * @property {FamilyView} [toolbar] over the stage
+ * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
+ *   needs beside the usual
+ * @property {(run: Run) => MilestoneRows} [milestones] replace those of lies and decisions
+ * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
+ * @property {WorldParts} [world] how a lesson shows runs side by side
+ * @property {number} [epilogue] a lesson plays on after the end, for this share of the run's time
  */
 
 /**

@@ -188,7 +188,7 @@ export function setLies(now, node, targets, value) {
  * @property {string} key
  * @property {number} round
  * @property {number} phase
- * @property {number[]} path the nodes that pass it on, from the commander to the sender
+ * @property {number[]} path the nodes that pass it on, from the origin to the sender
  * @property {PendingMessage[]} lines
  */
 
@@ -197,7 +197,7 @@ export function setLies(now, node, targets, value) {
  * @param {Run} run @param {number} node @param {number} t
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function pendingMessages({ trace: { header, messages }, index, report }, node, t) {
+export function pendingMessages({ trace: { header, messages, hops }, index, report }, node, t) {
   const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
@@ -206,11 +206,11 @@ export function pendingMessages({ trace: { header, messages }, index, report }, 
     if (messages.from[id] !== node || (t > 0 && messages.queued[id] <= t)) continue;
     const path = index.path(id);
     const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
-    const key = (header.order !== null ? path : [round, phase, node]).join('-');
+    const key = (hops.length > 0 ? path : [round, phase, node]).join('-');
     const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
     const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
     const which =
-      header.order !== null && round > 2
+      hops.length > 0 && round > 2
         ? `via-${key}`
         : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
     const target = `${node}-to-${to}-${which}`;

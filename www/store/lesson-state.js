@@ -1,6 +1,7 @@
 // The state of the open lesson, and what it does not allow.
 
 import { current } from './history.js';
+import { listenerOf } from '../trace/run.js';
 import { decodeValue } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
@@ -21,7 +22,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} World
  * @property {string} label
  * @property {string} changes settings that replace those of the step's run, as in `faulty=0&n=4`
- * @property {number} groupSize so many generals are drawn as one group
+ * @property {number} groupSize so many nodes are drawn as one group
  * @property {number} line
  */
 
@@ -30,7 +31,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} Remark
  * @property {string} text
  * @property {number | null} node at which it points; null: it is the sentence above the picture
- * @property {number[]} rows of the inbox that it marks, by general; it then stands in the inbox
+ * @property {number[]} rows the senders that it marks beside the stage, where it then stands
  * @property {string} tally the name of a tally of the node, whose quorum is drawn; or empty
  * @property {number} liars how many nodes of that quorum may lie
  * @property {Record<string, string>} settings it is only about runs with these
@@ -38,19 +39,10 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {number | null} until the tick from which it is gone
  * @property {number} line
  */
-/**
- * Two quorums with as few nodes in common as possible.
- * @typedef {object} Quorums
- * @property {string} name of the tally
- * @property {number} n
- * @property {string | null} value that the counted nodes gave, if any
- * @property {number[]} counted
- * @property {number[]} other
- * @property {number[]} shared
- * @property {number[]} liars those of the shared nodes that may lie
- */
+/** @typedef {import('../ui/picture.js').Picture & { key: string }} Figure a picture in a remark.
+ *   Figures with the same key look the same. */
 /** A remark whose bubble has no room on the stage.
- * @typedef {{ node: number, text: string, quorums: Quorums | null }} Unplaced */
+ * @typedef {{ node: number, text: string, figure: Figure | null }} Unplaced */
 
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions'];
@@ -114,18 +106,14 @@ export const invitesActions = ({ lesson }) =>
   lesson?.phase === 'done' && lesson.show.parts.includes('actions');
 
 /**
- * The node that a step follows: the selected one, or else the one that it names. Among generals it
- * is always a loyal lieutenant.
- * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state @param {Pick<Run, 'trace'>} run
+ * The node that a step follows: the selected one, or else the one that it names. It is never faulty.
+ * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state @param {Pick<Run, 'trace' | 'index'>} run
  * @returns {number | null}
  */
-export function followedNode({ lesson, selection }, { trace: { header } }) {
+export function followedNode({ lesson, selection }, run) {
   const named = lesson?.show.follow ?? null;
   if (named === null) return null;
-  const { n, commander, faulty } = header;
-  const candidates = [selection?.kind === 'node' ? selection.id : n, named, ...Array(n).keys()];
-  const isLoyalLieutenant = (/** @type {number} */ id) => id !== commander && !faulty.includes(id);
-  return candidates.find((id) => id < n && (commander === null || isLoyalLieutenant(id))) ?? null;
+  return listenerOf(run, selection?.kind === 'node' ? [selection.id, named] : [named]);
 }
 
 /** The remarks that fit a run at the playhead. None fits while a question is open, or a run that

@@ -23,8 +23,8 @@ export function readLink(href) {
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
-/** How the page shows a run: the open view, the layout of a lottery, and the item that the stage
- * follows. They are in the query, and do not change the run. */
+/** How the page shows a run: the open view, and the options of the stage.
+ * They are in the query, and do not change the run. */
 const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow']);
 /** Keys of the query that do not belong to a scenario. */
 const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
@@ -107,21 +107,19 @@ export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 /** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
 
 /** @param {State} state @returns {ViewOptions} the options that differ from the default */
-export function viewOptionsOf({ view, layout, followedItem }) {
+export function viewOptionsOf({ view, stage: { layout, follow } }) {
   return {
     ...(view === INITIAL_STATE.view ? {} : { view }),
-    ...(layout === INITIAL_STATE.layout ? {} : { layout }),
-    ...(followedItem === null ? {} : { follow: String(followedItem) }),
+    ...(layout ? { layout } : {}),
+    ...(follow ? { follow } : {}),
   };
 }
 
-/** @param {string} href @returns {Partial<State>} the options in an address */
+/** @param {string} href @returns {Pick<State, 'view' | 'stage'>} the options in an address */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;
-  const [view, layout, follow] = VIEW_OPTIONS.map((key) => asked.get(key) ?? '');
-  return {
-    ...(/^[a-z-]{1,40}$/.test(view) ? { view } : {}),
-    ...(layout === 'network' ? { layout } : {}),
-    ...(/^\d{1,9}$/.test(follow) ? { followedItem: Number(follow) } : {}),
-  };
+  const [view = INITIAL_STATE.view, layout, follow] = VIEW_OPTIONS.map(
+    (key) => /^[a-z\d-]{1,40}$/.exec(asked.get(key) ?? '')?.[0],
+  );
+  return { view, stage: { layout, follow } };
 }

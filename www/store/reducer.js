@@ -2,7 +2,7 @@
 
 import { isolateName } from '../i18n/given-name.js';
 import { withPlayhead, withStep } from './history.js';
-import { clampTick, DEFAULT_TABLE, NO_RUN, sameTarget } from './state.js';
+import { clampTick, NO_RUN, sameTarget } from './state.js';
 import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
@@ -26,14 +26,9 @@ function historyWith({ history, opened }, text) {
   });
 }
 
-/** The stage follows the item that was selected last. @param {Target | null} target */
-function followingItem(target) {
-  return target?.kind === 'item' ? { followedItem: target.id } : {};
-}
-
 /** @param {Target | null} target @param {number} n @param {number} messages */
 function ifInRun(target, n, messages) {
-  const counts = { node: n, message: messages, item: 0 };
+  const counts = { node: n, message: messages };
   return target !== null && target.id < counts[target.kind] ? target : null;
 }
 
@@ -61,7 +56,8 @@ const CHANGES = {
     notices,
     selection: selectionAfterEdit(state),
     history: historyWith(state, scenario),
-    table: { ...DEFAULT_TABLE, show: state.table.show },
+    // What the stage follows belongs to one run. The first is that of the link.
+    stage: state.preview ? { layout: state.stage.layout } : state.stage,
     names: (preview.valid?.names ?? []).map(isolateName),
   }),
   running: () => ({ phase: 'running', progress: null }),
@@ -69,17 +65,14 @@ const CHANGES = {
   refused: () => ({ phase: 'refused' }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
-  ready: (state, { ticks, n, faulty, at, messages = 0 }) => {
+  ready: (state, { ticks, n, at, messages = 0 }) => {
     const play = state.opened?.play === true;
     return {
       phase: 'ready',
       ticks,
-      n,
-      faulty,
       progress: null,
       selection: ifInRun(state.selection, n, messages),
       t: Math.min(at, ticks),
-      notStarted: at === 0 && !play,
       playing: play,
     };
   },
@@ -90,15 +83,14 @@ const CHANGES = {
     notices: [...state.notices, notice],
   }),
   descriptionLoaded: (_, { description }) => ({ description }),
-  detailsLoaded: (_, { change }) => change,
   tick: (state, { t }) => {
     const now = clampTick(state, t);
     return { t: now, playing: state.playing && now < state.ticks };
   },
-  seek: (state, { t }) => ({ t: clampTick(state, t), playing: false, notStarted: false }),
+  seek: (state, { t }) => ({ t: clampTick(state, t), playing: false }),
   play: (state, { on }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
-    return { playing: true, notStarted: false, t: state.t >= state.ticks ? 0 : state.t };
+    return { playing: true, t: state.t >= state.ticks ? 0 : state.t };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target }) =>
@@ -107,21 +99,14 @@ const CHANGES = {
       : {
           selection: target,
           why: target === null ? null : state.why,
-          ...followingItem(target),
         },
   unplaced: (_, { remarks }) => ({ unplaced: remarks }),
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
-  followItem: (_, { item }) => ({ followedItem: item }),
-  layout: (_, { layout }) => ({ layout }),
+  stage: (_, { options }) => ({ stage: options }),
   why: (_, { row }) => ({ why: row }),
-  viewSettings: (state, { change }) => ({ viewSettings: { ...state.viewSettings, ...change } }),
-  view: (state, { view }) =>
-    view !== state.view
-      ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }
-      : {},
+  view: (_, { view }) => ({ view }),
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
-  table: (state, { change }) => ({ table: { ...state.table, ...change } }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
   lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),

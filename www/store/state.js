@@ -4,7 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { CheckReport, InputError, Preview, Progress, Reply, Description, ReportTree } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Preview, Progress, Description } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
@@ -12,15 +12,13 @@ import { decodeValue } from '../trace/scenario.js';
 
 /** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
  *   | 'failed'} Phase */
-/** @typedef {{ kind: 'node' | 'message' | 'item', id: number }} Target what is selected or
+/** @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or
  *   hovered */
-/** @typedef {{ folded: number | null }} ViewSettings how many levels of a report tree are folded */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /** @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}`
  *   | null} DialogName a term is the glossary, opened at this entry */
-/** @typedef {'blocks' | 'network'} Layout how the stage shows a lottery */
-/** @typedef {{ answers?: Reply, reportTree?: ReportTree }} Details
- *   see commands/queries.js */
+/** @typedef {{ layout?: string, follow?: string }} StageOptions what the reader has chosen in the
+ *   toolbar of the stage. A link holds it, and the family says what it means. */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
@@ -43,15 +41,6 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {{ address: string, content: Assignment }} OpenAssignment see assignment.js */
 
 /**
- * What the table of peers and items shows.
- * @typedef {object} TableSettings
- * @property {'versions' | 'balances' | 'stores'} show
- * @property {'before' | 'after' | null} stage before or after versions were settled; null: by time
- * @property {[number, number] | null} stores the two peers whose stores are compared
- * @property {number} column @property {number} row where a table begins that is too large to show
- * @property {{ node: number, item: number } | null} cell that is selected
- */
-/**
  * The check of an algorithm, or of the cases of an assignment: its progress and its result.
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
@@ -72,26 +61,18 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
  * @property {string[]} names given names of the nodes, may be shorter than n
- * @property {number} n @property {number[]} faulty ids of the traitors
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
- * @property {boolean} notStarted nothing was played yet: the big Play button is shown
  * @property {Target | null} selection @property {Target | null} hover
  * @property {readonly import('./lesson-state.js').Unplaced[]} unplaced
- * @property {number | null} followedItem the item whose spread the stage shows
- * @property {Layout} layout
+ * @property {StageOptions} stage
  * @property {number | null} why the row whose causes are shown
- * @property {ViewSettings} viewSettings
  * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
- * @property {string[]} recentViews those that were chosen before, the latest first
  * @property {Theme} theme @property {DialogName} dialog
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
- * @property {Reply | null} answers how the selected general would vote now
  * @property {EditedProgram} program what the editor for programs holds
- * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
- * @property {TableSettings} table
  * @property {Check} check
  * @property {History} history what was opened or made here, step by step
  * @property {LessonState | null} lesson the one that is open
@@ -104,21 +85,18 @@ import { decodeValue } from '../trace/scenario.js';
  *       family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
- *   | { type: 'ready', ticks: number, n: number, faulty: number[], at: number, messages?: number }
+ *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
- *   | { type: 'detailsLoaded', change: Details }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
- *   | { type: 'followItem', item: number | null } | { type: 'layout', layout: Layout }
+ *   | { type: 'stage', options: StageOptions }
  *   | { type: 'unplaced', remarks: State['unplaced'] }
  *   | { type: 'why', row: number | null }
- *   | { type: 'viewSettings', change: Partial<ViewSettings> }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }
- *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
  *   | { type: 'notice', notice: Notice }
@@ -126,16 +104,6 @@ import { decodeValue } from '../trace/scenario.js';
  */
 
 export const SPEEDS = Object.freeze([0.25, 1, 4]);
-
-/** @type {TableSettings} */
-export const DEFAULT_TABLE = Object.freeze({
-  show: 'versions',
-  stage: null,
-  stores: null,
-  column: 0,
-  row: 0,
-  cell: null,
-});
 
 /** @type {Check} */
 export const NO_CHECK = Object.freeze({
@@ -149,31 +117,22 @@ export const NO_CHECK = Object.freeze({
   message: '',
 });
 
-/** @type {ViewSettings} */
-const DEFAULT_VIEW_SETTINGS = Object.freeze({ folded: null });
 
 /** What is known of a run; a new run begins with these values. */
 export const NO_RUN = Object.freeze({
   t: 0,
   ticks: 0,
-  n: 0,
-  faulty: [],
   playing: false,
-  notStarted: true,
   selection: null,
   hover: null,
   unplaced: [],
-  followedItem: null,
   why: null,
-  answers: null,
-  reportTree: null,
   progress: null,
 });
 
 /** @type {State} */
 export const INITIAL_STATE = Object.freeze({
   ...NO_RUN,
-  faulty: [],
   phase: 'starting',
   opened: null,
   scenario: '',
@@ -181,17 +140,14 @@ export const INITIAL_STATE = Object.freeze({
   family: null,
   names: [],
   speed: 1,
-  layout: 'blocks',
-  viewSettings: DEFAULT_VIEW_SETTINGS,
-  view: 'inspector',
-  recentViews: [],
+  stage: {},
+  view: 'details',
   theme: 'auto',
   dialog: null,
   description: null,
   notices: [],
   history: NO_HISTORY,
   program: { text: '', isRestored: false, error: null, assignment: null },
-  table: DEFAULT_TABLE,
   check: NO_CHECK,
   lesson: null,
 });

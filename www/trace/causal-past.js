@@ -80,14 +80,14 @@ function findPast(trace, index, row) {
 }
 
 /**
- * A general relays a report because of one other report, which its cause names. A node that votes
+ * A node passes a message on because of one other message, which its cause names. A node that votes
  * or decides uses everything that it heard. Each receipt is returned only once.
  * @param {Trace} trace
  * @param {Index} index
  * @returns {(row: number) => Iterable<number>}  what the node of this row received earlier
  */
-function receiptsBefore({ header, rows }, index) {
-  const relays = header.order !== null;
+function receiptsBefore({ header, rows, hops }, index) {
+  const relays = hops.length > 0;
   const own = new Set(['decide', 'hold', 'toss'].map((kind) => header.kinds.indexOf(kind)));
   const sends = new Set(['send', 'withhold'].map((kind) => header.kinds.indexOf(kind)));
   const silent = header.kinds.indexOf('silence');

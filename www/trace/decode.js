@@ -244,8 +244,8 @@ function readColumn(buffer, start, info, length, name) {
 }
 
 /**
- * Checks what the pictures assume about messages: their nodes exist, and among generals their path
- * is inside the table of hops. Votes are not passed on and have no path.
+ * Checks what the pictures assume about messages: their nodes exist, and their paths, if they have
+ * any, are inside the table of hops.
  * @param {Trace} trace
  */
 function checkMessages({ header, messages, hops }) {
@@ -253,7 +253,7 @@ function checkMessages({ header, messages, hops }) {
     if (messages.from[id] >= header.n || messages.to[id] >= header.n) {
       throw new TraceError(`message ${id} goes from or to a node that is not there`);
     }
-    if (header.order !== null && messages.path[id] + messages.round[id] > hops.length) {
+    if (hops.length > 0 && messages.path[id] + messages.round[id] > hops.length) {
       throw new TraceError(`the path of message ${id} is cut off`);
     }
   }

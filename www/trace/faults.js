@@ -18,6 +18,7 @@ import { groupBy } from './binary-search.js';
  * @property {(node: number) => boolean} everTraitor
  * @property {(t: number) => number[]} traitors
  * @property {(t: number, node: number) => boolean} crashed  it has crashed and not restarted
+ * @property {(t: number, node: number) => boolean} offline  it has crashed, or is away for a while
  * @property {(t: number) => [number, number][]} cutLinks  the cut links to draw
  * @property {(t: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(t: number, one: number, two: number) => boolean} isCut
@@ -83,6 +84,14 @@ export function faultsOf({ header, rows, messages }, kinds) {
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
       : null;
   const ever = new Set([...header.byzantine, ...sides.keys()]);
+  const outages = groupBy(kinds.rows('offline', 'online'), (row) => rows.node[row]);
+  /** @type {Faults['crashed']} */
+  const crashed = (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash';
+  /** @type {Faults['offline']} */
+  function offline(t, node) {
+    const last = outages.get(node)?.findLast((row) => rows.time[row] <= t);
+    return header.kinds[rows.kind[last ?? -1]] === 'offline' || crashed(t, node);
+  }
   return {
     all,
     detail: (row) => details.get(row),
@@ -90,7 +99,8 @@ export function faultsOf({ header, rows, messages }, kinds) {
     byzantine: (t, node) => traitor(t, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
     traitors: (t) => [...ever].filter((node) => traitor(t, node)),
-    crashed: (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash',
+    crashed,
+    offline,
     ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),

@@ -17,6 +17,10 @@ export function kindOf({ header, messages }, id) {
   return header.message_kinds[messages.kind[id]]?.name ?? '';
 }
 
+/** Whether the messages of a run say values. If not, their kinds have classes, such as `control`.
+ * @param {Trace} trace */
+export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
+
 /** The kind that a program gave to a message. Other kinds have their own sentences and signs.
  * @param {Trace} trace @param {number} id @returns {string} empty if there is none */
 export function programKindOf({ header, messages }, id) {

@@ -2,12 +2,11 @@
 // stand next to each other, sorted by time and with running counts, so every answer is a binary
 // search.
 
-import { absent, present } from './decode.js';
+import { absent } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { RowsByKind } from './rows-by-kind.js' */
-/** @import { VoteHistory } from './votes.js' */
 
 /**
  * @typedef {Object} Knowledge
@@ -18,9 +17,6 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
  * @property {(t: number, node: number) => number | null} decision  a value, or null before the
  *   decision
  * @property {(node: number) => number | null} decidedAt  the tick of its decision
- * @property {(t: number, node: number) => number | null} valueHeld  the value that a node holds:
- *   for a general its decision, or before that the order that it gave or received; for a peer its
- *   value
  * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the rows with
  *   from <= time <= until in which a node takes a value, tosses a coin, decides or misses a message
  * @property {number} mostHeard  the largest count of one value at any node, at the end
@@ -29,32 +25,22 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
 /**
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @param {VoteHistory | null} votes  if peers vote
  * @returns {Knowledge}
  */
-export function knowledge(trace, kinds, votes) {
-  const { header, rows, messages } = trace;
+export function knowledge(trace, kinds) {
+  const { header, rows } = trace;
   const byNode = groupItems(kinds.rows('arrive'), rows.node, header.n);
   const totals = header.values.map((_, value) =>
     sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === value)),
   );
   const events = groupItems(kinds.rows('hold', 'toss', 'decide', 'silence'), rows.node, header.n);
   const decisions = decisionsOf(trace, kinds.rows('decide'));
-  const direct = header.commander !== null ? directOrders(trace, kinds.messages('arrive')) : [];
-  const order = present(messages.held, 0);
   /** @type {Knowledge['heard']} */
   const heard = (t, node) => totals.map((total) => total(t, node));
   /** @type {Knowledge['decision']} */
   const decision = (t, node) => {
     const made = decisions[node];
     return made !== null && made.time <= t ? made.value : null;
-  };
-  /** @type {Knowledge['valueHeld']} */
-  const valueHeld = (t, node) => {
-    if (header.commander === null) return votes?.held(t, node) ?? null;
-    if (node === header.commander) return decision(t, node) ?? order;
-    const received = direct[node];
-    return decision(t, node) ?? (received !== null && received.time <= t ? received.value : null);
   };
   const nodes = Array.from({ length: header.n }, (_, node) => node);
   return {
@@ -66,7 +52,6 @@ export function knowledge(trace, kinds, votes) {
     },
     decision,
     decidedAt: (node) => decisions[node]?.time ?? null,
-    valueHeld,
     mostHeard: nodes.reduce((most, node) => Math.max(most, ...heard(header.ticks, node)), 0),
   };
 }
@@ -86,22 +71,4 @@ function decisionsOf({ header, rows }, decided) {
     made[rows.node[row]] = { time: rows.time[row], value: rows.value[row] };
   }
   return made;
-}
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} delivered  messages
- * @returns {(Dated | null)[]}  by node, the order that the commander's own messenger brought, and
- *   when
- */
-function directOrders({ header, messages }, delivered) {
-  /** @type {(Dated | null)[]} */
-  const received = new Array(header.n).fill(null);
-  for (let i = 0, open = header.n - 1; i < delivered.length && open > 0; i++) {
-    const id = delivered[i];
-    if (messages.round[id] !== 1) continue;
-    received[messages.to[id]] = { time: messages.arrived[id], value: messages.value[id] };
-    open--;
-  }
-  return received;
 }

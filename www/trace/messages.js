@@ -31,9 +31,8 @@ export function indexMessages(trace, kinds) {
   const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
   const sent = kinds.messages('send');
-  // In a network of peers a message departs at the moment when it is sent, so there is no second
-  // row.
-  const departures = header.payments ? sent : kinds.messages('depart');
+  // Without messengers a message departs when it is sent, so there is no second row.
+  const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sent;
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
   const inFlightDuring = intervals(departures, departed, arrived);
   return {
@@ -106,8 +105,8 @@ function isReturning(t, departed, arrived, never) {
  * @property {(id: number) => boolean} isLie  whether it differs from what its sender held, and the
  *   sender itself changed it
  * @property {Uint32Array} lies  all lies, by departure
- * @property {(id: number) => number[]} path  who passed it on, from the commander to its sender;
- *   for a vote only its sender
+ * @property {(id: number) => number[]} path  who passed it on, from its origin to its sender;
+ *   without paths only its sender
  * @property {(id: number) => number[]} signers  who signed it, in the order of signing
  */
 
@@ -126,7 +125,7 @@ function provenance({ header, messages, hops, signatures }, departures, forged) 
     isLie,
     lies: departures.filter(isLie),
     path: (id) =>
-      header.order !== null
+      hops.length > 0
         ? Array.from(hops.node.subarray(path[id], path[id] + round[id]))
         : [from[id]],
     signers: (id) =>

@@ -1,10 +1,11 @@
 // How fast a run plays at speed 1x. One message is slow enough to follow, and a whole run is short
-// enough for a lesson. The time before the first item has a speed of its own, so that the reader
+// enough for a lesson. The time in which nodes only connect has a speed of its own, so that the reader
 // does not wait long.
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
 import { fieldHistory, hasStates } from './node-state.js';
+import { byKind } from './rows-by-kind.js';
 import { parseTime } from './time.js';
 
 /** @import { Trace } from './decode.js' */
@@ -21,7 +22,7 @@ const TRANSIT_MS = 1200;
 const LONG_TRANSIT_MS = 3600;
 const LEAST_MS = 6000;
 const WHOLE_MS = 90000;
-/** The length of the time before the first item, when peers only connect. */
+/** The length of the time in which nodes only connect. */
 const PRELUDE_MS = 4000;
 const SAMPLE = 2000;
 /** The longest wait for the next event: if no message is on its way, and if only late ones are. */
@@ -67,9 +68,9 @@ const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /** The sections of a run, from 0 to the end. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { ticks, payments } = trace.header;
+  const { ticks } = trace.header;
   // Timers may go on for any time, and a fault may change that time. The speed must not change.
-  if (trace.header.program?.wake && !payments) {
+  if (trace.header.program?.wake) {
     return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];
   }
   const main = section(trace, startOf(trace), ticks);
@@ -78,10 +79,10 @@ export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   return [...prelude, main];
 });
 
-/** @param {Trace} trace @returns {number} the tick at which something happens first: in a network,
- * peers only connect before the first item */
+/** @param {Trace} trace @returns {number} the tick at which something happens first: before a
+ * client acts, nodes only connect */
 export function startOf(trace) {
-  const first = trace.items.length > 0 ? trace.items.tick[0] : 0;
+  const first = trace.rows.time[byKind(trace).rows('produce')[0]] ?? 0;
   return first < trace.header.ticks ? first : 0;
 }
 
@@ -116,8 +117,8 @@ function isRoutine(run, t) {
  */
 export function playedFor(run, t, real) {
   const { trace, index } = run;
-  const { program, payments, ticks } = trace.header;
-  if (!program?.wake || payments) return t + real * playbackSpeedAt(trace, t);
+  const { program, ticks } = trace.header;
+  if (!program?.wake) return t + real * playbackSpeedAt(trace, t);
   const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
   const usual = t + ms * playbackSpeedAt(trace, t);
   const now = Math.floor(t);

@@ -1,5 +1,7 @@
 // The rows of a trace by kind. Rows are in order of time, so every list here is sorted already.
 
+import { memoizeWeak } from './memoize.js';
+
 /** @import { Trace } from './decode.js' */
 
 /** @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence'
@@ -14,11 +16,8 @@
  * @property {(kind: Kind) => Uint32Array} messages  the messages of those rows, in order
  */
 
-/**
- * @param {Trace} trace
- * @returns {RowsByKind}
- */
-export function byKind({ header, rows }) {
+/** @type {(trace: Trace) => RowsByKind} */
+export const byKind = memoizeWeak(({ header, rows }) => {
   const { kind, message, length } = rows;
   const sizes = new Uint32Array(256);
   for (let row = 0; row < length; row++) sizes[kind[row]]++;
@@ -36,7 +35,7 @@ export function byKind({ header, rows }) {
       names.map((name) => lists[header.kinds.indexOf(name)] ?? none).reduce(merge),
     messages: (name) => messages[header.kinds.indexOf(name)] ?? none,
   };
-}
+});
 
 /**
  * @param {Uint32Array} one

@@ -1,13 +1,18 @@
 // A finished run, as all views read it: its trace, the index that answers questions about a moment,
-// and the core's report.
+// the core's report, and the family that shows it.
 
-/** @import { Generals, Report } from '../pkg/types.js' */
+/** @import { Report } from '../pkg/types.js' */
+/** @import { Family } from '../store/family.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
 
-/** @typedef {{ trace: Trace, index: Index, report: Report & Partial<Generals> }} Run where peers
- *   vote, the report lacks the parts about generals */
+/** @typedef {{ trace: Trace, index: Index, report: Report, family: Family }} Run */
 
-/** Whether only the program's own properties count, and not its values or decisions.
- * @param {Trace} trace */
-export const isCustom = ({ header }) => header.settings.problem === 'custom';
+/** The node that a view is about if the reader has chosen none: the first of some that is not
+ * faulty and receives messages, or else any such node.
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number[]} [preferred] */
+export function listenerOf({ trace: { header }, index }, preferred = []) {
+  const listens = (/** @type {number} */ id) =>
+    id < header.n && !header.faulty.includes(id) && index.arrivals(Infinity, id).length > 0;
+  return [...preferred, ...Array(header.n).keys()].find(listens) ?? 0;
+}

@@ -2,13 +2,9 @@
 // answer takes a few binary searches, so every frame can draw the picture again while the reader
 // drags the playhead.
 
-import { chainOf } from '../families/payments/chain.js';
 import { faultsOf } from './faults.js';
-import { itemsOf } from '../families/payments/payments.js';
-import { ledgerOf } from '../families/payments/ledger.js';
 import { knowledge } from './knowledge.js';
 import { indexMessages } from './messages.js';
-import { network } from '../families/payments/network.js';
 import { byKind } from './rows-by-kind.js';
 import { timeline } from './timeline.js';
 import { voteHistory } from './votes.js';
@@ -17,21 +13,11 @@ import { voteHistory } from './votes.js';
 /** @import { Faults } from './faults.js' */
 /** @import { InTransit, Provenance } from './messages.js' */
 /** @import { Knowledge } from './knowledge.js' */
-/** @import { Network } from '../families/payments/network.js' */
 /** @import { Timeline } from './timeline.js' */
 /** @import { VoteHistory } from './votes.js' */
-/** @import { Items } from '../families/payments/payments.js' */
-/** @import { Chain } from '../families/payments/chain.js' */
-/** @import { Ledger } from '../families/payments/ledger.js' */
 
-/**
- * The parts that only some runs have: votes of peers, items that are passed on, blocks, a
- * merchant's ledger, and who is online and listens to whom.
- * @typedef {{votes: VoteHistory | null, items: Items | null, chain: Chain | null,
- *   ledger: Ledger | null, network: Network | null}} Parts
- */
-/** @typedef {InTransit & Knowledge & Timeline & Provenance & Parts
- *   & {faults: Faults}} Index */
+/** @typedef {InTransit & Knowledge & Timeline & Provenance
+ *   & {votes: VoteHistory, faults: Faults}} Index */
 
 /**
  * @param {Trace} trace
@@ -70,29 +56,13 @@ export async function indexInSlices(trace, pause) {
  * @returns {Generator<void, Index, void>}  yields between two steps
  */
 function* build(trace) {
-  const { commander, payments } = trace.header;
   const kinds = byKind(trace);
   yield;
   const messages = indexMessages(trace, kinds);
   yield;
-  const votes = commander === null && !payments ? voteHistory(trace, kinds) : null;
+  const votes = voteHistory(trace, kinds);
   yield;
-  const nodes = knowledge(trace, kinds, votes);
+  const nodes = knowledge(trace, kinds);
   yield;
-  const items = itemsOf(trace, kinds);
-  yield;
-  const chain = chainOf(trace, kinds);
-  const net = payments && items ? network(trace, kinds, items) : null;
-  yield;
-  return {
-    ...messages,
-    ...nodes,
-    ...timeline(trace, kinds, messages.lies),
-    votes,
-    items,
-    chain,
-    network: net,
-    ledger: ledgerOf(trace, kinds, items, chain),
-    faults: faultsOf(trace, kinds),
-  };
+  return { ...messages, ...nodes, ...timeline(trace), votes, faults: faultsOf(trace, kinds) };
 }

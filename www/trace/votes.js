@@ -11,7 +11,7 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
  * @property {number} peers           how many nodes vote
  * @property {boolean} complete        whether every peer can reach every other
  * @property {number[]} loyal         the honest peers
- * @property {number[]} deciders      those of them that have to decide: all but a commander
+ * @property {number[]} deciders      those of them that have to decide: all but the sender of a broadcast
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
@@ -35,7 +35,7 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /** The value of an empty proposal. */
 export const UNSURE = 254;
-/** The value of an altered item. */
+/** The value of a message that was forged. */
 export const TAMPERED = 253;
 
 /**
@@ -84,25 +84,25 @@ export function voteHistory(trace, kinds) {
   const { header, rows } = trace;
   const faulty = new Set(header.faulty);
   const peers = header.n;
-  const hasOrder = header.settings.problem === 'generals';
+  const hasSender = header.settings.problem === 'generals';
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id));
-  const commander = hasOrder ? 0 : null;
+  const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
-  const { holds, rounds } = hasOrder
-    ? ofLieutenants(trace, kinds, ends)
+  const { holds, rounds } = hasSender
+    ? ofReceivers(trace, kinds, ends)
     : { holds: kinds.rows('hold'), rounds: rows.round };
   const byNode = groupItems(holds, rows.node, header.n);
   /** @param {ArrayLike<number>} key @param {number} limit @param {number} node */
   const upTo = (key, limit, node) => {
     const row = lastUpTo(byNode, node, key, limit);
     if (row !== undefined) return rows.value[row];
-    return node === commander ? header.inputs[node] : null;
+    return node === sender ? header.inputs[node] : null;
   };
-  const steps = stepsOf(trace, holds, new Set(loyal), commander);
+  const steps = stepsOf(trace, holds, new Set(loyal), sender);
   const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
-  const phases = header.algorithm === 'ben-or' ? 2 : 1;
+  const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
     peers,
     loyal,
@@ -110,7 +110,7 @@ export function voteHistory(trace, kinds) {
     phases,
     hasRounds,
     rounds: ends.length - 1,
-    deciders: loyal.filter((id) => id !== commander),
+    deciders: loyal.filter((id) => id !== sender),
     complete: header.complete,
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
@@ -129,11 +129,11 @@ export function voteHistory(trace, kinds) {
 }
 
 /**
- * Where peer 0 gives an order, a peer gets its value by its decision. The row of such a decision
+ * Where node 0 sends its value to all, a node gets its value by its decision. The row of such a decision
  * names no round, so the round follows from its time.
  * @param {Trace} trace @param {RowsByKind} kinds @param {number[]} ends
  */
-function ofLieutenants({ rows }, kinds, ends) {
+function ofReceivers({ rows }, kinds, ends) {
   const rounds = rows.round.slice();
   for (const row of kinds.rows('decide')) {
     rounds[row] = Math.min(upperBound(ends, rows.time[row]), ends.length - 1);
@@ -145,10 +145,10 @@ function ofLieutenants({ rows }, kinds, ends) {
  * @param {Trace} trace
  * @param {Uint32Array} holds  rows
  * @param {Set<number>} counted
- * @param {number | null} commander  it holds its input without a row
+ * @param {number | null} sender  it holds its input without a row
  * @returns {Steps}
  */
-function stepsOf({ header, rows }, holds, counted, commander) {
+function stepsOf({ header, rows }, holds, counted, sender) {
   const width = header.values.length;
   const now = new Map();
   const counts = new Uint32Array(width);
@@ -166,7 +166,7 @@ function stepsOf({ header, rows }, holds, counted, commander) {
     if (times.at(-1) !== t) times.push(t);
     states[times.length - 1] = counts.slice();
   };
-  if (commander !== null) hold(0, commander, header.inputs[commander]);
+  if (sender !== null) hold(0, sender, header.inputs[sender]);
   for (const row of holds) hold(rows.time[row], rows.node[row], rows.value[row]);
   const all = new Uint32Array(states.length * width);
   states.forEach((state, i) => all.set(state, i * width));
@@ -219,7 +219,7 @@ function decisionRounds({ header, rows }, list, roundOf) {
  */
 export function latestVotes({ trace: { header, rows, messages }, index }, t, node) {
   const arrivals = index.arrivals(t, node);
-  const hasPhases = index.votes?.phases === 2;
+  const hasPhases = index.votes.phases === 2;
   /** @type {Map<number, number>} */
   const bySender = new Map();
   let newest = 0;

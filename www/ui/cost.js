@@ -1,8 +1,6 @@
 // Says before a run starts how many messages it needs and which conditions hold.
 
 import { html } from 'lit';
-import { COMMANDER } from './names.js';
-import { markedValue } from './values.js';
 import { errorText } from '../i18n/core.js';
 import { labelOf } from './fields.js';
 import * as icons from './icons.js';
@@ -77,19 +75,4 @@ export function costCard(valid, change) {
   return html`<p><b>${messageCount(cost)}</b>
       ${t(cost.band === 'ask' ? 'cost-slow' : 'cost-too-many')}</p>
     ${offers.length > 0 ? html`<p class="buttons">${t('cost-offers')}${offers}</p>` : null}`;
-}
-
-/** The result of a run that is too large to compute.
- * @param {Valid | null | undefined} valid @returns {string} empty if there is no formula for it */
-export function forecastOf(valid) {
-  if (!valid?.forecast) return '';
-  const { heard, recursive } = valid.forecast;
-  const node = heard.findIndex((_, id) => id !== COMMANDER && !valid.faulty.includes(id));
-  if (node < 0) return '';
-  const { a, r, decision } = heard[node];
-  const [flat, om] = [decision, recursive.decisions[node]].map((value) =>
-    markedValue({ commander: COMMANDER }, value),
-  );
-  const text = t('cost-forecast', { attack: formatCount(a), retreat: formatCount(r), flat });
-  return recursive.decisions[node] ? `${text} ${t('cost-forecast.om', { om })}` : text;
 }

@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { missedText } from '../i18n/core.js';
-import { capitalize, t } from '../i18n/index.js';
+import { capitalize, t, tFor } from '../i18n/index.js';
 import {
   addFault,
   isInTransit,
@@ -15,8 +15,7 @@ import {
   setLies,
   toggleFaulty,
 } from '../store/fault-schedule.js';
-import { programKindOf } from '../trace/fields.js';
-import { messageTypeOf } from '../trace/message-types.js';
+import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
@@ -89,21 +88,20 @@ function valueText(run, value) {
 
 /** Says what an edit has changed. @param {FaultEdit} edit @param {Run} run */
 export function editText({ kind, node = 0, peer = 0, value }, run) {
-  const { name, commander } = nodeNamesOf(run.trace.header);
-  return t(`fault-edited.${kind}`, {
+  const { name } = nodeNamesOf(run.trace.header);
+  return tFor(run.trace.header, `fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),
-    generals: commander !== null,
     value: kind === 'alter' || kind === 'input' ? valueText(run, String(value)) : value,
     ms: Number(value) / MS,
   });
 }
 
 /** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
-export function subjectOf({ trace: { header }, index }, { path, round, phase }) {
+export function subjectOf({ trace: { header, hops }, index }, { path, round, phase }) {
   const { name } = nodeNamesOf(header);
-  if (header.order === null) {
-    const hasPhases = (index.votes?.phases ?? 1) > 1;
+  if (hops.length === 0) {
+    const hasPhases = index.votes.phases > 1;
     return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
   }
   const earlier = path.slice(0, -1).map(name);
@@ -180,12 +178,12 @@ function requestForm(menu, node) {
 }
 
 /** The value of a message, or its type if it has no value. @param {Run} run @param {number} id */
-function contentOf({ trace, index }, id) {
+function contentOf({ trace }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
   const kind = programKindOf(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : letterLabel(value)}`;
   if (value !== null) return letterLabel(value);
-  return index.network ? t(`inspector-type-${messageTypeOf(trace, id)}`) : nothing;
+  return html`<code>${kindOf(trace, id)}</code>`;
 }
 
 /** Buttons that select the messages from and to a node. @param {Menu} menu @param {number} node */
@@ -218,20 +216,18 @@ function actionsOf(menu, node) {
     t: tick,
     isOver,
   } = menu;
-  const { payments, program } = trace.header;
-  const { wake: timers = false, request: requests = false } = program ?? {};
+  const { wake = false, request = false } = trace.header.program ?? {};
   const isUp = !faults.crashed(tick, node);
-  const hasTimer =
-    payments || !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
+  const hasTimer = !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
   const isAlone = faults.groups(tick).some((group) => group.length === 1 && group[0] === node);
   /** @type {([Fault, boolean] | false)[]} */
   const all = [
     [{ kind: 'crash', node }, isUp && !isOver],
     [{ kind: 'restart', node }, !isUp],
-    (timers || payments !== null) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
+    wake && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
     [{ kind: 'isolate', node }, !isAlone && !isOver],
     [{ kind: 'heal' }, faults.partitioned(tick)],
-    requests && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
+    request && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
   ];
   return all.filter((action) => action !== false);
 }
@@ -254,20 +250,17 @@ export function nodeActions(state, store, run, node, commands) {
 /** @param {Menu} menu @param {number} node */
 function nodeForms(menu, node) {
   const faults = menu.run.index.faults;
-  const { payments } = menu.run.trace.header;
-  const commander = menu.run.trace.header.commander !== null;
   if (faults.crashed(menu.t, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
   const isFaulty = faults.traitor(menu.t, node);
-  const [honest, faulty] = commander ? ['loyal', 'traitor'] : ['honest', 'faulty'];
-  const label = t(`fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? honest : faulty}`);
+  const label = tFor(menu.valid, `fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`);
   const toggle = html`<button data-fault="turn"
     @click=${() => menu.openEdited(toggleFaulty(menu, node))}>${label}</button>`;
   const isClient = node >= menu.valid.n;
   return html`${note(t('fault-intro'))}
     ${isClient ? nothing : html`<div class="fault-row">${toggle}</div>`}
     ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${isFaulty && !payments ? lieForms(menu, node) : nothing}`;
+    ${isFaulty && hasValues(menu.run.trace) ? lieForms(menu, node) : nothing}`;
 }
 
 /** The faults of a node that need more than one click, and whether it is faulty.

@@ -1,18 +1,13 @@
-// The names of runs, nodes, messages, items and times in sentences and headings.
+// The names of runs, nodes, messages and times in sentences and headings.
 
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
-import { capitalize, formatNumber, t } from '../i18n/index.js';
+import { capitalize, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
 import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
-/** @import { Item } from '../families/payments/payments.js' */
 /** @import { Trace } from '../trace/decode.js' */
-/** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames */
-
-/** The commander is always the first general. */
-export const COMMANDER = 0;
 
 /** The names that a scenario gives to its nodes. */
 export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
@@ -20,36 +15,23 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
 );
 
 /**
- * Names for sentences: General 3, peer 5, client 26, the commander. A given name replaces the
- * number.
- * @param {{ commander: number | null, peers: number, given: string[] }} who clients have the ids
- * after those of the peers
- * @returns {NodeNames}
+ * Names for sentences, such as “node 5”. A given name replaces the number. Clients have the last
+ * ids, and a family may have a word of its own for node 0.
+ * @param {Pick<Header, 'family' | 'n' | 'clients' | 'names'>} header
  */
-function namesOf({ commander, peers, given }) {
-  return {
-    commander,
-    name: (node) => {
-      const name = given[node] || String(node);
-      if (commander === null) return t(node >= peers ? 'node-client' : 'node-peer', { name });
-      return t(node === commander && !given[node] ? 'node-commander' : 'node-general', { name });
-    },
-  };
-}
+export const nodeNamesOf = (header) => ({
+  /** @param {number} node */
+  name(node) {
+    const [given, id] = [namesIn(header)[node], idFor(header, 'node-name')];
+    if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
+    return t(node < header.n - header.clients ? id : 'node-client', { name: given || String(node) });
+  },
+});
 
-/** @param {Pick<Header, 'commander' | 'n' | 'clients' | 'names'>} header @returns {NodeNames} */
-export const nodeNamesOf = (header) =>
-  namesOf({
-    commander: header.commander,
-    peers: header.n - header.clients,
-    given: namesIn(header),
-  });
-
-/** @param {State} state @param {number} node @returns {string} its name for headings */
-export function fullName({ preview, names }, node) {
-  const { family = 'generals', n = 0 } = preview?.valid ?? {};
-  const commander = family !== 'generals' ? null : COMMANDER;
-  return capitalize(namesOf({ commander, peers: n, given: names }).name(node));
+/** @param {Pick<State, 'preview'>} state @param {number} node @returns {string} for headings */
+export function fullName({ preview }, node) {
+  const valid = preview?.valid;
+  return valid ? capitalize(nodeNamesOf({ ...valid, n: valid.n + valid.clients }).name(node)) : '';
 }
 
 /** @param {State} state @returns {string} */
@@ -57,20 +39,9 @@ export function titleOf(state) {
   const valid = state.preview?.valid;
   if (!valid) return '';
   if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
-  const { algorithm, family, title, n } = valid;
+  const { algorithm, title, n, faulty } = valid;
   if (title) return scenarioTitle(title);
-  const faulty = faultyCount(state);
-  if (family === 'generals') return t('name-generals', { n, faulty });
-  return t('name-peers', { algorithm: algorithmTitle(algorithm), n, faulty });
-}
-
-/** How many nodes are faulty. Peers that fail during the run count; a general that crashes is no
- * traitor. @param {State} state */
-export function faultyCount({ preview, phase, faulty }) {
-  const valid = preview?.valid;
-  if (!valid) return 0;
-  const later = phase === 'ready' && valid.family !== 'generals' ? faulty : [];
-  return new Set([...valid.faulty, ...later].filter((node) => node < valid.n)).size;
+  return tFor(valid, 'name-run', { algorithm: algorithmTitle(algorithm), n, faulty: faulty.length });
 }
 
 /** @param {Trace} trace @param {number} id @returns {string} such as "Peer 1 to peer 2" */
@@ -87,6 +58,3 @@ export function timeText(tick) {
 
 /** @param {string[]} names @param {number} node @returns {string} */
 export const nodeName = (names, node) => names[node] || String(node);
-
-/** @param {string[]} names @param {Item} item @returns {string} such as 26_3 */
-export const itemName = (names, { client, counter }) => `${nodeName(names, client)}_${counter}`;

@@ -3,8 +3,7 @@
 
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
-import { formatNumber, t } from '../i18n/index.js';
-import { VERSION } from '../families/payments/payments.js';
+import { capitalize, formatNumber, has, t } from '../i18n/index.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
@@ -20,28 +19,16 @@ function outline(letter) {
   return `M${corners.join('L')}z`;
 }
 
-/** @param {number | null} value */
-function letterOf(value) {
-  return value === 1 ? 'a' : value === 0 ? 'r' : null;
-}
-
 /** @param {string} letter */
 export function shape(letter) {
   return html`<svg class="shape" viewBox="0 0 10 10" aria-hidden="true"><path
     d=${outline(letter)} /></svg>`;
 }
 
-/** @param {number | null} value @param {string} [otherwise] when there is none */
-export function orderLabel(value, otherwise = '—') {
-  const letter = letterOf(value);
-  if (!letter) return html`<span class="quiet">${otherwise}</span>`;
-  return html`<b class="value value-${letter}">${shape(letter)} ${t(`value-${letter}`)}</b>`;
-}
-
-/** @param {string | null | undefined} letter as the core's reports write it */
-export function orderNumber(letter) {
-  return letter === 'a' ? 1 : letter === 'r' ? 0 : null;
-}
+/** @param {{ family: string }} subject @param {string} letter
+ * @returns {string} the word that a family has for a value, such as “attack”; else empty */
+export const wordOf = ({ family }, letter) =>
+  has(`${family}-word.${letter}`) ? t(`${family}-word.${letter}`) : '';
 
 /** A value in a vote. @param {string | null} letter @param {string} [otherwise] */
 export function letterLabel(letter, otherwise = '—') {
@@ -54,29 +41,23 @@ export function letterLabel(letter, otherwise = '—') {
   return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
 }
 
-/** A value as an argument of a sentence, which coloredText colours: "attack" among generals, else
- * its letter. @param {{ commander: number | null }} header @param {string | null} letter */
-export function markedValue({ commander }, letter) {
+/** A value as an argument of a sentence, which coloredText colours: its word, or else its
+ * letter. @param {{ family: string }} subject @param {string | null} letter */
+export function markedValue(subject, letter) {
   if (letter === null) return t('value-none');
   // Braces would end the markup. Python escapes these two noncharacters, so no value has them.
   const name = letter.replaceAll('{', '\ufffe').replaceAll('}', '\uffff');
-  const text =
-    commander === null ? valueStyle(name, LITERAL_MAX).letter : t(`value-${letter}.inline`);
-  return `{${letter[0]}:${text}}`;
+  return `{${letter[0]}:${wordOf(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
 }
-
-/** Both values of generals, as arguments of a sentence. */
-export const markedOrders = () => ({
-  attack: markedValue({ commander: 0 }, 'a'),
-  retreat: markedValue({ commander: 0 }, 'r'),
-});
 
 /** A value of a run.
  * @param {Header} header @param {number | null} value @param {string} [otherwise] */
-export const valueLabel = (header, value, otherwise) =>
-  header.commander === null
-    ? letterLabel(valueName(header, value), otherwise)
-    : orderLabel(value, otherwise);
+export function valueLabel(header, value, otherwise) {
+  const letter = valueName(header, value);
+  const word = letter && wordOf(header, letter);
+  if (!word) return letterLabel(letter, otherwise);
+  return html`<b class="value value-${letter}">${shape(letter)} ${capitalize(word)}</b>`;
+}
 
 /** How often each value occurs, in the order of values.
  * @param {Header} header @param {(number | null)[]} values */
@@ -96,16 +77,6 @@ export function countsText(header, values) {
   if (counts.length > COUNTS_MAX) counts.splice(COUNTS_MAX, Infinity, '…');
   return counts.join(' · ') || t('value-none');
 }
-
-/** @param {number | null | undefined} value a version by number @returns {string | null} */
-export function versionLetter(value) {
-  if (value === VERSION.a) return 'a';
-  if (value === VERSION.b) return 'b';
-  return value === VERSION.tampered ? 't' : null;
-}
-
-/** A version in its colour, with its shape. @param {number | null | undefined} value */
-export const versionLabel = (value) => letterLabel(versionLetter(value));
 
 /** A value in a sentence: {a}, {r} or {c:C}. Everything else is text and stays text. */
 const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;

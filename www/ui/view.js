@@ -77,6 +77,30 @@ export function defineView(create) {
   };
 }
 
+/**
+ * A view that shows another one, and replaces it whenever the choice changes.
+ * @template Services
+ * @param {(state: State, store: Store) => Mount<Services> | null | undefined} choose
+ * @returns {Mount<Services>}
+ */
+export const switchView = (choose) => (el, store, services) => {
+  /** @type {{ mount?: Mount<Services> | null, unmount?: () => void }} */
+  const shown = {};
+  function follow() {
+    const mount = choose(store.state(), store);
+    if (mount === shown.mount) return;
+    shown.unmount?.();
+    Object.assign(shown, { mount, unmount: mount?.(el, store, services) });
+  }
+  // This listens first, so that a view is gone before it could see a run that is not its own.
+  const unsubscribe = store.subscribe(follow);
+  follow();
+  return () => {
+    unsubscribe();
+    shown.unmount?.();
+  };
+};
+
 /** @param {View} view @param {State} state */
 const inputsOf = ({ reads }, state) =>
   reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
@@ -131,10 +155,10 @@ export function paintCanvas(canvas, { size, draw }) {
   draw(canvasPen(context, readPalette(getComputedStyle(canvas))));
 }
 
-/** Reads `data-node`, `data-message` or `data-item` under the pointer.
+/** Reads `data-node` or `data-message` under the pointer.
  * @param {Pick<Event, 'target'>} event @returns {Target | null} */
 export function selectionAt({ target }) {
-  for (const kind of /** @type {const} */ (['node', 'message', 'item'])) {
+  for (const kind of /** @type {const} */ (['node', 'message'])) {
     const id = /** @type {Element} */ (target)
       .closest(`[data-${kind}]`)
       ?.getAttribute(`data-${kind}`);

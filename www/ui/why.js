@@ -1,27 +1,19 @@
-// The question “Why?” about a decision: a button that asks it, the messages that led to the
-// decision, and a button that ends it.
+// The question “Why?” about a decision: the buttons that ask it, and the bar that ends it.
 
 import { html } from 'lit';
 import { argumentsOf, eventOf } from './events.js';
-import { nodeNamesOf } from './names.js';
-import { coloredText, markedValue, plainText } from './values.js';
+import { coloredText, plainText } from './values.js';
 import { decisionRow, causalPastOf } from '../trace/causal-past.js';
-import { valueName } from '../trace/votes.js';
-import { capitalize, t } from '../i18n/index.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
-const REPORTS_MAX = 8;
-
 /** @param {Run} run @param {number} row @returns {string} the question about a row */
 export function questionOf(run, row) {
   const event = eventOf(run, row);
-  const args = argumentsOf(run, event);
-  if (run.trace.header.commander !== null) args.value = `{${event.letter}}`;
-  if (event.kind !== 'decide') return t('why-holds', args);
-  return t(args.item === 'none' ? 'why-decides.no-item' : 'why-decides', args);
+  return t(event.kind === 'decide' ? 'why-decides' : 'why-holds', argumentsOf(run, event));
 }
 
 /** @param {Store} store @param {Run} run @param {number} row */
@@ -30,49 +22,21 @@ function showCauses(store, run, row) {
   store.dispatch({ type: 'why', row });
 }
 
-/** The question about a node, or the messages that can change its decision. @param {State} state
- * @param {Store} store
- * @param {Run} run @param {number} node */
+/** The question about a node, unless it is being answered.
+ * @param {State} state @param {Store} store @param {Run} run @param {number} node */
 export function whySection(state, store, run, node) {
-  const asked = state.why !== null && run.trace.rows.node[state.why] === node ? state.why : null;
-  const row = asked ?? decisionRow(run, node, state.t);
-  if (row === null || node === run.trace.header.commander) return null;
-  const question = questionOf(run, row);
-  if (asked === null) {
-    return html`<section class="part why-part"><h3>${t('why-title')}</h3>
-      <button class="why-ask" @click=${() => showCauses(store, run, row)}>
-        <span>${coloredText(question)}</span></button></section>`;
-  }
-  if (run.index.votes) return null;
-  return html`<section class="part why-part"><h3>${t('why-pivots.title')}</h3>
-    ${pivots(state, store, run, row)}</section>`;
+  const row = decisionRow(run, node, state.t);
+  if (row === null || row === state.why || !hasCauses(run, row)) return null;
+  return html`<button class="why-ask" @click=${() => showCauses(store, run, row)}>
+    <span>${coloredText(questionOf(run, row))}</span></button>`;
 }
 
-/** @param {State} state @param {Store} store @param {Run} run @param {number} row */
-function pivots({ reportTree, preview, t: now }, store, run, row) {
-  const { trace } = run;
-  if (!reportTree || reportTree.node !== trace.rows.node[row]) return null;
-  const column = preview?.valid?.values.rule === 'flat' ? 'flat' : 'alone';
-  const ids = reportTree.levels.flatMap((level) =>
-    level.message.flatMap((id, i) => (id !== null && level[column][i] === '1' ? [id] : [])),
-  );
-  const { name } = nodeNamesOf(trace.header);
-  const items = ids.slice(0, REPORTS_MAX).map((id) => {
-    const value = markedValue(trace.header, valueName(trace.header, trace.messages.value[id]));
-    const path = [...run.index.path(id), trace.messages.to[id]].map(name).join(' › ');
-    const target = /** @type {const} */ ({ kind: 'message', id });
-    return html`<li><button class="plain pivot"
-      @pointerenter=${() => store.dispatch({ type: 'hover', target })}
-      @pointerleave=${() => store.dispatch({ type: 'hover', target: null })}
-      @click=${() => store.dispatch({ type: 'select', target })}>
-      <span>${capitalize(path)}: ${coloredText(value)}</span>
-    </button></li>`;
-  });
-  const summary = t('why-pivots', { count: ids.length, decided: trace.rows.time[row] <= now });
-  const count = ids.length - items.length;
-  return html`<p class="small">${summary}</p>
-    <ul class="pivots">${items}</ul>
-    ${count > 0 ? html`<p class="small quiet">${t('why-pivots.more', { count })}</p>` : null}`;
+/** Whether an event gives a node a value after it has received something.
+ * @param {Run} run @param {number} row */
+function hasCauses(run, row) {
+  const { kind, letter, node, tick } = eventOf(run, row);
+  const isValue = letter !== null && (kind === 'decide' || kind === 'hold');
+  return isValue && run.index.arrivals(tick, node).length > 0;
 }
 
 /** The line above the views while they highlight what led to a decision. @param {Store} store */
@@ -92,10 +56,7 @@ export function whyBar(store) {
 /** The button “Why?” in the list of events, if the row is a decision.
  * @param {Store} store @param {Run} run @param {number} row */
 export function whyButton(store, run, row) {
-  const { header, rows } = run.trace;
-  const kind = header.kinds[rows.kind[row]];
-  const asks = kind === 'decide' || (kind === 'hold' && rows.round[row] > 0);
-  if (!asks || rows.node[row] === header.commander) return null;
+  if (!hasCauses(run, row)) return null;
   return html`<button class="why-row" aria-label=${plainText(questionOf(run, row))}
     @click=${() => showCauses(store, run, row)}>${t('why-title')}</button>`;
 }

@@ -1,4 +1,4 @@
-// The timeline: a slider for the playhead, with the rounds as bands and important events as marks,
+// The timeline: a slider for the playhead, with the rounds and important events as marks,
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
@@ -6,8 +6,8 @@ import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { placeLabels } from '../draw/text-layout.js';
-import { algorithmTitle } from '../i18n/core.js';
-import { t } from '../i18n/index.js';
+import { t, tFor } from '../i18n/index.js';
+import { milestonesOf } from '../trace/milestones.js';
 import { MS } from '../trace/time.js';
 import { stepFrom } from './narration/step.js';
 
@@ -16,127 +16,29 @@ import { stepFrom } from './narration/step.js';
 /** @import { State } from '../store/state.js' */
 
 const PAGE_STEP = 0.1;
-/** Each round has a lane above the slider. */
-const LANES = { top: 2, height: 14 };
-/** The labels of long rounds are placed before those of short ones. */
-const ROUND_RANK = 30;
-/** The order in which the labels of marks are placed. */
-const RANK = /** @type {Record<string, number>} */ ({
-  'first-unanimous': 0,
-  'first-wrong-decision': 0,
-  'first-decision': 2,
-  'first-lie': 40,
-  'first-silence': 41,
-  'last-decision': 60,
-  'first-reverse': 0,
-  ship: 1,
-  'first-tampered': 1,
-  partition: 1,
-  heal: 2,
-  'first-reorganise': 3,
-  'first-confirm': 4,
-  'first-crash': 5,
-  'first-item': 6,
-  'first-block': 7,
-});
-/** With more rounds, they share one lane, and only some boundaries are drawn. */
-const ROUNDS_MAX = 60;
-const EDGES_MAX = 30;
+/** Of more rounds, only some are marked. */
+const ROUNDS_MAX = 30;
+/** The labels of so many milestones are placed before those of the rounds. */
+const BEFORE_ROUNDS = 2;
 
 /** @param {State} state @param {number} t */
 const share = (state, t) => (state.ticks > 0 ? Math.min(t / state.ticks, 1) : 0);
 /** @param {State} state @param {number} t */
 const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
 
-/** Merges rounds until their bands are wide enough to see.
- * @param {import('../trace/timeline.js').Band[]} bands */
-function mergeBands(bands) {
-  const every = Math.ceil(bands.length / ROUNDS_MAX);
-  if (every === 1) return bands;
-  return bands
-    .filter((_, i) => i % every === 0)
-    .map((band, i) => ({
-      ...band,
-      to: bands[Math.min((i + 1) * every, bands.length) - 1].to,
-    }));
-}
-
-/** @param {State} state @param {string} classes @param {number} tick */
-const verticalLine = (state, classes, tick) => svg`<line class=${classes}
-  x1=${percent(state, tick)} x2=${percent(state, tick)} y1="1" y2="29" />`;
-
-/**
- * A period in one of several lanes.
- * @param {State} state @param {string} classes @param {{from: number, to: number}} period
- */
-function bar(state, classes, { from, to }, lane = 0, lanes = 1) {
-  const height = LANES.height / lanes;
-  const length = Math.max(Math.min(to, state.ticks) - from, state.ticks / 500);
-  return svg`<rect class=${classes} rx="1" x=${percent(state, from)} y=${LANES.top + height * lane}
-    width=${percent(state, length)} height=${Math.max(height - 0.7, 0.8)} />`;
-}
-
-/**
- * When each node was offline. The selected node fills all lanes.
- * @param {State} state @param {Run} run
- */
-function offlineShapes(state, { trace, index: { network } }) {
-  if (!network) return null;
-  const { n } = trace.header;
-  const selected =
-    state.selection?.kind === 'node' ? network.offlinePeriods(state.selection.id) : [];
-  const lanes = Array.from({ length: n }, (_, node) =>
-    network.offlinePeriods(node).map((period) => bar(state, 'down', period, node, n)),
-  );
-  return [lanes, selected.map((period) => bar(state, 'down down-chosen', period))];
-}
-
-/** The rounds, or the one band of a network. @param {State} state @param {Run} run */
-function bandShapes(state, { index }) {
-  const bands = mergeBands(index.roundBands());
-  const lanes = index.network ? 1 : index.votes ? 2 : bands.length;
-  return bands.map(({ from, to, earliest }, i) => {
-    const kind = index.network ? 'band-phase' : from <= state.t && state.t < to ? 'band-now' : '';
-    return [
-      bar(state, `band ${kind}`, { from: earliest, to }, i % lanes, lanes),
-      i > 0 && bands.length <= EDGES_MAX ? verticalLine(state, 'band-edge', from) : null,
-    ];
-  });
-}
-
-/** The events to mark. @param {State} state @param {Run} run */
-export function marks({ lesson }, { index }) {
-  // They would be those of only one world.
-  if (lesson?.runs.length) return [];
-  return index
-    .milestones()
-    .filter(({ kind }) => kind in RANK)
-    .filter(({ kind }) => index.votes || kind !== 'last-decision')
-    .filter(({ kind }) => !(index.network && kind === 'first-decision'));
-}
-
-/** @param {State} state @param {Run} run */
-const markShapes = (state, run) =>
-  marks(state, run).map((mark) => verticalLine(state, `mark mark-${mark.kind}`, mark.t));
-
-/** @param {Run} run @param {number} round */
-function bandName({ trace, index: { network } }, round) {
-  return network ? algorithmTitle(trace.header.algorithm) : t('timeline-round', { round });
-}
-
-/** @param {State} state @param {Run} run */
-function labelsOf(state, run) {
-  /** @param {string} kind @param {number} tick @param {number} rank @param {string} text */
-  const label = (kind, tick, rank, text) => html`<span class="label label-${kind}"
-    data-share=${share(state, tick)} data-rank=${rank}>${text}</span>`;
-  return [
-    mergeBands(run.index.roundBands()).map(({ round, from, to }) =>
-      label('round', from, ROUND_RANK * (1 - share(state, to - from)), bandName(run, round)),
-    ),
-    marks(state, run).map(({ kind, t: tick }) =>
-      label(kind, tick, RANK[kind], t(`timeline-mark.${kind}`)),
-    ),
-  ];
+/** The starts of rounds and the milestones. Their labels are placed in this order.
+ * @param {State} state @param {Run} run @returns {{ kind: string, t: number, text: string }[]} */
+export function marks({ lesson }, run) {
+  const bands = run.index.roundBands();
+  const rounds = bands
+    .filter((_, i) => i % Math.ceil(bands.length / ROUNDS_MAX) === 0)
+    .map(({ round, from }) => ({ kind: 'round', t: from, text: t('timeline-round', { round }) }));
+  // Milestones would be those of only one world.
+  const milestones = (lesson?.runs.length ? [] : milestonesOf(run)).map((one) => ({
+    ...one,
+    text: tFor(run.trace.header, `timeline-mark.${one.kind}`),
+  }));
+  return milestones.toSpliced(BEFORE_ROUNDS, 0, ...rounds);
 }
 
 /** @param {State} state */
@@ -154,10 +56,10 @@ function positionLabels(el) {
   if (spans.length === 0) return;
   const width = line.clientWidth;
   const starts = placeLabels(
-    spans.map((span) => ({
+    spans.map((span, rank) => ({
       x: Number(span.dataset.share) * width,
       width: span.offsetWidth,
-      rank: Number(span.dataset.rank),
+      rank,
     })),
     width,
   );
@@ -183,6 +85,11 @@ function slider(state, store) {
   const page = (/** @type {number} */ sign) =>
     store.dispatch({ type: 'seek', t: state.t + sign * PAGE_STEP * state.ticks });
   const x = percent(state, state.t);
+  const all = ready ? marks(state, run) : [];
+  const lines = all.map(({ kind, t: tick }) => svg`<line class="mark mark-${kind}"
+    x1=${percent(state, tick)} x2=${percent(state, tick)} y1="4" y2="20" />`);
+  const labels = all.map(({ kind, t: tick, text }) => html`<span class="label label-${kind}"
+    data-share=${share(state, tick)}>${text}</span>`);
   return html`<div class="line">
     <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}
@@ -199,16 +106,12 @@ function slider(state, store) {
         if (event.key === 'PageDown') page(-1);
       }}>
       <svg class="bands" aria-hidden="true">
-        <rect class="rail" x="0" y="20" width="100%" height="5" rx="2.5" />
-        ${ready ? bandShapes(state, run) : null}
-        ${ready ? offlineShapes(state, run) : null}
-        ${ready ? markShapes(state, run) : null}
-        <rect class="played" x="0" y="20" width=${x} height="5" rx="2.5" />
-        <line class="hair" x1=${x} x2=${x} y1="1" y2="22" />
-        <circle class="knob" cx=${x} cy="22.5" r="8" />
+        <rect class="rail" y="9.5" width="100%" height="5" rx="2.5" />${lines}
+        <rect class="played" y="9.5" width=${x} height="5" rx="2.5" />
+        <circle class="knob" cx=${x} cy="12" r="9" />
       </svg>
     </div>
-    <div class="labels" aria-hidden="true">${ready ? labelsOf(state, run) : null}</div>
+    <div class="labels" aria-hidden="true">${labels}</div>
   </div>`;
 }
 
@@ -258,7 +161,7 @@ export const mount = defineView(({ el, store }) => {
     observer.observe(el);
   };
   return {
-    reads: ['t', 'phase', 'playing', 'speed', 'scenario', 'ticks', 'selection'],
+    reads: ['t', 'phase', 'playing', 'speed', 'scenario', 'ticks'],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
     updated: onUpdate,
     dispose: () => observer.disconnect(),

@@ -27,8 +27,6 @@ pub enum Request {
     Assignment { source: String },
     /// Grades a program in the case with this index.
     Grade { source: String, case: usize, program: String },
-    /// What a general of the last run would decide at a moment.
-    Answers { t: f64, node: u32 },
     /// What reports a general of the last run has at a moment, and their majorities.
     ReportTree { t: f64, node: u32 },
     /// What a peer's program did in its last call up to a moment. Null stands for any peer.

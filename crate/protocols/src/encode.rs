@@ -46,14 +46,14 @@ pub struct Header {
     pub n: u32,
     /// The algorithm's name.
     pub algorithm: &'static str,
+    /// The algorithm's family.
+    pub family: Family,
     /// The optional handlers of the nodes' program, if they run one.
     pub program: Option<Handlers>,
     /// Whether everybody can reach everybody.
     pub complete: bool,
     /// How many of the nodes are clients. They have the last ids.
     pub clients: u32,
-    /// The commander's id, among generals.
-    pub commander: Option<NodeId>,
     /// The ids of the nodes that count as faulty, ascending: those that are Byzantine at any time,
     /// and those that are crashed at the end.
     pub faulty: Vec<NodeId>,
@@ -61,8 +61,6 @@ pub struct Header {
     pub byzantine: Vec<NodeId>,
     /// Details of the rows of the fault schedule.
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
-    /// The commander's order before any lie, by number, among generals.
-    pub order: Option<u8>,
     /// What each node holds at the start, by number; empty among generals.
     pub inputs: Vec<u8>,
     /// The pairs of nodes that can reach each other; empty where all can.
@@ -220,11 +218,10 @@ fn header(
         clients: scenario.clients(),
         program: program::handlers(scenario),
         complete: scenario.graph == Graph::Complete,
-        commander: (scenario.family() == Family::Generals).then_some(0),
+        family: scenario.family(),
         faulty: faulty(scenario, trace),
         byzantine: scenario.faulty.clone(),
         schedule: trace.details().to_vec(),
-        order: om::config(scenario).map(|om| om.order.0),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
         edges: edges(scenario),
         ticks: trace.ticks(),

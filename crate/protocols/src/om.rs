@@ -25,7 +25,7 @@ mod report_tree;
 pub use forecast::{Forecast, HeardCounts, LoyalDecisions, forecast, loyal_decisions};
 pub use general::{General, Report, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
-pub use report_tree::{Count, Level, Reply, ReportTree, Tally, reply, report_tree};
+pub use report_tree::{Level, ReportTree, report_tree};
 
 use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;

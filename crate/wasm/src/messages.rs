@@ -19,7 +19,7 @@ pub(crate) struct Message {
 /// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer, Reply,
+import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
   Report, ReportTree, Request, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
@@ -37,7 +37,6 @@ export interface Answers {
   assignments: [string, Assignment][];
   assignment: { Ok: Assignment } | { Err: AssignmentError };
   grade: Grade;
-  answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
   cells: string[];

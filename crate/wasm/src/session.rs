@@ -31,7 +31,7 @@ const EXHAUSTIVE_MEGABYTES: u32 = 150;
 const EVENTS_PER_RUN: u32 = 64;
 
 pub(crate) struct Session {
-    /// The run in progress, or the last one. Requests such as `Answers` are about it.
+    /// The run in progress, or the last one. Requests such as `ReportTree` are about it.
     run: Option<Run>,
     work: Option<Work>,
     /// The last checker and its text, because a check comes in many requests.
@@ -84,13 +84,6 @@ impl Session {
             Request::Parse { text, file } => {
                 let source = if file { Source::File } else { Source::Link };
                 to_js(&bivouac::preview(&text, source))
-            }
-            Request::Answers { t, node } => {
-                let run = self.run()?;
-                to_js(
-                    &om::reply(run.scenario(), run.trace(), t as u64, node)
-                        .ok_or_else(no_general)?,
-                )
             }
             Request::ReportTree { t, node } => {
                 let run = self.run()?;

@@ -54,7 +54,6 @@ fn read(bytes: &[u8], source: Source) {
 pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
         let run = Run::begin("alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
-        assert_eq!(om::reply(run.scenario(), run.trace(), t, node).is_some(), node < 4);
         assert_eq!(om::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };

@@ -7,7 +7,7 @@ import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import * as stage from '../../../www/views/stage/view.js';
-import { drawTree } from '../../../www/families/generals/tree/draw.js';
+import { drawTree } from '../../../www/families/generals/tree.js';
 import { layOutTree } from '../../../www/families/generals/tree/layout.js';
 import * as tree from '../../../www/families/generals/tree/view.js';
 import * as votes from '../../../www/families/votes/diagram.js';

@@ -60,3 +60,120 @@ param-generals-strategy = Verräter
 param-generals-messengers =
     .own = einer je General
     .each = einer je Nachricht
+
+## These replace sentences of the same id without “generals-”.
+
+generals-stage-label =
+    .keys = Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
+generals-stage-node =
+    .holds = hörte { $value }
+    .empty = hat noch nichts gehört
+generals-stage-byzantine = Verräter
+generals-stage-lie = eine Lüge: nicht das, was der General gehört hat
+generals-inspector-outcome =
+    .cut = Sie kam zu spät: Die Zeit war abgelaufen.
+generals-fault-edited =
+    .corrupt = { CAPITALIZE($node) } wird zum Verräter
+    .restore = { CAPITALIZE($node) } wird loyal
+generals-fault-make-now =
+    .faulty = Jetzt zum Verräter machen
+    .honest = Jetzt loyal machen
+generals-fault-make-start =
+    .faulty = Zum Verräter machen
+    .honest = Loyal machen
+generals-node-name = { node-general }
+    .first = { node-commander }
+generals-word =
+    .a = { value-a.inline }
+    .r = { value-r.inline }
+generals-name-run =
+    { $n } { $n ->
+        [one] General
+       *[other] Generäle
+    }, { $faulty ->
+        [0] kein Verräter
+       *[other] { $faulty } Verräter
+    }
+generals-violation =
+    .disagreement =
+        { CAPITALIZE($first) } entscheidet sich für { $one }, aber { $last } für { $other }.
+    .not_order =
+        Der loyale Befehlshaber hat { $other } befohlen, aber { $first } entscheidet sich für
+        { $one }.
+generals-world =
+    .agreement =
+        { $verdict ->
+            [held] Die loyalen Generäle tun dasselbe.
+           *[other] Einer greift an, einer zieht ab.
+        }
+    .validity =
+        { $verdict ->
+            [held] Der Befehl wird befolgt.
+           *[other] Der Befehl wird nicht befolgt.
+        }
+generals-lesson-faulty = Verräter in diesem Lauf: { $names }.
+generals-stage-lie-label =
+    { $round ->
+        [1] plant { $held }, sagt { $value }
+       *[other] hörte { $held }, sagt { $value }
+    }
+    .short =
+        { $round ->
+            [1] plant { $held }
+           *[other] hörte { $held }
+        }
+generals-event-send = { CAPITALIZE($node) } befiehlt { INFLECT($peer, "dem") }: { $value }.
+    .relay = { CAPITALIZE($node) } sagt { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
+    .named = { event-send.named }
+generals-event-depart = Ein Bote reitet { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
+    .false-order =
+        { CAPITALIZE($node) } ist ein Verräter und befiehlt { INFLECT($peer, "dem") }: { $value }.
+    .false-relay =
+        { CAPITALIZE($node) } hat { INFLECT($source, "von") } { $held } gehört, sagt
+        { INFLECT($peer, "dem") } aber { $value }.
+generals-event-arrive = { event-arrive }
+    .relay = { CAPITALIZE($node) } hört { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
+generals-event-decide = { CAPITALIZE($node) } entscheidet sich für { $value }.
+    .commander = { CAPITALIZE($node) } wählt { $value }.
+generals-event-cut = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kommt zu spät.
+generals-event-corrupt = { CAPITALIZE($node) } wird zum Verräter.
+generals-event-restore = { CAPITALIZE($node) } wird loyal.
+generals-event-lie = { event-lie }
+    .false-order = Das ist eine Lüge: Der Befehl ist { $held }.
+    .false-relay = Das ist eine Lüge: { CAPITALIZE($sender) } hat { $held } gehört.
+generals-view-diagram = Ausführungsgraph
+
+## Sentences that only generals have.
+
+narration-generals =
+    { generals-name-run }, { inspector-all-messages }. Entscheiden die loyalen Generäle am Ende
+    gleich?
+generals-details-role =
+    .honest = Loyal
+    .faulty = Verräter
+details-general =
+    .received = hat { $count } von { inspector-all-messages } bekommen
+    .queue = Warten auf seinen Boten
+    .path = Ihr Pfad
+    .order = Der Befehl
+counts-title = Alle Generäle
+counts-column =
+    .general = General
+    .heard = Gehört: Angriff / Rückzug
+    .flat = Wenn jede Nachricht zählt
+    .recursive = Nach OM(m)
+counts-total = Summe
+counts-forecast = Eine Formel liefert dieses Ergebnis. Es wurde keine Nachricht gesendet.
+    .lemma =
+        Es wurde keine Nachricht gesendet. Nur { $paths } { $paths ->
+            [one] Weg kann
+           *[other] Wege können
+        } ändern, was die loyalen Generäle entscheiden (Lemma 1). So kann die Seite das Ergebnis
+        berechnen.
+inbox-title = Posteingang
+tree-vote = Stimme für { $node }: { $value }.
+tree-hidden =
+    { $count ->
+        [one] Die letzte Runde wird gezählt, aber nicht gezeichnet.
+       *[other] Die letzten { $count } Runden werden gezählt, aber nicht gezeichnet.
+    }

@@ -60,3 +60,115 @@ param-generals-strategy = Traitors
 param-generals-messengers =
     .own = one per general
     .each = one per message
+
+## These replace sentences of the same id without “generals-”.
+
+generals-stage-label =
+    .keys = Animation: the arrow keys select a general, Escape leaves it
+generals-stage-node =
+    .holds = heard { $value }
+    .empty = has heard nothing yet
+generals-stage-byzantine = traitor
+generals-stage-lie = a lie: not what the general heard
+generals-inspector-outcome =
+    .cut = It came too late: the time limit was over.
+generals-fault-edited =
+    .corrupt = { CAPITALIZE($node) } becomes a traitor
+    .restore = { CAPITALIZE($node) } becomes loyal
+generals-fault-make-now =
+    .faulty = Make it a traitor now
+    .honest = Make it loyal now
+generals-fault-make-start =
+    .faulty = Make it a traitor
+    .honest = Make it loyal
+generals-node-name = { node-general }
+    .first = { node-commander }
+generals-word =
+    .a = { value-a.inline }
+    .r = { value-r.inline }
+generals-name-run =
+    { $n } { $n ->
+        [one] general
+       *[other] generals
+    }, { $faulty ->
+        [0] no traitor
+        [one] 1 traitor
+       *[other] { $faulty } traitors
+    }
+generals-violation =
+    .disagreement = { CAPITALIZE($first) } decides to { $one }, but { $last } decides to { $other }.
+    .not_order = The loyal commander ordered { $other }, but { $first } decides to { $one }.
+generals-world =
+    .agreement =
+        { $verdict ->
+            [held] The loyal generals do the same.
+           *[other] One attacks, another retreats.
+        }
+    .validity =
+        { $verdict ->
+            [held] The loyal commander is obeyed.
+           *[other] The loyal commander is not obeyed.
+        }
+generals-lesson-faulty = Traitors in this run: { $names }.
+generals-stage-lie-label =
+    { $round ->
+        [1] plans { $held }, says { $value }
+       *[other] heard { $held }, says { $value }
+    }
+    .short =
+        { $round ->
+            [1] plans { $held }
+           *[other] heard { $held }
+        }
+generals-event-send = { CAPITALIZE($node) } orders { $peer } to { $value }.
+    .relay = { CAPITALIZE($node) } tells { $peer }: “{ CAPITALIZE($claim) }”.
+    .named = { event-send.named }
+generals-event-depart = A messenger rides from { $node } to { $peer } with { $value }.
+    .false-order = { CAPITALIZE($node) } is a traitor and orders { $peer } to { $value }.
+    .false-relay =
+        { CAPITALIZE($node) } heard { $held } from { $source }, but tells { $peer } { $value }.
+generals-event-arrive = { event-arrive }
+    .relay = { CAPITALIZE($node) } hears from { $peer }: “{ CAPITALIZE($claim) }”.
+generals-event-decide = { CAPITALIZE($node) } decides to { $value }.
+    .commander = { CAPITALIZE($node) } chooses { $value }.
+generals-event-cut = The message from { $node } to { $peer } comes too late.
+generals-event-corrupt = { CAPITALIZE($node) } becomes a traitor.
+generals-event-restore = { CAPITALIZE($node) } becomes loyal.
+generals-event-lie = { event-lie }
+    .false-order = This is a lie: the order is { $held }.
+    .false-relay = This is a lie: { $sender } heard { $held }.
+generals-view-diagram = Execution graph
+
+## Sentences that only generals have.
+
+narration-generals =
+    { generals-name-run }, { inspector-all-messages }. Watch whether the loyal generals decide the
+    same.
+generals-details-role =
+    .honest = Loyal
+    .faulty = Traitor
+details-general =
+    .received = has received { $count } of { inspector-all-messages }
+    .queue = Waiting for its messenger
+    .path = Its path
+    .order = The order
+counts-title = All generals
+counts-column =
+    .general = General
+    .heard = Heard attack / retreat
+    .flat = If each message is a vote
+    .recursive = By OM(m)
+counts-total = Total
+counts-forecast = A formula gives this result. No message was sent.
+    .lemma =
+        No message was sent. Only { $paths } { $paths ->
+            [one] path
+           *[other] paths
+        } can change what the loyal generals decide (Lemma 1). So the page can compute the result.
+inbox-title = Inbox
+tree-vote = Vote for { $node }: { $value }.
+tree-hidden =
+    { $count ->
+        [one] The last round is counted, but not drawn.
+       *[other] The last { $count } rounds are counted, but not drawn.
+    }

@@ -1,4 +1,13 @@
-// Oral messages, OM(m), and the two generals.
+// The generals: oral messages, OM(m), and the two generals.
+
+import { describeValues } from '../../views/stage/frame.js';
+import { camps } from './camps/skin.js';
+import { details } from './details.js';
+import * as graph from './graph/view.js';
+import { event, narration } from './narrate.js';
+import { orderHeld } from './orders.js';
+import * as reports from './reports.js';
+import { world } from './worlds/parts.js';
 
 import { controls } from './controls.js';
 import { manyRuns } from './many-runs.js';
@@ -8,4 +17,15 @@ export default {
   name: 'generals',
   manyRuns,
   controls,
+  skin: () => camps,
+  describe: (scene, node) => describeValues(scene, node, orderHeld(scene, scene.t, node)),
+  narration,
+  event,
+  details,
+  diagram: () => graph.mount,
+  beside: ({ lesson, preview }) =>
+    lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
+  world,
+  // The armies march.
+  epilogue: 0.25,
 };

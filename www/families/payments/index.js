@@ -1,4 +1,14 @@
-// Gossip and the lottery.
+// The payments: gossip and the lottery.
+
+import { t } from '../../i18n/index.js';
+import { describeMiner, blocks } from './blocks/skin.js';
+import { details } from './details.js';
+import { event, narration } from './narrate.js';
+import { contentOf } from './network/nodes.js';
+import { network } from './network/skin.js';
+import { milestones, readersOf, showsBlockTree } from './readers.js';
+import * as table from './table/view.js';
+import * as toolbar from './toolbar.js';
 
 import { controls } from './controls.js';
 import { manyRuns } from './many-runs.js';
@@ -8,4 +18,19 @@ export default {
   name: 'payments',
   manyRuns,
   controls,
+  skin: (scene) => (showsBlockTree(scene) ? blocks : network),
+  describe(scene, node) {
+    const [{ items, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
+    return [
+      ledger?.shop === node && t('stage-merchant'),
+      value ? t('stage-node.holds', { value }) : t('event-payments', { count: items.holds(scene.t, node).count }),
+      chain !== null && describeMiner(scene, node),
+    ];
+  },
+  narration,
+  event,
+  milestones,
+  details,
+  diagram: (run) => (readersOf(run).items.list.length > 0 ? table.mount : null),
+  toolbar: toolbar.mount,
 };

@@ -34,13 +34,13 @@ import { groupBy } from '../../trace/binary-search.js';
 /**
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @param {Items | null} items
+ * @param {Items} items
  * @param {Chain | null} chain
  * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
  */
 export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { payments } = header;
-  if (payments?.merchant == null || !chain || !items?.list.length) return null;
+  if (payments?.merchant == null || !chain || !items.list.length) return null;
   const { merchant: shop, confirmations: ship } = payments;
   const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
     momentsByItem(rows, kinds.rows(kind), shop),

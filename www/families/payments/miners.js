@@ -4,7 +4,8 @@
 import { groupBy } from '../../trace/binary-search.js';
 import { GENESIS } from './chain.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { messageTypeOf } from '../../trace/message-types.js';
+import { messageTypeOf } from './messages.js';
+import { readersOf } from './readers.js';
 import { listOf } from '../../trace/scenario.js';
 
 /** @import { Chain } from './chain.js' */
@@ -25,7 +26,7 @@ const SECRETIVE = ['private', 'selfish', 'withhold', 'silent'];
 /** @type {(run: Run) => Miners} of a run with blocks */
 export const minersOf = memoizeWeak(({ trace, index }) => {
   const { settings, n, clients, faulty } = trace.header;
-  const chain = /** @type {Chain} */ (index.chain);
+  const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
   const { strategy } = settings;
   const given = listOf(settings.power).map(Number);
   const count = trace.header.byzantine.length;

@@ -81,11 +81,10 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 /**
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @returns {Items | null}  null if nothing is passed on
+ * @returns {Items}
  */
 export function itemsOf(trace, kinds) {
   const { header, rows, items } = trace;
-  if (items.length === 0 && !header.payments) return null;
   const peers = header.n - header.clients;
   const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));

@@ -2,10 +2,30 @@
 
 import { controls } from './controls.js';
 import { manyRuns } from './many-runs.js';
+import { t } from '../../i18n/index.js';
+import { messageRound, valueFacts } from '../../views/details/values.js';
+import { dots } from '../../views/stage/dots/skin.js';
+import { describeValues } from '../../views/stage/frame.js';
+import { layOut } from './cards/layout.js';
+import { isReplicatedLog } from './cards/logs.js';
+import { cards, describeCard } from './cards/skin.js';
+import { narration } from './narrate.js';
 
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'programs',
   manyRuns,
   controls,
+  skin: (scene, size) => (layOut(scene, size) ? cards : dots),
+  describe: (scene, node) => [...describeCard(scene, node), ...describeValues(scene, node)],
+  narration,
+  details: {
+    // A replicated log is about its entries, not about values and decisions.
+    node: (context, node) =>
+      isReplicatedLog(context.run.trace)
+        ? {}
+        : { facts: valueFacts(context, node, t('details-not-yet')) },
+    message: messageRound,
+  },
+  diagram: () => null,
 };

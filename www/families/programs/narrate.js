@@ -1,15 +1,21 @@
-// Sentences about changes in the state of a program's node: it takes another role, replaces an entry
-// of its log, or is the first to commit one.
+// The sentences about a program. A change of a node's state comes first: it takes another role,
+// replaces an entry of its log, or is the first to commit one.
 
 import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
+import { playbackSpeedAt } from '../../trace/playback-speed.js';
+import { valueName } from '../../trace/votes.js';
+import { READING_MS } from '../../ui/live-region.js';
+import { markedValue } from '../../ui/values.js';
+import { participantsOf, recentMessage } from '../../views/narration/narrate.js';
+import { agreementText, holdingsText, inputsText, newsText, progressText } from '../../views/narration/values.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { sentences } from '../../ui/events.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';
-import { committedBy } from './cards/logs.js';
+import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
@@ -52,7 +58,7 @@ const eventsOf = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /** Who acts as leader and how many nodes it reaches, and how many entries are committed.
  * @param {import('../../trace/run.js').Run} run of a replicated log @param {number} tick */
-export function logText(run, tick) {
+function logText(run, tick) {
   const { trace, index } = run;
   const { n } = trace.header;
   const { epochName } = formatOf(trace);
@@ -76,11 +82,35 @@ export function logText(run, tick) {
 
 /** @param {Trace} trace @param {number} since @param {number} tick
  * @returns {string | null} about the last change after `since` */
-export function stateChangeText(trace, since, tick) {
-  if (!trace.header.program || trace.header.payments) return null;
+function stateChangeText(trace, since, tick) {
   const { events, ticks } = eventsOf(trace);
   const event = events[upperBound(ticks, tick) - 1];
   if (!event || event.t <= since) return null;
   const { kind, node, role, index } = event;
   return t(`narration-state.${kind}`, { node: nodeNamesOf(trace.header).name(node), role, index });
 }
+
+/** @type {import('../../views/narration/narrate.js').Narration} */
+export const narration = {
+  start(run) {
+    const { header } = run.trace;
+    if (header.settings.problem === 'custom' || isReplicatedLog(run.trace))
+      return t('narration-participants', participantsOf(run));
+    if (header.settings.problem !== 'generals') return inputsText(run);
+    const value = markedValue(header, valueName(header, header.inputs[0]));
+    return t('narration-sender', { value });
+  },
+
+  during(run, tick, { playing, speed }) {
+    const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 0.5);
+    const change = stateChangeText(run.trace, since, tick);
+    if (change) return change;
+    if (isReplicatedLog(run.trace)) return logText(run, tick);
+    if (run.index.votes.hasRounds) return newsText(run, tick) ?? holdingsText(run, tick);
+    const row = recentMessage(run, tick);
+    return row === null ? holdingsText(run, tick) : progressText(run, tick, row);
+  },
+
+  end: (run) =>
+    isReplicatedLog(run.trace) ? logText(run, run.trace.header.ticks) : agreementText(run),
+};

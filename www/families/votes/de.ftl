@@ -27,3 +27,18 @@ control-graph = Graph
     .regular = zufällig, regulär
     .complete = alle verbunden
     .edges = von Hand gewählt
+
+## The messages of phase 2.
+
+votes-event-send = { event-send }
+    .proposal = { CAPITALIZE($node) } schlägt { $peer } { $value } vor.
+    .no-proposal = { CAPITALIZE($node) } schlägt { $peer } nichts vor ({ $value }).
+votes-view-diagram = Stimmen
+details-vote =
+    .observer = ein Beobachter beendet die Abstimmung
+    .proposal = Schlägt vor
+    .coin = Münze der letzten Runde
+    .faulty =
+        Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
+        Wert halten.
+    .heard = Zuletzt gehört

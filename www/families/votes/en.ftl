@@ -27,3 +27,17 @@ control-graph = Graph
     .regular = random, regular
     .complete = all connected
     .edges = chosen by hand
+
+## The messages of phase 2.
+
+votes-event-send = { event-send }
+    .proposal = { CAPITALIZE($node) } proposes { $value } to { $peer }.
+    .no-proposal = { CAPITALIZE($node) } proposes nothing ({ $value }) to { $peer }.
+votes-view-diagram = Votes
+details-vote =
+    .observer = an observer ends the vote
+    .proposal = Proposes
+    .coin = Coin of the last round
+    .faulty =
+        This node is faulty, so its value does not count. An honest node would hold this value.
+    .heard = Heard last

@@ -1,4 +1,12 @@
-// Majority among all, majority among neighbours, and Ben-Or.
+// The votes: majority among all, majority among neighbours, and Ben-Or.
+
+import { dots } from '../../views/stage/dots/skin.js';
+import { describeValues } from '../../views/stage/frame.js';
+import { details } from './details.js';
+import * as diagram from './diagram.js';
+import { event, narration } from './narrate.js';
+import { describeTurn, hasRoundTable, neighbours } from './neighbours/skin.js';
+import * as tools from './neighbours/tools.js';
 
 import { controls } from './controls.js';
 import { manyRuns } from './many-runs.js';
@@ -8,4 +16,11 @@ export default {
   name: 'votes',
   manyRuns,
   controls,
+  skin: (scene) => (hasRoundTable(scene) ? neighbours : dots),
+  describe: (scene, node) => [...describeValues(scene, node), describeTurn(scene, node)],
+  narration,
+  event,
+  details,
+  diagram: () => diagram.mount,
+  toolbar: tools.mount,
 };

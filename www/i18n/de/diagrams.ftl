@@ -1,15 +1,11 @@
 ## The execution graph.
 
 graph-commander = B
-graph-title = Ausführungsgraph: ein Pfeil je Nachricht
+graph-title = Ausführungsgraph: ein Pfeil für jedes Paar von Generälen und jede Runde
 graph-caption =
-    .each = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde und Wert.
-    .bundled =
-        { $sent } von { $all } Nachrichten gesendet. Jeder Pfeil steht für alle Nachrichten von
-        einem General an einen anderen.
-    .uncounted =
-        { $sent } von { $all } Nachrichten gesendet. Wähle einen General aus, um zu sehen, wie viele
-        er gesendet hat.
+    .labelled = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde und Wert.
+    .unlabelled =
+        { $sent } von { $all } Nachrichten gesendet. Wähle einen General, um seine Pfeile zu beschriften.
 
 ## Space-time.
 
@@ -50,8 +46,7 @@ spacetime-round = Runde { $round }
 
 ## The report tree.
 
-tree-title =
-    Wer sagte wem: jeder Pfad, auf dem eine Nachricht kam, und die Mehrheit auf jeder Stufe
+tree-title = Der Baum der Nachrichten.
 tree-keys = Die Pfeiltasten führen von Nachricht zu Nachricht.
 tree-none = Es gibt keinen General, der eine Nachricht bekommen könnte.
 tree-loading = Die Nachrichten werden geladen…
@@ -70,8 +65,9 @@ tree-votes = { $a } A · { $r } R
 tree-lie = hörte { $held }, sagt { $value }
 tree-commander = B
 tree-legend =
-    Fahne: was die Nachricht sagte. Kreis: die Mehrheit der Nachrichten darunter. Zahlen: die
-    Stimmen.
+    Eine Fahne ist eine Nachricht. Jeder Kreis ist die Mehrheit seiner Fahne und der Kreise rechts
+    von ihm.
+    .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
 tree-too-many =
     { $count } { $count ->
         [one] Nachricht

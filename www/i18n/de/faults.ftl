@@ -46,13 +46,9 @@ fault-add =
     .duplicate = Duplizieren
     .alter = Ändern
 fault-make-now =
-    .traitor = Jetzt zum Verräter machen
-    .loyal = Jetzt loyal machen
     .faulty = Jetzt fehlerhaft machen
     .honest = Jetzt ehrlich machen
 fault-make-start =
-    .traitor = Zum Verräter machen
-    .loyal = Loyal machen
     .faulty = Fehlerhaft machen
     .honest = Ehrlich machen
 fault-applied =
@@ -62,16 +58,8 @@ fault-applied =
     .delay = Du hast diese Nachricht verzögert.
     .alter = Du hast diese Nachricht geändert. Ihr Absender hat nicht gelogen.
 fault-edited =
-    .corrupt =
-        { $generals ->
-            [true] { CAPITALIZE($node) } wird zum Verräter
-           *[false] { CAPITALIZE($node) } wird fehlerhaft
-        }
-    .restore =
-        { $generals ->
-            [true] { CAPITALIZE($node) } wird loyal
-           *[false] { CAPITALIZE($node) } wird ehrlich
-        }
+    .corrupt = { CAPITALIZE($node) } wird fehlerhaft
+    .restore = { CAPITALIZE($node) } wird ehrlich
     .crash = { CAPITALIZE($node) } fällt aus
     .restart = { CAPITALIZE($node) } startet neu
     .isolate = { CAPITALIZE($node) } wird von allen anderen getrennt
@@ -84,8 +72,7 @@ fault-edited =
     .unlink = Keine Kante zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
     .drop = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } verloren
     .duplicate = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } dupliziert
-    .delay =
-        Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $ms } ms verzögert
+    .delay = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $ms } ms verzögert
     .alter = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } sagt { $value }
     .say = Neue Nachrichten { INFLECT($node, "von") }
     .remove = Ein Eingriff rückgängig gemacht

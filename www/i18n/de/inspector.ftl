@@ -7,7 +7,6 @@ inspector-hint =
     }
 inspector-more-nodes = und { $count } weitere. Wähle einen in der Animation aus.
 inspector-totals = Summen
-inspector-part-of = { $count } von { $all }
 inspector-all-messages =
     { $all ->
         [one] 1 Nachricht
@@ -21,24 +20,14 @@ inspector-logs = Logs der Knoten
     .committed = festgeschrieben
     .empty = Noch kein Knoten hat einen Eintrag in seinem Log.
 
-inspector-role =
-    .general =
-        { $status ->
-           *[honest] Loyaler General
-            [faulty] Verräter
-        }
-    .commander =
-        { $status ->
-           *[honest] Loyaler Befehlshaber
-            [faulty] Verräter, Befehlshaber
-        }
-    .peer =
-        { $status ->
-           *[honest] Ehrlicher Knoten
-            [faulty] Fehlerhafter Knoten
-            [crashed] Ausgefallener Knoten
-        }
+details-choice = Wessen Details gezeigt werden
+details-role =
+    .honest = Ehrlich
+    .faulty = Fehlerhaft
+    .crashed = Abgestürzt
     .client = Client, stimmt nicht ab
+details-input = Begann mit
+details-value = Hält
 inspector-column =
     .general = General
     .peer = Knoten
@@ -50,7 +39,6 @@ inspector-neighbours = Nachbarn
         }
 inspector-decision = Entscheidung
     .round = Runde { $round }
-    .observer = ein Beobachter beendet die Abstimmung
 inspector-state = Zustand und Timer
     .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
 inspector-timer = Timer „{ $name }“
@@ -63,7 +51,7 @@ inspector-latest = Letzte Nachrichten
         }
 
 inspector-message =
-    .round = Nachricht in Runde { $round } von { $rounds }
+    .round = Nachricht in Runde { $round }
     .phase =
         { $phase ->
             [1] Nachricht in Runde { $round }, Phase 1: Werte
@@ -74,12 +62,7 @@ inspector-message =
     .held = Müsste sagen
     .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
     .honest = Keine Lüge.
-    .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
     .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
-    .path = Ihr Pfad
-    .contains = Enthält
-    .lists = Listet auf
-    .hop = Hop
     .size = Größe
 inspector-times = Ihre Zeiten
     .queued = Bereit zum Senden
@@ -92,11 +75,7 @@ inspector-outcome =
     .delivered = Sie wurde zugestellt.
     .lost = Sie ging unterwegs verloren.
     .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.
-    .cut =
-        { $generals ->
-            [true] Sie kam zu spät: Die Zeit war abgelaufen.
-           *[false] Der Lauf endete, bevor sie ankam.
-        }
+    .cut = Der Lauf endete, bevor sie ankam.
     .refused = { CAPITALIZE($to) } ist nicht mit dem Absender verbunden und hat sie ignoriert.
     .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
     .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
@@ -110,7 +89,6 @@ inspector-generals =
     .plan = Gemeinsame Entscheidung
     .no-plan = keine
     .commands = gibt den Befehl
-    .received = hat { $count } von { inspector-all-messages } bekommen
     .order =
         { $commander ->
             [true] Der Befehl
@@ -118,7 +96,6 @@ inspector-generals =
         }
     .relayed = Den anderen gesagt
     .mixed = verschiedene Werte
-    .queue = Warten auf seinen Boten
 inspector-majority = Wenn er jetzt entschiede
     .flat = Jede Nachricht
     .none = Es gibt noch keine Nachricht, die man zählen kann.
@@ -141,19 +118,12 @@ inspector-votes =
     .values = Werte der ehrlichen Knoten
     .rounds = Beendete Runden
     .tosses = Geworfene Münzen
-    .input = Begann mit
-    .value = Hält
     .changes = Hat den Wert gewechselt
     .times =
         { $count ->
             [0] nie
            *[other] { $count }-mal
         }
-    .proposal = Schlägt vor
-    .coin = Münze der letzten Runde
-    .faulty =
-        Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
-        Wert halten.
 inspector-received = Zuletzt gehört
     .phase = { inspector-all-messages } aus Runde { $round }, Phase { $phase }
     .neighbours = jeweils die letzte Nachricht von { $all } Nachbarn
@@ -170,16 +140,12 @@ inspector-network =
     .coverage = Bekommene Zahlungen
     .mined = Geschürfte Blöcke
     .height = Länge der Kette
-    .items = Zahlungen
-    .chain = Kette
     .head =
         { $height } { $height ->
             [one] Block
            *[other] Blöcke
         }
-    .fork = { $blocks }, nicht die Kette der meisten Knoten
     .merchant = Händler
-    .region = Ort
     .status = Zustand
     .outage =
         { $ends ->
@@ -192,12 +158,6 @@ inspector-network =
             [0] nie
            *[other] { $count }-mal, insgesamt { $time }
         }
-    .inbox = Ungelesene Nachrichten
-    .version = Version von { $item }
-    .received = Bekommen
-    .source = von { $node } bei { $time }, nach { inspector-hops }
-    .own = selbst gemacht
-    .faulty = Dieser Knoten ist fehlerhaft. Er kann Nachrichten fälschen oder nichts senden.
 inspector-item = Zahlung { $item }
     .label = Zahlung
     .client = Gemacht von

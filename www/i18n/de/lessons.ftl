@@ -26,7 +26,6 @@ lesson-wrong = Nicht richtig
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
-lesson-traitors = Verräter in diesem Lauf: { $names }.
 lesson-faulty = Fehlerhaft in diesem Lauf: { $names }.
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
 lesson-program = Das Programm

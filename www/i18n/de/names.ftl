@@ -1,19 +1,19 @@
 node-general = General { $name }
 node-commander = der Befehlshaber
-node-peer = Knoten { $name }
+node-name = Knoten { $name }
 node-client = Client { $name }
 # INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ.
 # "von" und "zu" enthalten die Präposition.
 node-inflected =
-    { $commander ->
-        [true]
+    { $key ->
+        [der-Befehlshaber]
             { $form ->
                 [von] vom Befehlshaber
                 [zu] zum Befehlshaber
                 [den] den Befehlshaber
                *[dem] dem Befehlshaber
             }
-       *[false]
+       *[other]
             { $form ->
                 [von] von { $name }
                 [zu] zu { $name }
@@ -26,15 +26,7 @@ value-r = Rückzug
     .inline = Rückzug
 value-none = nichts
 
-name-generals =
-    { $n } { $n ->
-        [one] General
-       *[other] Generäle
-    }, { $faulty ->
-        [0] kein Verräter
-       *[other] { $faulty } Verräter
-    }
-name-peers =
+name-run =
     { $algorithm }: { $n } { $n ->
         [one] Knoten
        *[other] Knoten

@@ -60,14 +60,11 @@ narration-participants =
        *[other] { narration-peers }, davon { $faulty } fehlerhaft.
     }
 narration-over = Der Lauf ist zu Ende.
+narration-inputs =
+    { narration-participants } Die ehrlichen Knoten beginnen mit { $counts }. Einigen sie sich
+    auf einen Wert?
+narration-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
 narration-intro =
-    .generals =
-        { name-generals }, { inspector-all-messages }. Entscheiden die loyalen Generäle am Ende
-        gleich?
-    .votes =
-        { narration-participants } Die ehrlichen Knoten beginnen mit { $counts }. Einigen sie sich
-        auf einen Wert?
-    .order = Knoten 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
     .lottery =
         { narration-participants } Der Zufall entscheidet, welcher Knoten den nächsten Block schürft.
         Bekommen alle Knoten dieselbe Kette?

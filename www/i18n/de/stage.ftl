@@ -1,27 +1,11 @@
 ## For screen readers. $generals is false where the nodes are peers.
 
 stage-label = Animation
-    .keys =
-        { $generals ->
-            [true] Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
-           *[false] Animation: Die Pfeiltasten wählen einen Knoten aus, Escape verlässt sie
-        }
-stage-node =
-    { $generals ->
-        [true] General { $name }
-       *[false] Knoten { $name }
-    }
+    .keys = Animation: Die Pfeiltasten wählen einen Knoten aus, Escape verlässt sie
+stage-node = Knoten { $name }
     .decided = entschieden: { $value }
-    .holds =
-        { $generals ->
-            [true] hörte { $value }
-           *[false] hält { $value }
-        }
-    .empty =
-        { $generals ->
-            [true] hat noch nichts gehört
-           *[false] hält noch keinen Wert
-        }
+    .holds = hält { $value }
+    .empty = hält noch keinen Wert
     .queued =
         { $count ->
             [one] { $count } wartet auf seinen Boten
@@ -42,27 +26,16 @@ stage-army =
     .a = greift an
     .r = zieht ab
 stage-commander = Befehlshaber
-stage-byzantine =
-    { $generals ->
-        [true] Verräter
-       *[false] byzantinisch
-    }
+stage-byzantine = byzantinisch
 stage-crashed = ausgefallen
 stage-may-crash = kann ausfallen
 stage-offline = offline
 stage-merchant = Händler
     .loss = verliert { $amount }
 stage-client = Client
-stage-decided =
-    { $chain ->
-        [true] endgültig
-       *[false] entschieden
-    }
-stage-lie =
-    { $generals ->
-        [true] eine Lüge: nicht das, was der General gehört hat
-       *[false] eine Lüge: nicht das, was der Knoten sagen müsste
-    }
+stage-decided = entschieden
+stage-final = endgültig
+stage-lie = eine Lüge: nicht das, was der Knoten sagen müsste
     .short = eine Lüge
 stage-ways = Pfeile: was General { $name } sagt und wie es weitergegeben wird
 stage-mixed = mehrere Nachrichten, mit beiden Befehlen
@@ -132,11 +105,7 @@ stage-lost-or-withheld = verloren oder verschwiegen
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
-stage-lie-commander = plant { $held }, sagt { $value }
-    .short = plant { $held }
-stage-lie-lieutenant = hörte { $held }, sagt { $value }
-    .short = hörte { $held }
-stage-lie-peer = müsste { $held } sagen, sagt { $value }
+stage-lie-label = müsste { $held } sagen, sagt { $value }
     .short = müsste { $held } sagen
 stage-signed = { $before }, signiert von { $signer }
     .next = { $before }, dann von { $signer }
@@ -187,15 +156,6 @@ stage-honest-peers =
     }
 stage-tally =
     .honest = Werte von { stage-honest-peers }
-    .item = { $item } bei { stage-honest-peers }
-    .versions = Versionen der Zahlung bei { stage-honest-peers }
-    .items = alle Zahlungen bei { stage-honest-peers }
-    .chains =
-        { $count ->
-            [one] letzter Block von { $count } Kette
-           *[other] letzter Block von { $count } Ketten
-        }
-    .head = Block { $height }: { stage-peers }
     .none = keine { $count }
 
 ## The toolbar

@@ -2,7 +2,7 @@
 
 lesson-view =
     .worlds = Läufe nebeneinander
-    .inbox = Posteingang
+    .beside = Was der verfolgte Knoten empfangen hat
 lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
     .fails = versagt
@@ -20,17 +20,6 @@ worlds-verdict =
         [held] gilt.
        *[other] verletzt.
     }
-worlds-generals =
-    .agreement =
-        { $verdict ->
-            [held] Die loyalen Generäle tun dasselbe.
-           *[other] Einer greift an, einer zieht ab.
-        }
-    .validity =
-        { $verdict ->
-            [held] Der Befehl wird befolgt.
-           *[other] Der Befehl wird nicht befolgt.
-        }
 worlds-votes = Was { $node } zählt
     .two = Die Stimmen, die zwei Generäle zählen
     .about = Befehl an

@@ -15,12 +15,6 @@ verdict-failure =
     .error = Fehler im Programm
     .property_error = Fehler in einer Eigenschaft
 
-verdict-generals =
-    .disagreement =
-        { CAPITALIZE($first) } entscheidet sich für { $one }, aber { $last } für { $other }.
-    .not_order =
-        Der loyale Befehlshaber hat { $other } befohlen, aber { $first } entscheidet sich für
-        { $one }.
 
 property-generals-agreement = Alle loyalen Generäle entscheiden gleich.
 property-generals-validity = Die loyalen Generäle gehorchen einem loyalen Befehlshaber.

@@ -6,20 +6,17 @@ tab-details = Details
 tab-diagram = Diagramm
 tab-code = Code
 tab-events = Ereignisse
-tab-runs = Viele Läufe
+tab-many-runs = Viele Läufe
 
 ## The title of each view in views/index.js.
 
 view-stage = Animation
-view-inspector = Details
-view-graph = Ausführungsgraph
-view-votes = Stimmen
-view-table = Tabelle
+view-details = Details
+view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Raum-Zeit
-view-tree = Wer sagte wem
 view-many-runs = Viele Läufe
-view-log = Ereignisse
+view-events = Ereignisse
 
 ## Around the views.
 

@@ -1,14 +1,10 @@
 ## The execution graph.
 
 graph-commander = C
-graph-title = Execution graph: one arrow for each message
+graph-title = Execution graph: one arrow for each pair of generals and each round
 graph-caption =
-    .each = { $sent } of { $all } messages sent. Each label shows the round and the value.
-    .bundled =
-        { $sent } of { $all } messages sent. Each arrow stands for all messages from one general to
-        another.
-    .uncounted =
-        { $sent } of { $all } messages sent. Select a general to see how many messages it sent.
+    .labelled = { $sent } of { $all } messages sent. Each label shows the round and the value.
+    .unlabelled = { $sent } of { $all } messages sent. Select a general to see the labels of its arrows.
 
 ## Space-time.
 
@@ -49,7 +45,7 @@ spacetime-round = round { $round }
 
 ## The report tree.
 
-tree-title = Who told whom: every path on which a message came, and the majority at each level
+tree-title = The tree of messages.
 tree-keys = The arrow keys go from message to message.
 tree-none = There is no general who could receive a message.
 tree-loading = Loading the messages…
@@ -67,8 +63,8 @@ tree-flat = Every message
 tree-votes = { $a } A · { $r } R
 tree-lie = heard { $held }, says { $value }
 tree-commander = C
-tree-legend =
-    Flag: what the message said. Circle: the majority of the messages below it. Numbers: the votes.
+tree-legend = A flag is a message. Each circle is the majority of its flag and the circles to its right.
+    .flat = Each circle is a message, with the number of its sender. Each is one vote.
 tree-too-many =
     { $count } { $count ->
         [one] message

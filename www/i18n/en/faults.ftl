@@ -47,13 +47,9 @@ fault-add =
     .duplicate = Duplicate it
     .alter = Alter
 fault-make-now =
-    .traitor = Make it a traitor now
-    .loyal = Make it loyal now
     .faulty = Make it faulty now
     .honest = Make it honest now
 fault-make-start =
-    .traitor = Make it a traitor
-    .loyal = Make it loyal
     .faulty = Make it faulty
     .honest = Make it honest
 fault-applied =
@@ -63,16 +59,8 @@ fault-applied =
     .delay = You delayed this message.
     .alter = You changed this message. Its sender did not lie.
 fault-edited =
-    .corrupt =
-        { $generals ->
-            [true] { CAPITALIZE($node) } becomes a traitor
-           *[false] { CAPITALIZE($node) } becomes faulty
-        }
-    .restore =
-        { $generals ->
-            [true] { CAPITALIZE($node) } becomes loyal
-           *[false] { CAPITALIZE($node) } becomes honest
-        }
+    .corrupt = { CAPITALIZE($node) } becomes faulty
+    .restore = { CAPITALIZE($node) } becomes honest
     .crash = { CAPITALIZE($node) } crashes
     .restart = { CAPITALIZE($node) } restarts
     .isolate = { CAPITALIZE($node) } is separated from all others
@@ -85,8 +73,7 @@ fault-edited =
     .unlink = No edge between { $node } and { $peer }
     .drop = Message from { $node } to { $peer } lost
     .duplicate = Message from { $node } to { $peer } duplicated
-    .delay =
-        Message from { $node } to { $peer } delayed by { $ms } ms
+    .delay = Message from { $node } to { $peer } delayed by { $ms } ms
     .alter = Message from { $node } to { $peer } says { $value }
     .say = New messages of { $node }
     .remove = One change undone

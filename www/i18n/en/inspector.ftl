@@ -9,7 +9,6 @@ inspector-hint =
     }
 inspector-more-nodes = and { $count } more. Select one in the animation.
 inspector-totals = Totals
-inspector-part-of = { $count } of { $all }
 inspector-all-messages =
     { $all ->
         [one] 1 message
@@ -25,24 +24,14 @@ inspector-logs = Logs of the nodes
 
 ## A node.
 
-inspector-role =
-    .general =
-        { $status ->
-           *[honest] Loyal general
-            [faulty] Traitor
-        }
-    .commander =
-        { $status ->
-           *[honest] Loyal commander
-            [faulty] Traitor, commander
-        }
-    .peer =
-        { $status ->
-           *[honest] Honest node
-            [faulty] Faulty node
-            [crashed] Crashed node
-        }
+details-choice = Whose details to show
+details-role =
+    .honest = Honest
+    .faulty = Faulty
+    .crashed = Crashed
     .client = Client, does not vote
+details-input = Started with
+details-value = Holds
 inspector-column =
     .general = General
     .peer = Node
@@ -54,7 +43,6 @@ inspector-neighbours = Neighbours
         }
 inspector-decision = Decision
     .round = round { $round }
-    .observer = an observer ends the vote
 inspector-state = State and timers
     .truncated = This run is too long to record the states up to this moment.
 inspector-timer = Timer “{ $name }”
@@ -69,7 +57,7 @@ inspector-latest = Latest messages
 ## A message.
 
 inspector-message =
-    .round = Message in round { $round } of { $rounds }
+    .round = Message in round { $round }
     .phase =
         { $phase ->
             [1] Message in round { $round }, phase 1: values
@@ -80,12 +68,7 @@ inspector-message =
     .held = Should say
     .lie = A lie: should say { $held }, says { $value }.
     .honest = No lie.
-    .forged = Forged. A node has changed what the client sent.
     .truncated = This run is too long to record the fields of all messages.
-    .path = Its path
-    .contains = Contains
-    .lists = Lists
-    .hop = Hop
     .size = Size
 inspector-times = Its times
     .queued = Ready to send
@@ -98,11 +81,7 @@ inspector-outcome =
     .delivered = It was delivered.
     .lost = It was lost on the way.
     .withheld = It was never sent: its sender is silent.
-    .cut =
-        { $generals ->
-            [true] It came too late: the time limit was over.
-           *[false] The run ended before it arrived.
-        }
+    .cut = The run ended before it arrived.
     .refused = { CAPITALIZE($to) } is not connected to the sender and ignored it.
     .missed = { CAPITALIZE($to) } was offline and missed it.
     .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
@@ -118,7 +97,6 @@ inspector-generals =
     .plan = Common decision
     .no-plan = none
     .commands = gives the order
-    .received = has received { $count } of { inspector-all-messages }
     .order =
         { $commander ->
             [true] The order
@@ -126,7 +104,6 @@ inspector-generals =
         }
     .relayed = Told the others
     .mixed = different values
-    .queue = Waiting for its messenger
 inspector-majority = If it decided now
     .flat = Every message
     .none = There is no message to count yet.
@@ -153,8 +130,6 @@ inspector-votes =
     .values = Values of the honest nodes
     .rounds = Finished rounds
     .tosses = Coins tossed
-    .input = Started with
-    .value = Holds
     .changes = Changed its value
     .times =
         { $count ->
@@ -162,10 +137,6 @@ inspector-votes =
             [one] 1 time
            *[other] { $count } times
         }
-    .proposal = Proposes
-    .coin = Coin of the last round
-    .faulty =
-        This node is faulty, so its value does not count. An honest node would hold this value.
 inspector-received = Heard last
     .phase = { inspector-all-messages } of round { $round }, phase { $phase }
     .neighbours =
@@ -188,16 +159,12 @@ inspector-network =
     .coverage = Payments received
     .mined = Blocks mined
     .height = Length of the chain
-    .items = Payments
-    .chain = Chain
     .head =
         { $height } { $height ->
             [one] block
            *[other] blocks
         }
-    .fork = { $blocks }, not the chain of most nodes
     .merchant = merchant
-    .region = Place
     .status = State
     .outage =
         { $ends ->
@@ -211,12 +178,6 @@ inspector-network =
             [one] 1 time, { $time } in all
            *[other] { $count } times, { $time } in all
         }
-    .inbox = Unread messages
-    .version = Version of { $item }
-    .received = Received
-    .source = from { $node } at { $time }, after { inspector-hops }
-    .own = made it itself
-    .faulty = This node is faulty. It may forge messages or send nothing.
 inspector-item = Payment { $item }
     .label = Payment
     .client = Made by

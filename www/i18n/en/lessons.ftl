@@ -26,7 +26,6 @@ lesson-wrong = Not correct
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
-lesson-traitors = Traitors in this run: { $names }.
 lesson-faulty = Faulty in this run: { $names }.
 lesson-not-yet = Not yet. Watch what goes wrong.
 lesson-program = The program

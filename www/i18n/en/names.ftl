@@ -2,10 +2,10 @@
 
 node-general = General { $name }
 node-commander = the commander
-node-peer = node { $name }
+node-name = node { $name }
 node-client = client { $name }
 # What INFLECT($node, "form") gives in any sentence. A language with cases selects on $form, whose
-# names it chooses itself, and on $commander.
+# names it chooses itself, and for irregular names on $key, which is the name with hyphens for spaces.
 node-inflected = { $name }
 
 ## The values of generals: alone, and inside a sentence.
@@ -18,16 +18,7 @@ value-none = nothing
 
 ## A run without a title, a message, and a time.
 
-name-generals =
-    { $n } { $n ->
-        [one] general
-       *[other] generals
-    }, { $faulty ->
-        [0] no traitor
-        [one] 1 traitor
-       *[other] { $faulty } traitors
-    }
-name-peers =
+name-run =
     { $algorithm }: { $n } { $n ->
         [one] node
        *[other] nodes

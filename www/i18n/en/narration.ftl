@@ -64,14 +64,11 @@ narration-participants =
        *[other] { narration-peers }, { $faulty } of them faulty.
     }
 narration-over = The run is over.
+narration-inputs =
+    { narration-participants } The honest nodes start with { $counts }. Watch whether they agree
+    on one value.
+narration-sender = Node 0 is the commander and starts with { $value }. Watch whether the others agree.
 narration-intro =
-    .generals =
-        { name-generals }, { inspector-all-messages }. Watch whether the loyal generals decide the
-        same.
-    .votes =
-        { narration-participants } The honest nodes start with { $counts }. Watch whether they agree
-        on one value.
-    .order = Node 0 is the commander and starts with { $value }. Watch whether the others agree.
     .lottery =
         { narration-participants } Chance decides which node mines the next block. Watch whether all
         nodes get the same chain.

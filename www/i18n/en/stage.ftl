@@ -1,27 +1,11 @@
 ## For screen readers. $generals is false where the nodes are nodes.
 
 stage-label = Animation
-    .keys =
-        { $generals ->
-            [true] Animation: the arrow keys select a general, Escape leaves it
-           *[false] Animation: the arrow keys select a node, Escape leaves it
-        }
-stage-node =
-    { $generals ->
-        [true] General { $name }
-       *[false] Node { $name }
-    }
+    .keys = Animation: the arrow keys select a node, Escape leaves it
+stage-node = Node { $name }
     .decided = decided: { $value }
-    .holds =
-        { $generals ->
-            [true] heard { $value }
-           *[false] holds { $value }
-        }
-    .empty =
-        { $generals ->
-            [true] has heard nothing yet
-           *[false] holds no value yet
-        }
+    .holds = holds { $value }
+    .empty = holds no value yet
     .queued = { $count } waiting for its messenger
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
@@ -38,27 +22,16 @@ stage-army =
     .a = attacks
     .r = retreats
 stage-commander = Commander
-stage-byzantine =
-    { $generals ->
-        [true] traitor
-       *[false] Byzantine
-    }
+stage-byzantine = Byzantine
 stage-crashed = crashed
 stage-may-crash = may crash
 stage-offline = offline
 stage-merchant = merchant
     .loss = loses { $amount }
 stage-client = client
-stage-decided =
-    { $chain ->
-        [true] final
-       *[false] decided
-    }
-stage-lie =
-    { $generals ->
-        [true] a lie: not what the general heard
-       *[false] a lie: not what the node should say
-    }
+stage-decided = decided
+stage-final = final
+stage-lie = a lie: not what the node should say
     .short = a lie
 stage-ways = Arrows: what General { $name } says, and how it is passed on
 stage-mixed = several messages, with both orders
@@ -128,11 +101,7 @@ stage-lost-or-withheld = lost or withheld
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
-stage-lie-commander = plans { $held }, says { $value }
-    .short = plans { $held }
-stage-lie-lieutenant = heard { $held }, says { $value }
-    .short = heard { $held }
-stage-lie-peer = should say { $held }, says { $value }
+stage-lie-label = should say { $held }, says { $value }
     .short = should say { $held }
 stage-signed = { $before }, signed by { $signer }
     .next = { $before }, then by { $signer }
@@ -183,15 +152,6 @@ stage-honest-peers =
     }
 stage-tally =
     .honest = values of the { stage-honest-peers }
-    .item = { $item } at { stage-honest-peers }
-    .versions = versions of the payment at { stage-honest-peers }
-    .items = all payments at { stage-honest-peers }
-    .chains =
-        { $count ->
-            [one] last block of { $count } chain
-           *[other] last block of { $count } chains
-        }
-    .head = block { $height }: { stage-peers }
     .none = none { $count }
 
 ## The toolbar

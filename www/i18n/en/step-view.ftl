@@ -2,7 +2,7 @@
 
 lesson-view =
     .worlds = Runs side by side
-    .inbox = Inbox
+    .beside = What the followed node has received
 lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
     .fails = fails
@@ -17,17 +17,6 @@ worlds-verdict =
         [held] holds.
        *[other] is violated.
     }
-worlds-generals =
-    .agreement =
-        { $verdict ->
-            [held] The loyal generals do the same.
-           *[other] One attacks, another retreats.
-        }
-    .validity =
-        { $verdict ->
-            [held] The loyal commander is obeyed.
-           *[other] The loyal commander is not obeyed.
-        }
 worlds-votes = What { $node } counts
     .two = The votes that two generals count
     .about = order of

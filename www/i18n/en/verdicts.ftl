@@ -17,10 +17,6 @@ verdict-failure =
     .error = Error in the program
     .property_error = Error in a property
 
-# Generals have their own words for some of core-violation.
-verdict-generals =
-    .disagreement = { CAPITALIZE($first) } decides to { $one }, but { $last } decides to { $other }.
-    .not_order = The loyal commander ordered { $other }, but { $first } decides to { $one }.
 
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 

@@ -6,20 +6,17 @@ tab-details = Details
 tab-diagram = Diagram
 tab-code = Code
 tab-events = Events
-tab-runs = Many runs
+tab-many-runs = Many runs
 
 ## The title of each view in views/index.js.
 
 view-stage = Animation
-view-inspector = Details
-view-graph = Execution graph
-view-votes = Votes
-view-table = Table
+view-details = Details
+view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Space-time
-view-tree = Who told whom
 view-many-runs = Many runs
-view-log = Events
+view-events = Events
 
 ## Around the views.
 

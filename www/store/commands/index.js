@@ -30,6 +30,7 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {(text: string) => unknown} parts.openLesson
  * @param {DraftEditor} parts.programDrafts
  * @param {import('./open-run.js').LoadFamily} parts.loadFamily
+ * @param {import('./worlds.js').FamilyOfWorld} parts.familyOfWorld
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
@@ -52,7 +53,7 @@ export function createCommands(parts) {
     ...createQueries(store, client, sleep),
     ...program,
     ...assignments,
-    computeRuns: createComputeRuns(otherClient),
+    computeRuns: createComputeRuns(otherClient, parts.familyOfWorld),
     ...createCheck(store, pool, openRun, program.runProgram),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),

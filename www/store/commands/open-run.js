@@ -5,6 +5,7 @@ import { EngineError } from '../../worker/supervised-worker.js';
 import { decodeValue, withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
+import { milestonesOf } from '../../trace/milestones.js';
 import { decode } from '../../trace/decode.js';
 import { showNotice } from '../state.js';
 import { latest } from './task.js';
@@ -35,8 +36,6 @@ const EXTERNAL = ['link', 'file'];
 const SEAMLESS = ['controls', 'example', 'faults', 'history'];
 /** If it takes longer than this, its progress is shown after all. */
 const SEAMLESS_MS = 1000;
-/** In a lesson, the armies march for this share of the run's time after the last decision. */
-const MARCH = 0.25;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 const HARMLESS = [
   'UNKNOWN',
@@ -136,7 +135,8 @@ function noticesAfterRun(request, preview, { digest, schedule = [] }) {
 function firstTick(store, preview, { from, moment }) {
   // The reader of a control wants to know what it changes.
   if (from === 'controls') return Infinity;
-  const milestones = store.run()?.index.milestones() ?? [];
+  const run = store.run();
+  const milestones = run ? milestonesOf(run) : [];
   const found = milestones.find(({ kind }) => kind === moment);
   if (found || !moment) return found?.t ?? preview.valid?.at ?? 0;
   const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
@@ -147,7 +147,7 @@ function firstTick(store, preview, { from, moment }) {
 
 /** Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
  * @param {Client} client @param {string} scenario
- * @param {WorkOptions<Progress> & { signal: AbortSignal }} options @returns {Promise<Run>} */
+ * @param {WorkOptions<Progress> & { signal: AbortSignal }} options @returns {Promise<Omit<Run, 'family'>>} */
 export async function computeRun(client, scenario, options) {
   const { buffer, report } = await client.run(scenario, options);
   const yieldToMain = () => sleep(0).then(() => options.signal.throwIfAborted());
@@ -197,24 +197,15 @@ export function createOpenRun(store, client, loadFamily) {
       },
     });
     const { trace, report } = result;
-    store.setRun(result);
+    store.setRun(family && { ...result, family });
     if (replaces) dispatch(parsed);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
-    const { n, faulty, ticks, commander } = trace.header;
-    const hasMarch = commander !== null && store.state().lesson?.show.worlds.length === 0;
-    const end = hasMarch ? Math.round(ticks * (1 + MARCH)) : ticks;
-    dispatch({
-      type: 'ready',
-      n,
-      faulty,
-      ticks: end,
-      messages: trace.messages.length,
-      at: hasMarch && request.moment === 'last-decision' ? end : firstTick(store, preview, request),
-    });
-    // In a lesson, the nodes show their version of the only payment.
-    const [item, other] = result.index.items?.list ?? [];
-    if (store.state().lesson && item && !other && !result.index.chain)
-      dispatch({ type: 'followItem', item: item.id });
+    const { n, ticks } = trace.header;
+    const epilogue = store.state().lesson?.show.worlds.length === 0 ? (family?.epilogue ?? 0) : 0;
+    const end = Math.round(ticks * (1 + epilogue));
+    const isAtEnd = epilogue > 0 && request.moment === 'last-decision';
+    const at = isAtEnd ? end : firstTick(store, preview, request);
+    dispatch({ type: 'ready', n, ticks: end, messages: trace.messages.length, at });
   }
 
   const open = latest(async (signal, /** @type {Request} */ request) => {

@@ -4,8 +4,12 @@ import { computeRun } from './open-run.js';
 
 /** @import { Client } from '../../worker/client.js' */
 
-/** @param {Client} client not the one that answers for the run on the page */
-export function createComputeRuns(client) {
+/** @typedef {(header: import('../../pkg/types.js').Header) =>
+ *   Promise<import('../family.js').Family>} FamilyOfWorld */
+
+/** @param {Client} client not the one that answers for the run on the page
+ * @param {FamilyOfWorld} familyOfWorld */
+export function createComputeRuns(client, familyOfWorld) {
   /** The worker has one run at a time. @type {Promise<unknown>} */
   let queue = Promise.resolve();
   /** @param {string[]} scenarios valid ones, which are quickly computed */
@@ -14,7 +18,7 @@ export function createComputeRuns(client) {
     const runs = scenarios.map((scenario) => {
       const run = queue.then(() => computeRun(client, scenario, { signal }));
       queue = run.catch(() => {});
-      return run;
+      return run.then(async (one) => ({ ...one, family: await familyOfWorld(one.trace.header) }));
     });
     return Promise.all(runs);
   };

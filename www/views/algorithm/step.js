@@ -4,7 +4,7 @@
 
 import { upperBound } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
-import { messageTypeOf } from '../../trace/message-types.js';
+import { messageTypeOf } from '../../families/payments/messages.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */

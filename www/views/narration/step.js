@@ -18,7 +18,7 @@ export function stepFrom(store, by) {
   const known = new Map();
   const sentenceAt = (/** @type {number} */ t) => {
     const sentence =
-      known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null).sentence;
+      known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null);
     known.set(t, sentence);
     return sentence;
   };

@@ -214,7 +214,7 @@ function drawHead(pen, scene, layout) {
   for (let node = 0; node < header.n; node++) {
     const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
     if (r < 7 && node % every !== 0 && !isFocused) continue;
-    const held = index.valueHeld(tick, node);
+    const held = index.decision(tick, node) ?? index.votes.held(tick, node);
     const faulty = scene.index.faults.byzantine(tick, node);
     const at = {
       x: layout.x(node),

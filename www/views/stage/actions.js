@@ -1,8 +1,8 @@
 // Places the actions of the selected node on the stage: above or below the node if they cover no
-// other one there and not the legend of the cards, and else along the lower edge.
+// other one there and not the legend, and else along the lower edge.
 
 import { boxAround, overlap } from '../../draw/text-layout.js';
-import { legendHeight } from '../../families/programs/cards/layout.js';
+import { legendHeight } from './legend.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
 /** @import { Layout } from './scene.js' */

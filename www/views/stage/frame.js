@@ -2,20 +2,15 @@
 // describes its nodes in words.
 
 import { cross } from '../../draw/figures.js';
-import { t } from '../../i18n/index.js';
-import { nodeName } from '../../ui/names.js';
-import { blocks } from '../../families/payments/blocks/skin.js';
-import { camps } from '../../families/generals/camps/skin.js';
-import { layOut as layOutCards } from '../../families/programs/cards/layout.js';
-import { cards, describeCard } from '../../families/programs/cards/skin.js';
-import { dots } from './dots/skin.js';
+import { capitalize, t, tFor } from '../../i18n/index.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { wordOf } from '../../ui/values.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
-import { drawLinks, drawUndelivered } from './links.js';
+import { drawLinks } from './links.js';
 import { drawDots, locateMessages } from './messages.js';
-import { neighbours } from '../../families/votes/neighbours/skin.js';
 import { drawRemarks } from './remarks.js';
-import { faultOf, hasRoundTable, isCrashed } from './scene.js';
+import { faultOf, isCrashed } from './scene.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -24,22 +19,21 @@ import { faultOf, hasRoundTable, isCrashed } from './scene.js';
 /** How far beside a small message or node the pointer may be, in px. */
 const REACH = { message: 9, node: 20 };
 
-/** @param {Scene} scene @returns {Skin<any>} */
-function skinOf(scene) {
-  if (scene.isBlockTree) return blocks;
-  if (hasRoundTable(scene.run)) return neighbours;
-  return scene.generals ? camps : dots;
+/** @typedef {{ skin: Skin<any>, layout: Layout }} Arrangement it is the same at every moment */
+
+/** @param {Scene} scene @param {Size} size @returns {Arrangement} */
+export function layOut(scene, size) {
+  const skin = scene.run.family.skin(scene, size);
+  return { skin, layout: skin.layOut(scene, size) };
 }
 
-/** @param {Scene} scene @param {Size} size @returns {Layout} */
-export const layOut = (scene, size, top = 0) =>
-  layOutCards(scene, size) ?? skinOf(scene).layOut(scene, size, top);
-
-/** @template {Layout} L @param {Scene} scene @param {L} layout @returns {Frame<L>} */
-export function frameOf(scene, layout) {
-  const skin = 'card' in layout ? cards : skinOf(scene);
-  return { ...scene, layout, skin, ...locateMessages(scene, layout, skin) };
-}
+/** @param {Scene} scene @param {Arrangement} arrangement @returns {Frame} */
+export const frameOf = (scene, { skin, layout }) => ({
+  ...scene,
+  layout,
+  skin,
+  ...locateMessages(scene, layout, skin),
+});
 
 /** @param {Pen} pen @param {Frame} frame */
 export function drawFrame(pen, frame) {
@@ -57,7 +51,6 @@ export function drawFrame(pen, frame) {
     if (!box) continue;
     pen.group({ opacity, data: { message: id } }, () => skin.drawMessage(pen, frame, message, box));
   }
-  if (!layout.nodesOnly) drawUndelivered(pen, frame);
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);
   drawLegend(pen, frame);
@@ -128,31 +121,32 @@ function nearest(items, distanceOf) {
 
 /** @param {Scene} scene @param {number} id @returns {string} for screen readers */
 export function describeNode(scene, id) {
-  const { index, names, generals } = scene;
-  const { values, commander } = scene.trace.header;
-  const words = values.map((value) => (generals ? t(`value-${value}.inline`) : value));
-  const [decision, held] = [index.decision(scene.t, id), index.valueHeld(scene.t, id)];
-  const heard = id === commander ? [] : index.heard(scene.t, id);
-  const { count } = index.waiting(scene.t, id);
+  const { header } = scene.trace;
   const fault = faultOf(scene, id);
+  const { count } = scene.index.waiting(scene.t, id);
   return [
-    (generals && names[id]) || t('stage-node', { generals, name: nodeName(names, id) }),
-    id === commander && t('stage-commander'),
-    fault === 'byzantine' && t('stage-byzantine', { generals }),
-    index.ledger?.shop === id && t('stage-merchant'),
+    capitalize(nodeNamesOf(header).name(id)),
+    fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
-    ...describeCard(scene, id),
-    decision !== null
-      ? t('stage-node.decided', { value: words[decision] ?? '?' })
-      : held !== null
-        ? t('stage-node.holds', { generals, value: words[held] ?? '?' })
-        : t('stage-node.empty', { generals }),
-    ...heard
-      .map((times, value) => (times > 0 || words.length <= 2) && `${times} × ${words[value]}`)
-      .reverse(),
+    ...scene.run.family.describe(scene, id),
     count > 0 && t('stage-node.queued', { count }),
-    skinOf(scene).describe?.(scene, id),
   ]
     .filter(Boolean)
     .join(', ');
+}
+
+/** What a node has decided or holds, and how often it has heard each value.
+ * @param {Scene} scene @param {number} id @param {number | null} [held] */
+export function describeValues(scene, id, held = scene.index.votes.held(scene.t, id)) {
+  const { header } = scene.trace;
+  const words = header.values.map((value) => wordOf(header, value) || value);
+  const decision = scene.index.decision(scene.t, id);
+  const status = decision !== null ? 'decided' : held !== null ? 'holds' : 'empty';
+  return [
+    tFor(header, `stage-node.${status}`, { value: words[decision ?? held ?? -1] ?? '?' }),
+    ...scene.index
+      .heard(scene.t, id)
+      .map((times, value) => times > 0 && `${times} × ${words[value]}`)
+      .reverse(),
+  ];
 }

@@ -4,7 +4,7 @@
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
-import { has, t } from '../../i18n/index.js';
+import { has, t, tFor } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
@@ -80,7 +80,7 @@ function pathText({ trace, index, names }, id) {
  * @param {Frame} frame
  * @param {number} id @param {boolean} isLie @returns {string[]} long to short
  */
-function faultTexts({ trace, index, generals }, id, isLie) {
+function faultTexts({ trace, index }, id, isLie) {
   const applied = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)
@@ -89,8 +89,8 @@ function faultTexts({ trace, index, generals }, id, isLie) {
   if (!isLie) return [];
   const { held, round } = trace.messages;
   const values = { held: messageLabel(trace, id, held[id]), value: messageLabel(trace, id) };
-  const source = !generals ? 'peer' : round[id] === 1 ? 'commander' : 'lieutenant';
-  return [t(`stage-lie-${source}`, values), t(`stage-lie-${source}.short`, values)];
+  const args = { ...values, round: round[id] };
+  return ['stage-lie-label', 'stage-lie-label.short'].map((text) => tFor(trace.header, text, args));
 }
 
 /**

@@ -4,7 +4,7 @@
 import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
-import { has, t } from '../../i18n/index.js';
+import { has, t, tFor } from '../../i18n/index.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { crossbar } from './route.js';
@@ -38,6 +38,9 @@ const ROW = 19;
  */
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
+/** @param {number} rows */
+export const legendHeight = (rows) => rows && 6 + ROW * rows;
+
 /** @param {Entry[]} entries */
 const widthOf = (entries) =>
   sum(entries.map(({ text, width = SYMBOL }) => width + 6 + textWidth(text, 12) + GAP)) - GAP;
@@ -51,7 +54,7 @@ export function drawLegend(pen, frame) {
   const captions = [...captionsOf(frame), ...own.captions].filter(Boolean);
   const [caption] = wrapText(captions.join(' · '), available + 12, 12, ' · ');
   const beside = available - (caption ? 0.9 * textWidth(caption, 12) + 24 : 0);
-  const all = [...own.entries, ...faultEntries(frame)].filter((one) => one !== false);
+  const all = [...own.entries, ...faultEntries(frame)].flatMap((one) => one || []);
   const needed = all.filter(({ optional }) => !optional);
   const rows =
     rowsOf([all, needed], legend.rows ?? 1, beside) ?? shorten(needed, legend.rows ?? 1, available);
@@ -119,26 +122,19 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 }
 
 /** Which faults occur at any time of a run. */
-const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header, rows }, index }) => ({
+const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
   crashes: index.faults.all.some(({ t, node }) => index.faults.crashed(t, node)),
   lies: index.lies.length > 0,
-  withheld: !index.network && index.withheld(header.ticks, Infinity).length > 0,
-  undelivered: new Set(
-    Array.from(
-      index.network?.undelivered(header.ticks, Infinity) ?? [],
-      (row) => header.kinds[rows.kind[row]],
-    ),
-  ),
+  withheld: index.withheld(header.ticks, Infinity).length > 0,
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
-function faultEntries({ run, index, generals, skin, t: now }) {
-  const { crashes, lies, withheld, undelivered } = faultsIn(run);
-  const isRejected = undelivered.size === 1 && undelivered.has('reject');
+function faultEntries({ run, index, trace, skin, t: now }) {
+  const { crashes, lies, withheld } = faultsIn(run);
   /** @param {string} id @param {Entry['draw']} draw */
   const fault = (id, draw, width = 26) => {
     const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
-    return entry(t(id, { generals }), draw, { short, width, isFault: true });
+    return entry(tFor(trace.header, id), draw, { short, width, isFault: true });
   };
   const line = (/** @type {Pen} */ pen) => pen.move(-12, 0).line(12, 0);
   const cut = (/** @type {Pen} */ pen) => {
@@ -152,11 +148,5 @@ function faultEntries({ run, index, generals, skin, t: now }) {
     index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
     lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
     withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
-    undelivered.size > 0 &&
-      fault(
-        isRejected ? 'stage-rejected' : 'stage-undelivered',
-        (pen) => cross(pen, 4).paint('undelivered'),
-        10,
-      ),
   ];
 }

@@ -5,7 +5,6 @@ import { glyph } from '../../draw/figures.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { carriedBy, itemsIn, isControlMessage, messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
 import { highlightOf, isFiltered, isMessageShown } from './scene.js';
 
@@ -20,8 +19,8 @@ import { highlightOf, isFiltered, isMessageShown } from './scene.js';
  * @property {number} x
  * @property {number} y
  * @property {number} angle
- * @property {'value' | 'items' | 'block' | 'other'} content others, such as pings, are drawn
- *   faintly
+ * @property {string} content `value`; or `other`, which is drawn faintly; or else the style of
+ *   its dot
  * @property {string} value
  * @property {boolean} isLie and the reader may know it
  * @property {boolean} isHighlighted it is selected or hovered
@@ -63,13 +62,13 @@ export function locateMessages(scene, layout, skin) {
   }
   const shareOf = (/** @type {number} */ id) =>
     skin.shareOf?.(scene, layout, id) ?? progress(scene, id);
-  const messages = inFlight.map((id) => locate(scene, layout, id, shareOf(id)));
+  const messages = inFlight.map((id) => locate(scene, layout, skin, id, shareOf(id)));
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
   const withheld = [...justWithheld(scene)]
     .filter(isShown)
-    .map((id) => locate(scene, layout, id, 0.35));
+    .map((id) => locate(scene, layout, skin, id, 0.35));
   return { inFlight, form, messages, withheld };
 }
 
@@ -81,16 +80,15 @@ export function progress({ trace, t }, id) {
 
 /** @param {Scene} scene */
 function justWithheld({ trace, index, t }) {
-  if (index.network) return [];
-  const span = index.votes ? index.votes.endOf(1) / 4 : trace.header.ticks / 40;
+  const span = Math.min(index.votes.endOf(1) / 4, trace.header.ticks / 20);
   return index.withheld(t, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
 
 /**
- * @param {Scene} scene @param {Layout} layout @param {number} id
+ * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @param {number} id
  * @param {number} share of its route @returns {Message}
  */
-function locate(scene, layout, id, share) {
+function locate(scene, layout, skin, id, share) {
   const { from, to } = scene.trace.messages;
   const route = layout.route(from[id], to[id]);
   const { x, y, angle } = route.at(share);
@@ -102,8 +100,7 @@ function locate(scene, layout, id, share) {
     x,
     y,
     angle,
-    content: contentOf(scene, id),
-    value: valueOf(scene, id),
+    ...(skin.contentOf ?? contentOf)(scene, id),
     isLie: scene.index.isLie(id),
     isHighlighted,
     isRelated: isHighlighted || end !== null,
@@ -112,25 +109,11 @@ function locate(scene, layout, id, share) {
   };
 }
 
-/**
- * While an item is followed, only messages with this item count as having content.
- * @param {Scene} scene @param {number} id @returns {Message['content']}
- */
-function contentOf({ trace, followed }, id) {
-  if (!trace.header.payments) return 'value';
-  const type = messageTypeOf(trace, id);
-  if (isControlMessage(trace, id)) return 'other';
-  if (followed) return itemsIn(trace, id).includes(followed.id) ? 'value' : 'other';
-  if (type === 'block') return 'block';
-  return type === 'vote' || carriedBy(trace, id).length === 1 ? 'value' : 'items';
-}
-
-/** Of several items, the followed one gives the value. @param {Scene} scene @param {number} id */
-function valueOf({ trace, followed }, id) {
-  const carried = trace.header.payments && carriedBy(trace, id);
-  const version = carried?.find(({ item }) => item === followed?.id) ?? carried?.[0];
-  return valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
-}
+/** @param {Scene} scene @param {number} id */
+const contentOf = ({ trace: { header, messages } }, id) => ({
+  content: 'value',
+  value: valueName(header, messages.value[id]) ?? 'u',
+});
 
 /**
  * Gives a box to each message that has space for its figure.
@@ -191,7 +174,7 @@ export function drawDots(pen, { messages, form, past }) {
   for (const opacity of past ? [DIMMED, 1] : [1]) {
     const group = past ? dots.filter((dot) => dot.opacity === opacity) : dots;
     const styles = groupBy(group, (dot) => dotStyle(dot, many));
-    for (const style of DOT_STYLES) {
+    for (const style of [...styles.keys()].sort((a, b) => rankOf(a) - rankOf(b))) {
       const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
       for (const [, alike] of values.sort(([a], [b]) => (a < b ? 1 : -1))) {
         pen.group({ opacity }, () => paintDots(pen, alike, style, r));
@@ -200,8 +183,11 @@ export function drawDots(pen, { messages, form, past }) {
   }
 }
 
-/** From the bottom to the top. */
-const DOT_STYLES = ['speck', 'dot-faint', 'dot-related', 'items', 'block', 'dot', 'dot-lie'];
+/** From the bottom to the top. A skin's own styles are in the middle.
+ * @type {Record<string, number>} */
+const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-lie': 2 };
+/** @param {string} style */
+const rankOf = (style) => DOT_RANKS[style] ?? 0;
 
 /** @param {Message} message @param {boolean} many @returns {string} */
 function dotStyle({ content, isLie, isRelated }, many) {

@@ -5,10 +5,9 @@
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, coveredBy, wrapText } from '../../draw/text-layout.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { quorumsOf, quorumsPicture } from '../../families/programs/cards/quorums.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
-/** @import { Quorums, Unplaced } from '../../store/lesson-state.js' */
+/** @import { Figure, Unplaced } from '../../store/lesson-state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Route } from './route.js' */
 /** @import { Frame, Layout } from './scene.js' */
@@ -20,7 +19,7 @@ import { quorumsOf, quorumsPicture } from '../../families/programs/cards/quorums
  * @property {Route[]} routes the paths of messages, which a bubble avoids if it can
  * @property {number} [routeWidth] the width of a path, with the messages on it
  */
-/** @typedef {{ text: string, node: Ellipse & { isBox?: boolean }, quorums?: Quorums | null }} Note */
+/** @typedef {{ text: string, node: Ellipse & { isBox?: boolean }, figure?: Figure | null }} Note */
 
 const DIRECTIONS = 24;
 /** How far a bubble may be from its node, in px. */
@@ -59,7 +58,7 @@ function boxesAround(node, { width, height }, size) {
 
 /** @param {Note} note @param {number} font its size @param {Space} space
  * @param {Box[]} earlier bubbles */
-function placeBubble({ text, node, quorums }, font, space, earlier) {
+function placeBubble({ text, node, figure }, font, space, earlier) {
   const { size, routes, routeWidth = 16 } = space;
   if (node.isBox && size.width < CARDS_WIDTH_MIN) return null;
   const obstacles = [...space.obstacles, ...earlier];
@@ -67,7 +66,6 @@ function placeBubble({ text, node, quorums }, font, space, earlier) {
     Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), routeWidth / 2)),
   );
   const limit = node.isBox ? 0 : COVERED_MAX;
-  const figure = quorums && quorumsPicture(quorums);
   const scale = font / 12;
   const { width: least = 0, height: below = 0 } = figure?.size ?? {};
   const otherCards = node.isBox
@@ -162,7 +160,7 @@ const remarksIn = memoizeWeak((/** @type {Frame} */ frame) => {
       y: at.y + outline.y + more,
       ry: outline.ry + more,
     };
-    return { id, text, node, quorums: quorumsOf(frame, remark) };
+    return { id, text, node, figure: skin.figureOf?.(frame, remark) ?? null };
   });
   if (notes.length === 0) return { notes, bubbles: [] };
   const foot = 9 + 19 * (legend?.rows ?? 1);
@@ -174,7 +172,7 @@ const remarksIn = memoizeWeak((/** @type {Frame} */ frame) => {
   const [last, key] = [lastIn(layout), JSON.stringify([notes, obstacles])];
   if (last.key !== key) {
     const { from, to, length } = trace.messages;
-    const hasRoutes = length <= ROUTES_MAX && (frame.generals || outline.isBox);
+    const hasRoutes = length <= ROUTES_MAX && (skin.detailed || outline.isBox);
     const sent = hasRoutes ? Array.from(from, (sender, id) => [sender, to[id]]) : [];
     const pairs = trace.header.edges.length > 0 ? trace.header.edges : sent;
     const routes = pairs.length > ROUTES_MAX ? [] : pairs.map(([a, b]) => layout.route(a, b));
@@ -195,7 +193,7 @@ export function unplacedIn(frame) {
   const { notes, bubbles } = remarksIn(frame);
   return notes
     .filter((_, i) => !bubbles[i])
-    .map(({ id, text, quorums }) => ({ node: id, text, quorums }));
+    .map(({ id, text, figure }) => ({ node: id, text, figure }));
 }
 
 /** Tells the lesson which remarks have no room on the stage.

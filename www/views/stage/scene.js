@@ -1,11 +1,13 @@
 // What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
-// shown. A skin (camps/, cards/, dots/) decides where the nodes are, and what a node and a message
-// look like.
+// shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
+// message look like.
 
 import { followedNode, invitesActions, remarksOn, stepShows } from '../../store/lesson-state.js';
 import { causalPastOf } from '../../trace/causal-past.js';
+import { namesIn } from '../../ui/names.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Figure, Remark } from '../../store/lesson-state.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './legend.js' */
@@ -28,7 +30,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
 /**
  * All that one picture is drawn from.
  * @template {Layout} [L=Layout]
- * @typedef {Scene & Messages & {layout: L, skin: Omit<Skin<any>, 'layOut'>}} Frame
+ * @typedef {Scene & Messages & {layout: L, skin: Skin<any>}} Frame
  */
 /**
  * @template {Layout} [L=Layout]
@@ -36,8 +38,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
  *   Otherwise a figure that would cover something becomes a dot, and only selected routes are
  *   drawn.
- * @property {(scene: Scene, size: Size, top: number) => L} layOut text covers the upper corners
- *   down to `top`
+ * @property {(scene: Scene, size: Size) => L} layOut
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
  * @property {(frame: Frame<L>) => Box[]} [occupied] what else remarks must not cover
  * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides nodes
@@ -55,23 +56,14 @@ import { causalPastOf } from '../../trace/causal-past.js';
  *   legend explains what only this skin draws
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
  *   only this skin draws
- * @property {(scene: Scene, node: number) => string} [describe] says it in words
+ * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
+ *   message carries, if that is not simply its value
+ * @property {(scene: Scene, remark: Remark) => Figure | null} [figureOf] a picture in a remark
  */
-
-/** With more nodes, the columns of the table of rounds would be too narrow. */
-const COLUMNS_MAX = 60;
-
-/** Whether the stage has the table of peers by rounds. @param {Run} run */
-export const hasRoundTable = ({ trace: { header } }) =>
-  ['majority', 'neighbours', 'ben-or'].includes(header.algorithm) && header.n <= COLUMNS_MAX;
-
-/** @param {Run} run @param {Pick<State, 'layout'>} state */
-export const showsBlockTree = ({ index }, { layout }) =>
-  layout === 'blocks' && index.chain !== null;
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
-  const { t, selection, hover, names, followedItem } = state;
+  const { t, selection, hover } = state;
   return {
     run,
     trace: run.trace,
@@ -79,23 +71,17 @@ export function sceneOf(run, state) {
     t,
     selection,
     hover,
-    names,
+    names: namesIn(run.trace.header),
     paused: !state.playing,
-    isBlockTree: showsBlockTree(run, state),
-    /** The item that the reader follows, and how it spreads. */
-    followed: followedItem === null ? null : (run.index.items?.wave(followedItem) ?? null),
+    options: state.stage,
     /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
     past: causalPastOf(run, state.why),
-    /** Whether sentences speak of generals or of peers. */
-    generals: run.trace.header.commander !== null,
     followedNode: followedNode(state, run),
     remarks: remarksOn(state, run),
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
-    /** A thumbnail has neither legend nor tally. */
-    isThumbnail: false,
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { t } from '../../i18n/index.js';
+import { t, tFor } from '../../i18n/index.js';
 import { invitesActions } from '../../store/lesson-state.js';
 import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
@@ -26,8 +26,6 @@ import { sceneOf } from './scene.js';
  * @property {Commands} [commands] without them, a selected node has no actions
  */
 
-/** On a wide stage, the narration covers the upper corner. */
-const NARRATION = { from: 840, height: 56 };
 /** @type {Record<string, number>} */
 const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
@@ -47,6 +45,7 @@ export const mount = defineView((host, options) => {
     if (scene) {
       const [width, height] = [canvas.clientWidth || 1, canvas.clientHeight || 1];
       frame = frameOf(scene, layoutOf(scene, { width, height }));
+      canvas.toggleAttribute('data-tall', !frame.skin.detailed);
       paintCanvas(canvas, pictureOf(frame));
       moveActions(query('.node-actions'), canvas, frame);
     } else canvas.width = 0;
@@ -98,17 +97,14 @@ function currentScene(store) {
 
 /** Lays out again only when something changes that a layout may depend on. */
 function layoutCache() {
-  /** @type {{inputs: unknown[], layout: Frame['layout']} | undefined} */
+  /** @type {{inputs: unknown[], arrangement: ReturnType<typeof layOut>} | undefined} */
   let last;
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
-    const { run, isBlockTree, names } = scene;
-    const step = [scene.hasIds, scene.followedNode].join();
-    const inputs = [step, run, isBlockTree, names.join('\n'), size.width, size.height];
-    if (!last?.inputs.every((input, i) => input === inputs[i])) {
-      const top = size.width >= NARRATION.from ? NARRATION.height : 0;
-      last = { inputs, layout: layOut(scene, size, top) };
-    }
-    return last.layout;
+    const { run, options, hasIds, followedNode } = scene;
+    const inputs = [run, options.layout, hasIds, followedNode, size.width, size.height];
+    if (!last?.inputs.every((input, i) => input === inputs[i]))
+      last = { inputs, arrangement: layOut(scene, size) };
+    return last.arrangement;
   };
 }
 
@@ -119,8 +115,7 @@ function layoutCache() {
 function listBox(store, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
-  const { selection, preview } = store.state();
-  const { family, algorithm } = preview?.valid ?? {};
+  const { selection } = store.state();
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
@@ -136,10 +131,8 @@ function listBox(store, targetAt) {
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
-  const hasCards = family === 'programs';
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
-    ?data-tall=${hasCards || family === 'payments' || algorithm === 'neighbours'}
-    aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
+    aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
     ${guard([n, active, description], () => Array.from(Array(n).keys(), option))}
@@ -162,11 +155,11 @@ export function selectionAfter(key, n, selection) {
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
- * The stage for an export, or as a thumbnail without labels, legend and tally.
+ * The stage for an export.
  * @param {Pick<Store, 'run' | 'state'>} store @param {Size} size @returns {Picture | null}
  */
-export function picture(store, size, { isThumbnail = false } = {}) {
+export function picture(store, size) {
   const current = currentScene(store);
-  const scene = current && { ...current, hover: null, paused: !isThumbnail, isThumbnail };
+  const scene = current && { ...current, hover: null, paused: true };
   return scene && pictureOf(frameOf(scene, layOut(scene, size)));
 }

@@ -70,11 +70,6 @@ impl EigTree {
         Self { n, me, levels, missing }
     }
 
-    /// How many reports it can hold.
-    pub(crate) fn expected(&self) -> u32 {
-        self.levels.iter().map(|level| level.len() as u32).sum()
-    }
-
     /// Whether no report is missing.
     pub(crate) fn complete(&self) -> bool {
         self.missing == 0
@@ -155,14 +150,6 @@ impl EigTree {
         Votes::of(reports, tied)
     }
 
-    /// The same tree with another value in one report.
-    #[must_use]
-    pub(crate) fn with_report(&self, depth: usize, index: usize, value: Value) -> Self {
-        let mut other = self.clone();
-        other.levels[depth][index] = Received::Value(value);
-        other
-    }
-
     /// The order as the commander sent it.
     fn direct(&self) -> Received {
         self.levels.first().map_or(Received::Nothing, |level| level[0])
@@ -199,29 +186,16 @@ impl EigTree {
 impl Votes {
     /// Counts votes; a tie has the answer `tied`.
     fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
-        let (mut attack, mut retreat) = (0, 0);
+        let (mut attack, mut retreat) = (0_u32, 0);
         for vote in votes.flatten() {
             if vote == ATTACK { attack += 1 } else { retreat += 1 }
         }
-        Self::counted(attack, retreat, tied)
-    }
-
-    fn counted(attack: u32, retreat: u32, tied: Value) -> Self {
         let answer = match attack.cmp(&retreat) {
             std::cmp::Ordering::Greater => ATTACK,
             std::cmp::Ordering::Less => RETREAT,
             std::cmp::Ordering::Equal => tied,
         };
         Self { attack, retreat, answer: (attack + retreat > 0).then_some(answer) }
-    }
-
-    /// Whether the majority would change if one of the votes for `vote` were for the other value.
-    pub(crate) fn depends_on(self, vote: Value) -> bool {
-        let (attack, retreat) = match vote {
-            ATTACK => (self.attack.saturating_sub(1), self.retreat + 1),
-            _ => (self.attack + 1, self.retreat.saturating_sub(1)),
-        };
-        Self::counted(attack, retreat, RETREAT).answer != self.answer
     }
 }
 

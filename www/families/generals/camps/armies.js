@@ -5,6 +5,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
+import { COMMANDER, orderHeld } from '../orders.js';
 
 /** @import { Pen, Point } from '../../../draw/pen.js' */
 /** @import { Camp, Ring } from './layout.js' */
@@ -20,12 +21,12 @@ const LABEL_FROM = 70;
 /** @param {CampFrame} frame */
 export function armiesOf(frame) {
   const { trace, index, layout, t: now, lastTick } = frame;
-  const { n, ticks, values, commander } = trace.header;
+  const { n, ticks, values } = trace.header;
   if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
   return layout.nodes.flatMap((camp) => {
-    const decided = (camp.id === commander ? index.valueHeld : index.decision)(now, camp.id);
+    const decided = camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
     if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
     const value = values[decided];
     const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);

@@ -9,6 +9,7 @@ import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { along, arrowhead } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
+import { COMMANDER } from '../orders.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -49,7 +50,7 @@ function isReportOf({ trace, index, followedNode }, id, general) {
 /** @param {Frame} frame @returns {Arrow[]} */
 export function arrowsOf(frame) {
   const { trace, index, layout, followedNode } = frame;
-  const { n, values, outcomes, commander } = trace.header;
+  const { n, values, outcomes } = trace.header;
   const { from, to, arrived, value, outcome, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
   const traced = tracedGeneral(frame);
@@ -66,7 +67,7 @@ export function arrowsOf(frame) {
     route: layout.route(from[ids[0]], to[ids[0]]),
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
-    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
+    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasLie: ids.some(index.isLie),
   }));
 }

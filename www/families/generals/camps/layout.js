@@ -43,13 +43,11 @@ const LARGEST = 1.2;
 /**
  * @param {number} n
  * @param {Size} size
- * @param {number} [top]  the margins that stay free
- * @param {number} [bottom]
+ * @param {number} bottom  the margin that stays free
  * @returns {Ring}
  */
-export function arrangeCamps(n, { width, height }, top = 0, bottom = 0) {
-  const { ring, scale } = fit(n, width, height - top - bottom);
-  ring.y += top;
+export function arrangeCamps(n, { width, height }, bottom) {
+  const { ring, scale } = fit(n, width, height - bottom);
   const sideOf = (/** @type {number} */ x) => (x < ring.x - ring.rx * 0.02 ? -1 : 1);
   const nodes = spread(n, ring).map(({ x, y }, id) => ({ id, x, y, side: sideOf(x) }));
   const gap = n > 1 ? Math.hypot(nodes[0].x - nodes[1].x, nodes[0].y - nodes[1].y) : Infinity;

@@ -3,10 +3,11 @@
 import { banner, city, crown, flag, glyph, mask, rider, tents } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
-import { t } from '../../../i18n/index.js';
+import { t, tFor } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../../../views/stage/scene.js';
+import { COMMANDER, isOral, orderHeld } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import {
   arrowsOf,
@@ -55,12 +56,12 @@ export const camps = {
   legend,
 };
 
-/** @param {Scene} scene @param {Size} size @param {number} top */
-function layOut(scene, size, top) {
+/** @param {Scene} scene @param {Size} size */
+function layOut(scene, size) {
   const least = scene.followedNode === null ? LEGEND_FROM : LEGEND_BESIDE_INBOX_FROM;
-  const hasLegend = !scene.isThumbnail && size.height >= least;
+  const hasLegend = size.height >= least;
   const bottom = hasLegend ? LEGEND_HEIGHT + (size.width < NARROW ? 14 : 0) : 4;
-  const arranged = arrangeCamps(scene.trace.header.n, size, top, bottom);
+  const arranged = arrangeCamps(scene.trace.header.n, size, bottom);
   const { scale, riderScale, figure } = arranged;
   return {
     ...arranged,
@@ -80,24 +81,23 @@ function layOut(scene, size, top) {
  */
 function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
-  const { commander } = scene.trace.header;
   const size = Math.min(14, Math.max(11, 13.5 * scale));
   const texts = nodes.map(({ id }) => {
-    const width = id === commander ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
+    const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
     const fits = (/** @type {string} */ text) => textWidth(text, size, 600) <= width;
     if (scene.names[id]) return truncate(scene.names[id], fits);
-    const text = id === commander ? t('stage-commander') : t('node-general', { name: String(id) });
+    const text = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
     return fits(text) ? text : null;
   });
   const allFit = !texts.includes(null);
   const below = Math.max(18 * scale, 4) + size + 2;
   const above = -Math.max(CAMP.over * scale, 20) - 3;
   return nodes.map(({ id, x, y }) => ({
-    text: (allFit || id === commander ? texts[id] : null) ?? String(id),
+    text: (allFit || id === COMMANDER ? texts[id] : null) ?? String(id),
     x,
-    y: y + (id === commander ? above : below),
+    y: y + (id === COMMANDER ? above : below),
     size,
-    isShown: id === commander || id % Math.max(1, Math.ceil(26 / gap)) === 0,
+    isShown: id === COMMANDER || id % Math.max(1, Math.ceil(26 / gap)) === 0,
   }));
 }
 
@@ -131,7 +131,7 @@ function obstacles({ nodes, city, scale, names }) {
 /** The name of the city, the receipts, and where the armies end their march. @param {CampFrame} frame */
 function occupied(frame) {
   const { city, scale, size } = frame.layout;
-  const receipts = hasReceipts(frame) ? receiptsOf(arrowsOf(frame), scale, size.width) : [];
+  const receipts = !isOral(frame) ? receiptsOf(arrowsOf(frame), scale, size.width) : [];
   const armies = armiesOf({ ...frame, t: frame.lastTick });
   return [
     scaled(city, city.scale, 0, 110, 0, 30),
@@ -175,12 +175,12 @@ function drawNodes(pen, frame) {
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
-    const counts = camp.id !== frame.trace.header.commander && !isTraitor(frame, camp.id);
+    const counts = camp.id !== COMMANDER && !isTraitor(frame, camp.id);
     if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
     drawQueue(pen, frame, layout, camp);
   }
   for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
-  if (hasReceipts(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
+  if (!isOral(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
   // The inbox says more clearly what many messages on one arrow say.
   else if (
     arrows.length > 0 &&
@@ -191,9 +191,6 @@ function drawNodes(pen, frame) {
   }
   drawEmptyRiders(pen, frame);
 }
-
-/** Generals who do not pass the order on confirm it. @param {Scene} scene */
-const hasReceipts = ({ trace }) => trace.header.order === null;
 
 /** Two generals count no votes, and the inbox of a followed general replaces the tallies.
  * @param {Scene} scene */
@@ -207,8 +204,8 @@ const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale, figure } = frame.layout;
-  const [traitor, commands] = [isTraitor(frame, id), id === header.commander];
-  const value = traitor ? null : (header.values[frame.index.valueHeld(frame.t, id) ?? -1] ?? null);
+  const [traitor, commands] = [isTraitor(frame, id), id === COMMANDER];
+  const value = traitor ? null : (header.values[orderHeld(frame, frame.t, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
@@ -321,7 +318,7 @@ function legend(frame) {
       // Beside the entries for shared messengers, there is no space for this one.
       !hasQueues &&
         header.faulty.some((id) => isTraitor(frame, id)) &&
-        entry(t('stage-byzantine', { generals: true }), traitor, { width: 14, optional: true }),
+        entry(tFor(header, 'stage-byzantine'), traitor, { width: 14, optional: true }),
       isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
     ],
     captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],

@@ -6,6 +6,7 @@ import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { valueStyle, shownOrder } from '../../../draw/values.js';
 import { highlightOf } from '../../../views/stage/scene.js';
+import { reportOf } from '../orders.js';
 
 /** @import { Camp, Ring } from './layout.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -46,7 +47,7 @@ export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 
  */
 export function countsOf(scene, id) {
   const decided = scene.index.decision(scene.t, id) !== null;
-  const counts = decided && isDeep(scene.trace.header) && scene.run.report.votes?.[id];
+  const counts = decided && isDeep(scene.trace.header) && reportOf(scene.run).votes?.[id];
   return counts
     ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
     : { counts: scene.index.heard(scene.t, id), decided, worth: messagesPerBrick(scene) };

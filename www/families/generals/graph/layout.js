@@ -1,9 +1,11 @@
 // Lays out the execution graph. Four generals are drawn without a crossing, with the commander in
-// the middle; others stand on a ring. Arrows between the same nodes fan out, or become one thick
-// arrow if there are too many. Labels cover no node and no other label.
+// the middle; others stand on a ring. There is one arrow for each pair and round.
+// Labels cover no node and no other label.
 
 import { textWidth } from '../../../draw/pen.js';
 import { overlap } from '../../../draw/text-layout.js';
+import { groupBy } from '../../../trace/binary-search.js';
+import { COMMANDER } from '../orders.js';
 
 /** @import { Size } from '../../../draw/pen.js' */
 /** @import { Box } from '../../../draw/text-layout.js' */
@@ -14,7 +16,7 @@ import { overlap } from '../../../draw/text-layout.js';
  * @typedef {Object} Arc
  * @property {number} from
  * @property {number} to
- * @property {number[]} messages  one, or all that a bundle holds, by departure
+ * @property {number[]} messages  those of one round, by departure
  * @property {Point} start
  * @property {Point} bend
  * @property {Point} end
@@ -25,10 +27,8 @@ import { overlap } from '../../../draw/text-layout.js';
  * @property {Point[]} nodes  by id
  * @property {number} radius  of a node
  * @property {Arc[]} arcs
- * @property {boolean} bundled
  */
 
-const ARROWS_MAX = 60;
 const FOOT = 40;
 
 /**
@@ -37,18 +37,14 @@ const FOOT = 40;
  * @returns {GraphLayout}
  */
 export function layOutGraph({ header, messages }, size) {
-  const bundled = messages.length > ARROWS_MAX;
   const radius = Math.max(5, Math.min(19, (size.width / header.n) * 0.22 + 4));
-  const commander = header.commander ?? 0;
-  const nodes = layOutNodes(header.n, commander, size, radius);
+  const nodes = layOutNodes(header.n, size, radius);
   const pairs = messagesByPair(messages, header.n);
-  const arcs = [...pairs.values()].flatMap((ids) => {
-    const [from, to] = [messages.from[ids[0]], messages.to[ids[0]]];
-    const back = pairs.get(to * header.n + from)?.length ?? 0;
-    const groups = bundled ? [ids] : ids.map((id) => [id]);
-    const lanes = bundled ? Math.min(1, back) + 1 : ids.length + back;
+  const arcs = [...pairs.values()].flatMap((groups) => {
+    const [from, to] = [messages.from[groups[0][0]], messages.to[groups[0][0]]];
+    const lanes = groups.length + (pairs.get(to * header.n + from)?.length ?? 0);
     const outward =
-      header.n === 4 ? awayFrom(nodes[from], nodes[to], nodes[commander]) * (lanes / 2 - 0.5) : 0;
+      header.n === 4 ? awayFrom(nodes[from], nodes[to], nodes[COMMANDER]) * (lanes / 2 - 0.5) : 0;
     return groups.map((group, lane) => ({
       from,
       to,
@@ -56,37 +52,29 @@ export function layOutGraph({ header, messages }, size) {
       ...curve(nodes[from], nodes[to], { lane, lanes, outward }, radius),
     }));
   });
-  return { size, nodes, radius, arcs, bundled };
+  return { size, nodes, radius, arcs };
 }
 
 /**
  * @param {Trace['messages']} messages
  * @param {number} n
- * @returns {Map<number, number[]>}  messages by from * n + to
+ * @returns {Map<number, number[][]>}  by from * n + to, the messages of each round
  */
-function messagesByPair({ from, to, departed, length }, n) {
-  /** @type {Map<number, number[]>} */
-  const pairs = new Map();
-  for (let id = 0; id < length; id++) {
-    const key = from[id] * n + to[id];
-    const ids = pairs.get(key);
-    if (ids) ids.push(id);
-    else pairs.set(key, [id]);
-  }
-  for (const ids of pairs.values()) ids.sort((a, b) => departed[a] - departed[b] || a - b);
-  return pairs;
+function messagesByPair({ from, to, round, departed, length }, n) {
+  const ids = [...Array(length).keys()].sort((a, b) => departed[a] - departed[b]);
+  const pairs = [...groupBy(ids, (id) => from[id] * n + to[id])];
+  return new Map(pairs.map(([key, all]) => [key, [...groupBy(all, (id) => round[id]).values()]]));
 }
 
 /**
  * @param {number} n
- * @param {number} commander
  * @param {Size} size
  * @param {number} radius
  * @returns {Point[]}  by id
  */
-function layOutNodes(n, commander, { width, height }, radius) {
+function layOutNodes(n, { width, height }, radius) {
   const margin = radius + 26;
-  if (n === 4) return triangle(commander, { width, height }, margin);
+  if (n === 4) return triangle({ width, height }, margin);
   const middle = { x: width / 2, y: (height - FOOT) / 2 };
   const [rx, ry] = [middle.x - margin, middle.y - margin];
   return Array.from({ length: n }, (_, id) => {
@@ -97,12 +85,11 @@ function layOutNodes(n, commander, { width, height }, radius) {
 
 /**
  * Places four generals so that no arrows cross: the commander is inside the triangle of the others.
- * @param {number} commander
  * @param {Size} size
  * @param {number} margin
  * @returns {Point[]}
  */
-function triangle(commander, { width, height }, margin) {
+function triangle({ width, height }, margin) {
   const middle = width / 2;
   const deep = Math.min(height - FOOT - 2 * margin - 60, (middle - margin) * 2);
   const wide = Math.min(middle - margin, deep * 0.62);
@@ -111,11 +98,7 @@ function triangle(commander, { width, height }, margin) {
     { x: middle + wide, y: margin + deep },
     { x: middle - wide, y: margin + deep },
   ];
-  return Array.from({ length: 4 }, (_, id) =>
-    id === commander
-      ? { x: middle, y: margin + deep * 0.64 }
-      : corners[id - (id > commander ? 1 : 0)],
-  );
+  return [{ x: middle, y: margin + deep * 0.64 }, ...corners];
 }
 
 /**

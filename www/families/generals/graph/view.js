@@ -1,26 +1,24 @@
-// The execution graph: a circle for each general, and an arrow for each message with its round and
-// its value. Messages that are not sent yet are faint.
+// The execution graph: a circle for each general, and an arrow for each pair and round, with the
+// round and the values. Messages that are not sent yet are faint.
 
 import { html } from 'lit';
 import { crown } from '../../../draw/figures.js';
 import { wrapText } from '../../../draw/text-layout.js';
-import { countedValue, shownOrder, valueStyle } from '../../../draw/values.js';
+import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { upperBoundBy } from '../../../trace/binary-search.js';
-import { causalPastOf } from '../../../trace/causal-past.js';
 import { memoizeLast } from '../../../trace/memoize.js';
 import { defineView, paint, selectionAt, trackHover } from '../../../ui/view.js';
+import { sceneOf } from '../../../views/stage/scene.js';
+import { COMMANDER, orderHeld } from '../orders.js';
 import { LABEL_SIZE, layOutGraph, layOutLabels } from './layout.js';
-import { valueName, valueNames, literalOf } from '../../../trace/votes.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Target } from '../../../store/state.js' */
 /** @import { Store } from '../../../store/store.js' */
-/** @import { CausalPast } from '../../../trace/causal-past.js' */
-/** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Run } from '../../../trace/run.js' */
-/** @import { Index } from '../../../trace/trace-index.js' */
 /** @import { Picture } from '../../../ui/picture.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Arc, GraphLayout } from './layout.js' */
 
 const layoutFor = memoizeLast(
@@ -52,22 +50,9 @@ export const mount = defineView((host) => {
  */
 export function picture(store, size) {
   const run = store.run();
-  if (!run || run.index.votes) return null;
+  if (!run) return null;
   const layout = layoutFor(run, size.width, size.height);
-  return { size, draw: (pen) => drawGraph(pen, sceneOf(store, run), layout) };
-}
-
-/** @param {Store} store @param {Run} run @returns {GraphScene} */
-function sceneOf(store, run) {
-  const { t: tick, selection, hover, names, why } = store.state();
-  return {
-    ...run,
-    t: tick,
-    selection,
-    hover,
-    names,
-    past: causalPastOf(run, why),
-  };
+  return { size, draw: (pen) => drawGraph(pen, sceneOf(run, store.state()), layout) };
 }
 
 /**
@@ -80,24 +65,14 @@ function sizeFor({ clientWidth, clientHeight }) {
   return { width: clientWidth, height };
 }
 
-/**
- * @typedef {Object} GraphScene
- * @property {Trace} trace
- * @property {Index} index
- * @property {number} t
- * @property {Target | null} selection
- * @property {Target | null} hover
- * @property {string[]} names given ones, by id
- * @property {CausalPast | null} [past]  the causes of an event, if the reader asked for them
- */
-
-const BUNDLE_LABELS_MAX = 30;
+/** With more arrows, only those of the selection have labels. */
+const LABELS_MAX = 30;
 /** Of a given name in a circle. */
 const LETTERS_MAX = 2;
 
 /**
  * @param {Pen} pen
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {GraphLayout} layout
  */
 export function drawGraph(pen, scene, layout) {
@@ -106,18 +81,17 @@ export function drawGraph(pen, scene, layout) {
   const arcs = layout.arcs.map((arc) => ({ arc, style: arcStyle(scene, arc, relayPath) }));
   const rank = (/** @type {string} */ style) => ['arc-faint', 'arc', 'arc-lie'].indexOf(style);
   arcs.sort((a, b) => (rank(a.style) + 1 || 9) - (rank(b.style) + 1 || 9));
-  for (const { arc, style } of arcs) drawArc(pen, scene, layout, arc, style);
+  for (const { arc, style } of arcs) drawArc(pen, scene, arc, style);
   drawNodes(pen, scene, layout);
   drawLabels(pen, scene, layout, relayPath);
   const sent = scene.index.counts(scene.t).departed;
-  const counted = layout.arcs.length <= BUNDLE_LABELS_MAX || focus(scene) !== null;
-  const caption = !layout.bundled ? 'each' : counted ? 'bundled' : 'uncounted';
+  const caption = layout.arcs.length <= LABELS_MAX || focus(scene) ? 'labelled' : 'unlabelled';
   drawCaption(pen, t(`graph-caption.${caption}`, { sent, all: messages.length }), layout.size);
 }
 
 /**
  * What the pointer is over comes before what is selected.
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @returns {Target | null}
  */
 function focus({ hover, selection }) {
@@ -125,41 +99,20 @@ function focus({ hover, selection }) {
 }
 
 /**
- * @param {GraphScene} scene
- * @returns {Set<number>}  the path of the selected message, as pairs from * n + to
+ * @param {Scene} scene
+ * @returns {Set<number>}  the selected message, and those that it passes on
  */
 function relayPathOf(scene) {
   const target = focus(scene);
-  const { header, messages } = scene.trace;
-  if (target?.kind !== 'message' || target.id >= messages.length) return new Set();
-  const stops = [...scene.index.path(target.id), messages.to[target.id]];
-  return new Set(
-    stops
-      .slice(1)
-      .map(
-        (to, i) => messageOn(scene, stops.slice(0, i + 1), to) ?? -1 - (stops[i] * header.n + to),
-      ),
-  );
+  const { rows, messages } = scene.trace;
+  const found = new Set();
+  let id = target?.kind === 'message' ? target.id : Infinity;
+  for (; id < messages.length && !found.has(id); id = rows.message[messages.cause[id]]) found.add(id);
+  return found;
 }
 
 /**
- * @param {GraphScene} scene
- * @param {number[]} path
- * @param {number} to
- * @returns {number | null}  the message that came along the path
- */
-function messageOn({ trace: { messages }, index }, path, to) {
-  const sender = path[path.length - 1];
-  for (let id = 0; id < messages.length; id++) {
-    if (messages.round[id] !== path.length || messages.to[id] !== to) continue;
-    if (messages.from[id] !== sender) continue;
-    if (index.path(id).every((node, i) => node === path[i])) return id;
-  }
-  return null;
-}
-
-/**
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {Arc} arc
  * @returns {number}  how many of its messages departed by now, the first ones
  */
@@ -168,7 +121,7 @@ function sentOn({ trace: { messages }, t: tick }, arc) {
 }
 
 /**
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {Arc} arc
  * @returns {boolean}  a lie that may be shown was sent by now
  */
@@ -179,7 +132,7 @@ function liesOn(scene, arc) {
 }
 
 /**
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {Arc} arc
  * @param {Set<number>} relayPath
  * @returns {string}
@@ -196,16 +149,15 @@ function arcStyle(scene, arc, relayPath) {
 
 /**
  * @param {Pen} pen
- * @param {GraphScene} scene
- * @param {GraphLayout} layout
+ * @param {Scene} scene
  * @param {Arc} arc
  * @param {string} style
  */
-function drawArc(pen, scene, layout, arc, style) {
+function drawArc(pen, scene, arc, style) {
   const { start, bend, end } = arc;
-  const width = layout.bundled ? 0.6 + Math.log2(1 + sentOn(scene, arc)) * 0.45 : undefined;
-  const data = { message: arc.messages[arc.messages.length - 1] };
-  pen.group(layout.bundled ? {} : { data }, () => {
+  const isSingle = arc.messages.length === 1;
+  const width = isSingle ? undefined : 0.6 + Math.log2(1 + sentOn(scene, arc)) * 0.45;
+  pen.group(dataOf(arc), () => {
     pen.move(start.x, start.y).bend(bend.x, bend.y, end.x, end.y).paint(style, { width });
     const angle = Math.atan2(end.y - bend.y, end.x - bend.x);
     const wing = (/** @type {number} */ turn) =>
@@ -213,27 +165,30 @@ function drawArc(pen, scene, layout, arc, style) {
     pen.move(end.x, end.y);
     wing(0.38);
     wing(-0.38).close().paint(`${style}-head`);
-    if (layout.bundled) return;
+    if (!isSingle) return;
     pen.move(start.x, start.y).bend(bend.x, bend.y, end.x, end.y).paint('arc-hit');
   });
 }
 
+/** An arrow for one message selects it. @param {Arc} arc */
+const dataOf = ({ messages }) => (messages.length === 1 ? { data: { message: messages[0] } } : {});
+
 /**
  * Given names that fit into a circle. Without them: C for the commander, numbers for the others.
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @returns {string[]}  by id
  */
 export function graphNames({ trace: { header }, names }) {
   return Array.from({ length: header.n }, (_, id) => {
     const given = names[id] ?? '';
     if (given !== '' && given.length <= LETTERS_MAX) return given;
-    return id === header.commander ? t('graph-commander') : String(id);
+    return id === COMMANDER ? t('graph-commander') : String(id);
   });
 }
 
 /**
  * @param {Pen} pen
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {GraphLayout} layout
  */
 function drawNodes(pen, scene, { nodes, radius }) {
@@ -245,15 +200,15 @@ function drawNodes(pen, scene, { nodes, radius }) {
       (one) => one?.kind === 'node' && one.id === id,
     );
     const traitor = scene.index.faults.traitor(scene.t, id);
-    const held = scene.index.valueHeld(scene.t, id);
+    const held = orderHeld(scene, scene.t, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {
       if (isHighlighted) pen.ellipse(x, y, radius + 7).paint('selected');
       if (traitor) pen.ellipse(x, y, radius + 3.5).paint('traitor-ring');
-      const style = held === null ? 'node' : `node-held.${valueName(header, held)}`;
+      const style = held === null ? 'node' : `node-held.${header.values[held]}`;
       pen.ellipse(x, y, radius).paint(style);
       if (radius >= 8) pen.text(names[id], x, y + size * 0.36, 'node-text', { size });
-      if (id === header.commander) {
+      if (id === COMMANDER) {
         pen.group({ x, y: y - radius - 5, scale: 0.85 }, () => crown(pen));
       }
     });
@@ -262,7 +217,7 @@ function drawNodes(pen, scene, { nodes, radius }) {
 
 /**
  * @param {Pen} pen
- * @param {GraphScene} scene
+ * @param {Scene} scene
  * @param {GraphLayout} layout
  * @param {Set<number>} relayPath
  */
@@ -272,48 +227,29 @@ function drawLabels(pen, scene, layout, relayPath) {
     target?.kind === 'node'
       ? arc.from === target.id || arc.to === target.id
       : arc.messages.some((id) => relayPath.has(id));
-  const wanted = layout.bundled
-    ? layout.arcs.filter((arc) => near(arc) || layout.arcs.length <= BUNDLE_LABELS_MAX)
-    : layout.arcs;
-  const textOf = (/** @type {Arc} */ arc) =>
-    layout.bundled ? tally(scene, arc) : single(scene, arc.messages[0]);
+  const wanted = layout.arcs.length <= LABELS_MAX ? layout.arcs : layout.arcs.filter(near);
+  const textOf = (/** @type {Arc} */ arc) => labelOf(scene, arc);
   for (const [arc, box] of layOutLabels(layout, wanted, textOf)) {
     const faint = arcStyle(scene, arc, relayPath) === 'arc-faint';
-    const value = valueNames(scene.trace.header)[scene.trace.messages.value[arc.messages[0]]];
-    const style = faint ? 'arc-label-faint' : layout.bundled ? 'arc-count' : `arc-label.${value}`;
-    pen.group(layout.bundled ? {} : { data: { message: arc.messages[0] } }, () => {
+    const value = scene.trace.header.values[scene.trace.messages.value[arc.messages[0]]];
+    const isSingle = arc.messages.length === 1;
+    const style = faint ? 'arc-label-faint' : isSingle ? `arc-label.${value ?? 'u'}` : 'arc-count';
+    pen.group(dataOf(arc), () => {
       pen.rect(box.x, box.y, box.width, box.height).paint('label-ground');
       pen.text(textOf(arc), box.x + box.width / 2, box.y + LABEL_SIZE - 1, style);
     });
   }
 }
 
-/**
- * @param {GraphScene} scene
- * @param {number} id
- * @returns {string}  level and value, such as "2 R"
- */
-function single({ trace: { header, messages } }, id) {
-  const value = valueNames(header)[messages.value[id]];
-  return `${messages.round[id]} ${value === undefined ? '–' : valueStyle(value).letter}`;
-}
-
-/**
- * @param {GraphScene} scene
- * @param {Arc} arc
- * @returns {string}  how often each value was sent so far, such as "A3 R5"
- */
-function tally(scene, arc) {
-  const { header, messages } = scene.trace;
-  const sent = arc.messages.slice(0, sentOn(scene, arc));
-  return shownOrder(header.values)
-    .flatMap((value) => {
-      const count = sent.filter((id) => messages.value[id] === value).length;
-      const name = valueName(header, value) ?? '';
-      if (literalOf(name)) return count > 0 ? countedValue(name, count) : [];
-      return `${valueStyle(name).letter}${count}`;
-    })
-    .join(' ');
+/** The round and the value, such as "2 R", or how often each value is sent, such as "3 A×1 R×3".
+ * @param {Scene} scene @param {Arc} arc */
+function labelOf({ trace: { header, messages } }, { messages: ids }) {
+  const values = shownOrder(header.values).flatMap((value) => {
+    const count = ids.filter((id) => messages.value[id] === value).length;
+    const { letter } = valueStyle(header.values[value]);
+    return count === 0 ? [] : ids.length === 1 ? letter : `${letter}×${count}`;
+  });
+  return `${messages.round[ids[0]]} ${values.join(' ') || '–'}`;
 }
 
 /**

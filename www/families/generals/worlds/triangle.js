@@ -6,6 +6,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { orderHeld } from '../orders.js';
 import { drawArrow, drawTag, wordsOf } from '../camps/arrows.js';
 import { drawBubbles } from '../../../views/stage/remarks.js';
 import { straightRoute } from '../../../views/stage/route.js';
@@ -196,7 +197,7 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
 function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, merged }, id) {
   const { x, y } = nodes[id];
   const isTraitor = run.index.faults.byzantine(tick, id);
-  const value = id === 0 ? run.index.valueHeld(tick, id) : run.index.decision(tick, id);
+  const value = id === 0 ? orderHeld(run, tick, id) : run.index.decision(tick, id);
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));

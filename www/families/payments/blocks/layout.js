@@ -10,6 +10,7 @@ import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { faultOf, highlightOf, sum } from '../../../views/stage/scene.js';
 import { chainIn, columnsOf, steadyTick, treeOf } from './tree.js';
+import { readersOf } from '../readers.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
 /** @import { Frame, Layout, Scene } from '../../../views/stage/scene.js' */
@@ -44,18 +45,18 @@ export const layOut = (_scene, size) => ({
 
 /** The sizes that are the same during a whole run.
  * @param {Scene} scene @param {Tree['lanes']} lanes @param {Size} size */
-function gridOf({ trace, index, isThumbnail }, { open, secret }, { width, height }) {
+function gridOf({ trace }, { open, secret }, { width, height }) {
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const margin = isRoomy ? 20 : 10;
   const minersWidth = clamp(width * 0.17, 58, 170);
   const pitch = clamp(width / 11.7, 36, 112);
-  const hasShop = index.ledger !== null;
+  const hasShop = readersOf({ trace }).ledger !== null;
   const hasAttacker = trace.header.faulty.length > 0;
-  const hasTally = !isThumbnail && !(hasShop && secret > 0);
-  const hasLabels = isRoomy || (!isThumbnail && !hasTally && height >= LABELS_FROM);
-  const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
+  const hasTally = !(hasShop && secret > 0);
+  const hasLabels = isRoomy || (!hasTally && height >= LABELS_FROM);
+  const above = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
   const below =
-    (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) +
+    (secret === 0 ? 6 : isRoomy ? 52 : 18) +
     (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
   const free = Math.max(20, height - above - below - between);

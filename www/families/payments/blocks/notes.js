@@ -6,7 +6,9 @@ import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { minersOf } from '../miners.js';
-import { itemName, nodeName } from '../../../ui/names.js';
+import { nodeName } from '../../../ui/names.js';
+import { itemName } from '../names.js';
+import { readersOf } from '../readers.js';
 import { sum } from '../../../views/stage/scene.js';
 import { tiesOf } from './tree.js';
 
@@ -21,7 +23,6 @@ const TOOLBAR = 176;
 export function drawNotes(pen, tree) {
   const { payment, grid, scene } = tree;
   if (payment) drawConfirmations(pen, tree, payment);
-  if (scene.isThumbnail) return;
   drawHeadings(pen, tree);
   const followers = followersText(tree);
   if (followers)
@@ -61,7 +62,7 @@ function drawHeadings(pen, tree) {
   const split = splitText(tree);
   const open = lanes.secret > 0 ? 'public' : 'tree';
   if (grid.isRoomy) {
-    const y = grid.top - (scene.index.ledger ? 88 : 34);
+    const y = grid.top - (readersOf(scene).ledger ? 88 : 34);
     pen.text(t(`blocks-${open}`), grid.margin, y, 'lane-honest');
     pen.text(
       split || t(`blocks-${open}.note`),
@@ -132,7 +133,7 @@ function drawConfirmations(pen, tree, payment) {
   const r = tree.grid.over * 0.4;
   if (r < 5) return;
   for (const { count, x, y } of confirmationsOf(tree, payment)) {
-    const ships = count === tree.scene.index.ledger?.ship;
+    const ships = count === readersOf(tree.scene).ledger?.ship;
     const size = Math.min(13, r * (count > 99 ? 0.95 : 1.3));
     pen.group({ x, y, data: { confirmations: count } }, () => {
       pen.ellipse(0, 0, r).paint(ships ? 'pays-merchant' : 'confirmation');
@@ -145,9 +146,9 @@ function drawConfirmations(pen, tree, payment) {
 function drawMerchant(pen, tree, payment) {
   const { grid, scene } = tree;
   const { item, shipped, unpaid, depth } = payment.entry;
-  const ship = scene.index.ledger?.ship ?? 0;
+  const ship = readersOf(scene).ledger?.ship ?? 0;
   const id = unpaid ? 'lost' : shipped ? 'shipped' : 'waits';
-  const isOnly = scene.index.items?.list.length === 1;
+  const isOnly = readersOf(scene).items.list.length === 1;
   const name = isOnly ? '' : ` (${itemName(scene.names, item)})`;
   const title = t(`blocks-merchant-${id}`) + name;
   const note = t(`blocks-merchant-${id}.note`, { depth, ship });

@@ -9,7 +9,7 @@ import { formatNumber, formatShortPercent, t } from '../../../i18n/index.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { nodeName } from '../../../ui/names.js';
-import { versionLetter } from '../../../ui/values.js';
+import { versionLetter } from '../names.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { layOut, placeTree } from './layout.js';
 import { drawNotes } from './notes.js';
@@ -46,7 +46,11 @@ export const blocks = {
     const miner = discs.find((disc) => Math.hypot(disc.x - x, disc.y - y) <= disc.r + 2);
     return miner ? { kind: 'node', id: miner.node } : null;
   },
-  describe(scene, id) {
+};
+
+/** A miner, for screen readers.
+ * @param {import('../../../views/stage/scene.js').Scene} scene @param {number} id */
+export function describeMiner(scene, id) {
     const { shares, tip, isSecret } = minersOf(scene.run);
     if (id >= shares.length) return '';
     const block = tip(scene.t, id);
@@ -55,8 +59,7 @@ export const blocks = {
       height: chainIn(scene).heightOf(block),
       secret: block !== GENESIS && isSecret(scene.t, block),
     });
-  },
-};
+  }
 
 /** @param {Placed} tree @param {number} position @returns {string} the end of its styles' names */
 function kindOf({ chain, isStale, isSecret, isAttacker }, position) {
@@ -219,7 +222,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
 function drawMiner(pen, { scene, isAttacker }, { node, count, x, y, r }) {
   const kind = isAttacker(node) ? 'attacker' : 'honest';
   const name = count > 1 ? `×${count}` : nodeName(scene.names, node);
-  const opacity = count === 1 && scene.index.network?.offline(scene.t, node) ? 0.4 : 1;
+  const opacity = count === 1 && scene.index.faults.offline(scene.t, node) ? 0.4 : 1;
   pen.group({ x, y, opacity, data: { node } }, () => {
     const highlight = highlightOf(scene, 'node', node);
     if (highlight) pen.ellipse(0, 0, r + 3).paint(highlight);

@@ -5,6 +5,7 @@ import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { GENESIS } from '../chain.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
+import { followedIn, readersOf } from '../readers.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
 
@@ -29,14 +30,14 @@ const FLICKER_MS = 50;
 const DEEP = 4;
 
 /** @param {Scene} scene */
-export const chainIn = ({ index }) => /** @type {Chain} */ (index.chain);
+export const chainIn = (scene) => /** @type {Chain} */ (readersOf(scene).chain);
 
 /**
  * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues the
  * lane of its parent if it can. Its lane does not depend on later blocks.
  */
 const lanesOf = memoizeLast((/** @type {Run} */ run) => {
-  const { blocks } = /** @type {Chain} */ (run.index.chain);
+  const { blocks } = /** @type {Chain} */ (readersOf(run).chain);
   const { hides, isSecret } = minersOf(run);
   /** @type {number[]} */
   const lanes = [];
@@ -171,8 +172,7 @@ export function tiesOf(chain, { mined, best, isAttacker }) {
 /** The followed payment; else one that is lost, the next to be shipped, or the last.
  * @param {Scene} scene @returns {Payment | null} */
 function paymentOf(scene) {
-  const { t, index, followed } = scene;
-  const { ledger } = index;
+  const [{ t }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
   const chain = chainIn(scene);
   const entries = ledger?.entries(t) ?? [];
   const entry =
@@ -199,7 +199,7 @@ function pinnedHeights(scene, teams, payment, isOpen) {
     const rivals = placements(payment.entry.item.id).filter(
       ({ block, value }) => value !== payment.value && block < minedBy(scene.t),
     );
-    const shipped = first + (scene.index.ledger?.ship ?? 1) - 1;
+    const shipped = first + (readersOf(scene).ledger?.ship ?? 1) - 1;
     heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
     if (payment.entry.unpaid) heights.push(heightOf(payment.end), heightOf(payment.end) + 1);
     heights.push(Math.min(shipped, heightOf(payment.end)), isOpen ? first : first - 1);

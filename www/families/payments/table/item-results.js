@@ -3,6 +3,7 @@
 
 import { VERSION } from '../payments.js';
 import { madeBy, settlementOf } from '../counts.js';
+import { readersOf } from '../readers.js';
 
 /** @import { Item } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -49,14 +50,14 @@ function stateOf({ verdict, violation }) {
 
 /** @param {Run} run @param {number} t @param {Item} item @returns {ItemResult} */
 function resultOf(run, t, item) {
-  const { items, network, verdict } = run.index;
-  const loyal = network?.loyal ?? [];
-  const values = loyal.map((node) => network?.decided(t, node, item.id) ?? null);
+  const { items, network } = readersOf(run);
+  const { loyal } = network;
+  const values = loyal.map((node) => network.decided(t, node, item.id));
   const before = count(
-    loyal.map((node) => items?.held(Infinity, node, item.position)?.value ?? null),
+    loyal.map((node) => items.held(Infinity, node, item.position)?.value ?? null),
   );
   const after = count(values);
-  const state = stateOf(verdict(t, 'confirmation', item.id));
+  const state = stateOf(run.index.verdict(t, 'confirmation', item.id));
   const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
   return { item, before, after, state, value, held };

@@ -3,11 +3,23 @@
 
 import { VERSION } from '../payments.js';
 import { settlementOf } from '../counts.js';
-import { versionLetter } from '../../../ui/values.js';
+import { versionLetter } from '../names.js';
+import { readersOf } from '../readers.js';
 
-/** @import { State, TableSettings } from '../../../store/state.js' */
 /** @import { Item, Items } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
+
+/**
+ * What the table shows.
+ * @typedef {object} TableSettings
+ * @property {'versions' | 'balances' | 'stores'} show
+ * @property {'before' | 'after'} stage before or after a chain has confirmed versions
+ * @property {[number, number] | null} stores the two nodes whose stores are compared
+ * @property {number} column @property {number} row where a table begins that is too large to show
+ * @property {{ node: number, item: number } | null} cell that is selected
+ */
+/** @type {TableSettings} */
+export const DEFAULT_TABLE = { show: 'versions', stage: 'before', stores: null, column: 0, row: 0, cell: null };
 
 /** More cells at once would be slow to draw, and nobody could read them. */
 export const COLUMNS_MAX = 60;
@@ -49,8 +61,8 @@ function windowOf(from, all, most) {
  * @returns {TableModel}
  */
 export function tableModel(run, t, settings) {
-  const items = /** @type {Items} */ (run.index.items);
-  const stage = (settlementOf(run) && settings.stage) ?? 'before';
+  const { items } = readersOf(run);
+  const stage = settlementOf(run) ? settings.stage : 'before';
   const made = items.madeBy(t);
   const columns = windowOf(settings.column, items.list.length, COLUMNS_MAX);
   const peers = windowOf(settings.row, items.peers, ROWS_MAX);
@@ -256,8 +268,8 @@ export function compareStores(one, other) {
   };
 }
 
-/** The two peers that are compared: at first 3 and 17. @param {State} state @param
- * {number} peers
+/** The two peers that are compared: at first 3 and 17. 
+ * @param {{table: TableSettings, names: string[]}} state @param {number} peers
  * @returns {[number, number]} */
 export function storesShown({ table, names }, peers) {
   if (table.stores) return table.stores;

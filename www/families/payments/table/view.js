@@ -6,28 +6,33 @@ import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
 import { settlementOf } from '../counts.js';
-import { itemName, nodeName, nodeNamesOf } from '../../../ui/names.js';
-import { coloredText, shape, versionLabel, versionLetter } from '../../../ui/values.js';
+import { itemName, versionLabel, versionLetter } from '../names.js';
+import { readersOf } from '../readers.js';
+import { namesIn, nodeName, nodeNamesOf } from '../../../ui/names.js';
+import { coloredText, shape } from '../../../ui/values.js';
 import * as icons from '../../../ui/icons.js';
-import { defineView, selectClicked, selectionAt, trackHover } from '../../../ui/view.js';
+import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import { formatAmount, formatTime, versionMarkup } from './payment-text.js';
 import { itemResults } from './item-results.js';
 import {
   balanceAt,
   COLUMNS_MAX,
   compareStores,
+  DEFAULT_TABLE,
   ROWS_MAX,
   storeOf,
   storesShown,
   tableModel,
 } from './model.js';
 
-/** @import { State, TableSettings } from '../../../store/state.js' */
 /** @import { Store } from '../../../store/store.js' */
 /** @import { Item, Items } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { ItemResult } from './item-results.js' */
-/** @import { Cell, Head, Marked, Row, TableModel } from './model.js' */
+/** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
+
+/** @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
+ *   change: (settings: Partial<TableSettings>) => void }} State with that of the table */
 
 const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
 
@@ -45,10 +50,8 @@ function choice(legend, choices, chosen, name, choose) {
   )}</div>`;
 }
 
-/** @param {State} state @param {Store} store @param {Run} run @param {TableModel} model */
-function controls({ table }, store, run, model) {
-  const set = (/** @type {Partial<TableSettings>} */ change) =>
-    store.dispatch({ type: 'table', change });
+/** @param {State} state @param {Run} run @param {TableModel} model */
+function controls({ table, change: set }, run, model) {
   return html`${choice(
     t('table-show-legend'),
     SHOWS,
@@ -70,8 +73,8 @@ function controls({ table }, store, run, model) {
 }
 
 /** Buttons to page through a table that is too large to show at once.
- * @param {Store} store @param {TableModel} model */
-function pages(store, { columns, peers }) {
+ * @param {State} state @param {TableModel} model */
+function pages({ change }, { columns, peers }) {
   const page = (
     /** @type {string} */ what,
     /** @type {'column' | 'row'} */ key,
@@ -79,8 +82,7 @@ function pages(store, { columns, peers }) {
     /** @type {number} */ step,
   ) => {
     if (all <= step) return null;
-    const move = (/** @type {number} */ start) =>
-      store.dispatch({ type: 'table', change: { [key]: start } });
+    const move = (/** @type {number} */ start) => change({ [key]: start });
     return html`<p class="pages"><button ?disabled=${from === 0}
       @click=${() => move(Math.max(0, from - step))}>${t('table-earlier')}</button>
       <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
@@ -122,16 +124,12 @@ function legend(run, model, { table }) {
     <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
 }
 
-/** The item that is selected, or whose cell is selected. @param {State} state @param {Items} items
- * @returns {Item | null} */
-function chosenItem({ selection, table }, items) {
-  if (selection?.kind === 'item') return items.item(selection.id);
-  return table.cell ? items.item(table.cell.item) : null;
-}
+/** Whether the stage follows a payment. @param {State} state @param {Item} item */
+const isFollowed = ({ stage }, item) => stage.follow === String(item.id);
 
 /** @param {State} state @param {Run} run @param {Item} item */
 function cellSentence({ table, names, t: tick }, run, item) {
-  const items = /** @type {Items} */ (run.index.items);
+  const { items } = readersOf(run);
   if (!table.cell || table.cell.item !== item.id) return null;
   const { node } = table.cell;
   const who = t('table-node', { name: nodeName(names, node) });
@@ -185,8 +183,8 @@ function versionCounts({ a, b, tampered, none }) {
 
 /** @param {State} state @param {Run} run */
 function details(state, run) {
-  const items = /** @type {Items} */ (run.index.items);
-  const item = chosenItem(state, items);
+  const { items } = readersOf(run);
+  const item = items.item(Number(state.stage.follow));
   if (!item || item.position >= items.madeBy(state.t)) return null;
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${t('table-item', { name: itemName(state.names, item), time: formatTime(item.tick) })}</h3>
@@ -196,21 +194,18 @@ function details(state, run) {
     </section>`;
 }
 
-/** @param {State} state @param {Store} store */
-function view(state, store) {
-  const run = store.run();
-  if (!run || state.phase !== 'ready') return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
-  if (!run.index.items?.list.length) return html`<p class="quiet pad">${t('table-none')}</p>`;
+/** @param {State} state @param {Run} run */
+function view(state, run) {
   const model = tableModel(run, state.t, state.table);
-  const pair = state.table.show === 'stores' ? twoStores(state, store, run) : null;
+  const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
   return html`<div class="table-section">
     <h2>${t('table-title')}</h2>
-    ${controls(state, store, run, model)}
+    ${controls(state, run, model)}
     ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
     <div class="grid-scroll" tabindex="0" role="region" aria-label=${t('table-title')}>${
       pair ? pair.body : grid(state, model)
     }</div>
-    ${pair ? null : pages(store, model)}
+    ${pair ? null : pages(state, model)}
     ${details(state, run)}
     ${verdicts(state, run)}
     </div>`;
@@ -218,11 +213,11 @@ function view(state, store) {
 
 /** A key of everything that the table shows. It only changes with the time if an item was made,
  * stored or settled.
- * @param {State} state @param {Store} store */
-function contentKey({ t: tick, phase, ticks }, store) {
+ * @param {{ t: number, ticks: number }} state @param {Store} store */
+function contentKey({ t: tick, ticks }, store) {
   const run = store.run();
-  const { items } = run?.index ?? {};
-  if (!run || !items || phase !== 'ready') return phase;
+  if (!run) return '';
+  const { items } = readersOf(run);
   const settling = settlementOf(run) !== null;
   const rows = settling ? upperBound(run.trace.rows.time, tick) : 0;
   return [items.stored(tick), items.madeBy(tick), settling, rows, tick >= ticks].join();
@@ -234,31 +229,39 @@ function peerAt({ target }) {
   return id ? Number(id) : null;
 }
 
+/** @type {import('../../../store/family.js').FamilyView} */
 export const mount = defineView((host) => {
-  const { store } = host;
+  const { store, update } = host;
+  let table = DEFAULT_TABLE;
+  /** @type {Run | null} */
+  let shown = null;
+  /** @type {State['change']} */
+  function change(settings) {
+    table = { ...table, ...settings };
+    update();
+  }
   trackHover(host, (event) => {
     const id = peerAt(event);
     return id === null ? null : { kind: 'node', id };
   });
-  /** @param {Event} event */
+  /** A click on a payment lets the stage follow it. @param {Event} event */
   function onClick(event) {
-    const clicked = selectionAt(event);
-    if (!clicked) return;
-    const node = peerAt(event);
-    const cell = node !== null && clicked.kind === 'item' ? { node, item: clicked.id } : null;
-    store.dispatch({ type: 'table', change: { cell } });
-    selectClicked(store, event);
+    const clicked = /** @type {Element} */ (event.target).closest('[data-item]');
+    if (!clicked) return selectClicked(store, event);
+    const [{ stage }, node, id] = [store.state(), peerAt(event), clicked.getAttribute('data-item') ?? ''];
+    const follow = node === null && stage.follow === id ? undefined : id;
+    store.dispatch({ type: 'stage', options: { ...stage, follow } });
+    change({ cell: node === null ? null : { node, item: Number(id) } });
   }
   return {
-    reads: [
-      'table',
-      'selection',
-      'hover',
-      'playing',
-      store.run,
-      (state) => contentKey(state, store),
-    ],
-    render: (state) => html`<div @click=${onClick}>${view(state, store)}</div>`,
+    reads: ['stage', 'selection', 'hover', store.run, (state) => contentKey(state, store)],
+    render(state) {
+      const run = store.run();
+      if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show: table.show }, run];
+      if (!run) return null;
+      const own = { ...state, table, change, names: namesIn(run.trace.header) };
+      return html`<div @click=${onClick}>${view(own, run)}</div>`;
+    },
   };
 });
 
@@ -287,10 +290,11 @@ function inside({ truth, letter, number, short }, numbers) {
 }
 
 /** @param {State} state @param {Head} head @param {Cell} cell @param {number | null} node */
-function cellOf({ selection, table }, { item }, cell, node) {
+function cellOf(state, { item }, cell, node) {
+  const { table } = state;
   const numbers = table.show !== 'versions';
   const isFocused = table.cell?.node === node && table.cell.item === item.id;
-  const chosen = selection?.kind === 'item' && selection.id === item.id;
+  const chosen = isFollowed(state, item);
   return html`<td class="cell cell-${cell.truth} ${
     numbers ? 'cell-number' : ''
   } ${!numbers && cell.letter ? `cell-${cell.letter}` : ''} ${
@@ -322,11 +326,11 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
 }
 
 /** @param {State} state @param {Head} head */
-function columnHead({ selection, names }, { item, made, overdraft }) {
-  const chosen = selection?.kind === 'item' && selection.id === item.id;
+function columnHead(state, { item, made, overdraft }) {
+  const chosen = isFollowed(state, item);
   return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
     made ? '' : 'unmade'
-  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(names, item)}${
+  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(state.names, item)}${
     overdraft && made
       ? html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`
       : null
@@ -382,10 +386,11 @@ function differenceOf({ differs, there }) {
 }
 
 /** @param {State} state @param {Marked | null} entry */
-function entryCells({ names, selection }, entry) {
+function entryCells(state, entry) {
+  const { names } = state;
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { item, value, since, differs } = entry;
-  const chosen = selection?.kind === 'item' && selection.id === item.id ? 'cell-chosen' : '';
+  const chosen = isFollowed(state, item) ? 'cell-chosen' : '';
   return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(
     names,
     item,
@@ -395,14 +400,14 @@ function entryCells({ names, selection }, entry) {
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
 
-/** @param {State} state @param {Store} store @param {Items} items @param {0 | 1} side
+/** @param {State} state @param {Items} items @param {0 | 1} side
  * @param {[number, number]} pair */
-function chooser({ names }, store, items, side, pair) {
+function chooser({ names, change }, items, side, pair) {
   const set = (/** @type {Event} */ { target }) => {
     /** @type {[number, number]} */
     const stores = [...pair];
     stores[side] = Number(/** @type {HTMLSelectElement} */ (target).value);
-    store.dispatch({ type: 'table', change: { stores } });
+    change({ stores });
   };
   return html`<label>${side === 0 ? t('table-left') : t('table-right')} <select @change=${set}>${Array.from(
     { length: items.peers },
@@ -411,9 +416,9 @@ function chooser({ names }, store, items, side, pair) {
   )}</select></label>`;
 }
 
-/** @param {State} state @param {Store} store @param {Run} run */
-function twoStores(state, store, run) {
-  const items = /** @type {Items} */ (run.index.items);
+/** @param {State} state @param {Run} run */
+function twoStores(state, run) {
+  const { items } = readersOf(run);
   const { rows, header } = run.trace;
   const { t: tick, names } = state;
   const pair = storesShown(state, items.peers);
@@ -424,8 +429,8 @@ function twoStores(state, store, run) {
     balanceAt(items, tick, node, header.payments?.balance ?? 0),
   );
   return {
-    controls: html`<p class="pair-choice">${chooser(state, store, items, 0, pair)}
-      ${chooser(state, store, items, 1, pair)}</p>`,
+    controls: html`<p class="pair-choice">${chooser(state, items, 0, pair)}
+      ${chooser(state, items, 1, pair)}</p>`,
     notes:
       lines.length === 0
         ? html`<p>${t('table-empty-stores')}</p>`
@@ -462,12 +467,13 @@ export function verdictSentence({ item, state, value, held, after }) {
 }
 
 /** @param {State} state @param {Run} run */
-function verdicts({ t: tick, names, selection }, run) {
+function verdicts(state, run) {
+  const { t: tick, names } = state;
   const found = itemResults(run, tick);
   if (found.length === 0) return null;
-  const agreed = found.filter(({ state }) => state === 'agreed');
+  const agreed = found.filter((one) => one.state === 'agreed');
   const good = agreed.filter(({ value, item }) => value === item.record);
-  const open = found.filter(({ state }) => state === 'open').length;
+  const open = found.filter((one) => one.state === 'open').length;
   const sign = { agreed: '✓', split: '✗', undecided: '✗', open: '…' };
   return html`<section class="part" data-verdicts><h3>${t('table-verdicts')}</h3>
     <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
@@ -476,7 +482,7 @@ function verdicts({ t: tick, names, selection }, run) {
       ${[t('table-verdict-columns.item'), t('table-verdict-columns.before'), t('table-verdict-columns.verdict')].map((name) => html`<th scope="col">${name}</th>`)}
     </tr></thead><tbody>${found.map(
       (one) => html`<tr data-verdict=${one.state}
-      class=${selection?.kind === 'item' && selection.id === one.item.id ? 'row-chosen' : ''}>
+      class=${isFollowed(state, one.item) ? 'row-chosen' : ''}>
       <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
         names,
         one.item,

@@ -170,7 +170,7 @@ export function cardOf({ trace, index, t }, id) {
   const { fields = new Map(), timers = [] } = stateAt(trace, t, id) ?? {};
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(t, id);
-  const value = valueName(trace.header, decision ?? index.valueHeld(t, id));
+  const value = valueName(trace.header, decision ?? index.votes.held(t, id));
   const [timer] = timers;
   return {
     role,

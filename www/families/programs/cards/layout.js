@@ -2,6 +2,7 @@
 // Ids go clockwise. A route bends round the cards between its ends.
 
 import { boxAround } from '../../../draw/text-layout.js';
+import { legendHeight } from '../../../views/stage/legend.js';
 import { cacheRoutes, measure } from '../../../views/stage/route.js';
 import { formatOf } from './content.js';
 
@@ -148,9 +149,6 @@ function routeBetween(from, to, nodes, card, size) {
   return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
 }
 
-/** @param {number} rows */
-export const legendHeight = (rows) => rows && 6 + 19 * rows;
-
 /** The space for the cards. It leaves a margin for the border of a partition.
  * @param {Size} size @param {number} rows of the legend @returns {Box} */
 function areaOf({ width, height }, rows) {
@@ -196,13 +194,12 @@ function legendRows(trace, { width, height }) {
 }
 
 /**
- * Null if the run is not one of a program, or if its cards do not fit.
+ * Null if the cards do not fit.
  * @param {Scene} scene @param {Size} size
  */
-export function layOut({ trace, generals, isThumbnail }, size) {
-  const { n, program } = trace.header;
-  if (!program || generals || n > NODES_MAX) return null;
-  let rows = isThumbnail ? 0 : legendRows(trace, size);
+export function layOut({ trace }, size) {
+  if (trace.header.n > NODES_MAX) return null;
+  let rows = legendRows(trace, size);
   let arranged = fit(trace, areaOf(size, rows));
   while (rows > 0 && (arranged?.scale ?? 0) < SCALE.legible)
     arranged = fit(trace, areaOf(size, --rows));

@@ -12,8 +12,6 @@ import { entryOf } from './content.js';
 
 /** @param {Trace} trace */
 export const isReplicatedLog = (trace) =>
-  trace.header.program &&
-  !trace.header.payments &&
   ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
 
 /** The fields of each node that is not Byzantine, after each tick in which one of them changes.

@@ -7,7 +7,8 @@ import { boxAround, coveredBy, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
-import { legendHeight, withTags } from './layout.js';
+import { legendHeight } from '../../../views/stage/legend.js';
+import { withTags } from './layout.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */

@@ -9,9 +9,21 @@ import { cardOf } from './content.js';
 import { drawChip } from './tallies.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
-/** @import { Quorums, Remark } from '../../../store/lesson-state.js' */
+/** @import { Remark } from '../../../store/lesson-state.js' */
 /** @import { Picture } from '../../../ui/picture.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
+
+/**
+ * Two quorums with as few nodes in common as possible.
+ * @typedef {object} Quorums
+ * @property {string} name of the tally
+ * @property {number} n
+ * @property {string | null} value that the counted nodes gave, if any
+ * @property {number[]} counted
+ * @property {number[]} other
+ * @property {number[]} shared
+ * @property {number[]} liars those of the shared nodes that may lie
+ */
 
 const CHIPS_WIDTH = 216;
 const ROW = 24;

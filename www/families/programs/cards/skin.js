@@ -13,7 +13,7 @@ import { drawCausalPast, drawRelayPath } from '../../../views/stage/links.js';
 import { along, crossbar } from '../../../views/stage/route.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
-import { withTags } from './layout.js';
+import { layOut, withTags } from './layout.js';
 import {
   drawArrows,
   drawDots,
@@ -27,6 +27,7 @@ import {
 } from './messages.js';
 import { drawCards, drawTimer, lowerTags } from './nodes.js';
 import { borderLabels, drawBorderLabels, drawBorders } from './partition.js';
+import { quorumsOf, quorumsPicture } from './quorums.js';
 import { tallyText } from './tallies.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -40,10 +41,15 @@ const SPOKEN_MAX = 6;
 /** @param {{box: Box}[]} all */
 const boxesOf = (all) => all.map(({ box }) => box);
 
-/** @type {Omit<Skin<CardLayout>, 'layOut'>} */
+/** Only for a run whose cards fit. @type {Skin<CardLayout>} */
 export const cards = {
   detailed: false,
   showsFaults: true,
+  layOut: (scene, size) => /** @type {CardLayout} */ (layOut(scene, size)),
+  figureOf(scene, remark) {
+    const quorums = quorumsOf(scene, remark);
+    return quorums && { ...quorumsPicture(quorums), key: JSON.stringify(quorums) };
+  },
   obstacles: ({ boxes }) => boxes,
   occupied: (frame) => [...withTags(frame.layout), ...boxesOf(borderLabels(frame, frame.layout))],
   reserved: (scene, layout) => [
@@ -102,7 +108,7 @@ function legend(frame) {
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
   /** @param {string} id @param {(pen: Pen) => void} draw */
   const symbol = (id, draw, more = {}) =>
-    entry(t(id, { generals: false }), draw, { width: 14, ...more });
+    entry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
   const cut = (/** @type {Pen} */ pen) => crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
@@ -144,7 +150,6 @@ function legend(frame) {
  * @param {Scene} scene @param {number} id @returns {(string | false)[]} */
 export function describeCard(scene, id) {
   const { trace, index, names } = scene;
-  if (!trace.header.program || trace.header.payments) return [];
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   const groups = index.faults.groups(scene.t);
   const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];

@@ -12,7 +12,7 @@ import { turnAt, turnTicks } from '../turns.js';
 import { valueName } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
-import { layOutBelow } from '../../../views/stage/dots/layout.js';
+import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
@@ -61,7 +61,6 @@ export const neighbours = {
     dots.drawMessage(pen, frame, message, box);
   },
   drawForeground(pen, frame) {
-    if (frame.isThumbnail) return;
     const { focus, bubble } = explanationOf(frame);
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
@@ -71,33 +70,40 @@ export const neighbours = {
     const id = nodeInTable(layout.table, x, y);
     return id === null ? null : { kind: 'node', id };
   },
-  describe(scene, node) {
-    const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.t, node);
-    return turn ? sentenceOf(scene, { node, turn }) : '';
-  },
 };
+
+/** With more nodes, the columns of the table of rounds would be too narrow. */
+const COLUMNS_MAX = 60;
+
+/** Whether the stage has the table of nodes by rounds. @param {Pick<Scene, 'trace'>} run */
+export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
+
+/** What a node hears, for screen readers. @param {Scene} scene @param {number} node */
+export function describeTurn(scene, node) {
+  const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.t, node);
+  return turn ? sentenceOf(scene, { node, turn }) : '';
+}
 
 /** @param {Scene} scene @param {Size} size */
 function layOut(scene, size) {
   const { faulty, schedule, settings } = scene.trace.header;
   const needsLegend = faulty.length + schedule.length > 0 || settings.stop === 'decided';
-  const hasLegend = needsLegend && size.height >= 330 && !scene.isThumbnail;
+  const hasLegend = needsLegend && size.height >= 330;
   const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
   const table = layOutTable(scene, { width: size.width, height });
-  const rest = scene.isThumbnail ? size : table.rest;
+  const { rest } = table;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  const lines =
-    hasBubble || scene.isThumbnail || !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
+  const lines = hasBubble || !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
   const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
-  // As in a thumbnail, there is no tally under the network: the table takes its place.
-  const network = layOutBelow({ ...scene, isThumbnail: true }, rest, top);
+  // The table takes the place of the tally.
+  const network = layOutDots(scene, rest, { top, hasTally: false });
   const legend = hasLegend ? { captionY: LINE * (lines + 1) + 2 } : null;
   return { ...network, size, table, lines, legend };
 }
 
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = frame.isThumbnail || !isExplained(frame) ? null : focusOf(frame);
+  const focus = isExplained(frame) ? focusOf(frame) : null;
   return { focus, bubble: focus && frame.layout.lines === 0 ? bubbleOf(frame, focus) : null };
 });
 
@@ -222,7 +228,7 @@ function drawSenders(pen, frame, { node, turn: { heard } }) {
   if (heard.length > FEW || r < 16) return;
   for (const id of heard) {
     const { x, y } = nodes[from[id]];
-    if (!isVoting(frame, from[id]) || frame.index.valueHeld(frame.t, from[id]) === value[id])
+    if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.t, from[id]) === value[id])
       continue;
     const was = valueStyle(nameOf(frame, value[id])).letter;
     if (!frame.index.isLie(id)) pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');

@@ -1,12 +1,14 @@
 // The buttons over a majority among neighbours. They change the first value of the selected peer, or
 // one of its edges. Each change makes a new scenario, so it has an undo and a link.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { setInput, toggleEdge } from '../../../store/fault-schedule.js';
 import { valueNames } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
+import { defineView } from '../../../ui/view.js';
+import { hasRoundTable } from './skin.js';
 
 /** @import { Commands } from '../../../store/commands/index.js' */
 /** @import { EditedRun } from '../../../store/fault-schedule.js' */
@@ -20,7 +22,7 @@ const peerIn = ({ trace: { header } }, target) =>
 
 /** @param {Host} host of the toolbar, which is inside the stage
  * @param {Pick<Commands, 'openEdited'>} commands @returns {(run: Run) => unknown} renders them */
-export function createTools({ el, store, update, signal }, commands) {
+function createTools({ el, store, update, signal }, commands) {
   /** The first end of an edge, while the reader chooses the other one.
    * @type {{run: Run, node: number} | null} */
   let start = null;
@@ -73,3 +75,15 @@ export function createTools({ el, store, update, signal }, commands) {
         >${t(start ? 'neighbours-edge.cancel' : 'neighbours-edge')}</button></div>`;
   };
 }
+
+/** @type {import('../../../store/family.js').FamilyView} */
+export const mount = defineView((host, { commands }) => {
+  const tools = createTools(host, commands);
+  return {
+    reads: ['phase', 'scenario', 'selection', 'lesson'],
+    render({ lesson }) {
+      const run = host.store.run();
+      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && !lesson ? tools(run) : nothing;
+    },
+  };
+});

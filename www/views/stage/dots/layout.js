@@ -3,7 +3,6 @@
 
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
-import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
@@ -24,21 +23,23 @@ const FLAGS_MAX = 100;
 /** The area that each flag needs, in square pixels. */
 const FLAG_AREA = 3300;
 const CAPTION_HEIGHT = 20;
-/** The width of the merchant's loss. */
-const LOSS_WIDTH = 60;
 /** Where a name may be: turns from the outer side in sixteenths, and distances in radii. */
 const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
 const DISTANCES = [1.5, 1.15];
 /** How many times as far from a name all other nodes should be, and must be. */
 const CLEARANCES = [1.35, 1.15];
 
-/** @param {Scene} scene @param {Size} size */
-export const layOut = (scene, size) => layOutBelow(scene, size, CAPTION_HEIGHT);
-
-/** @param {Scene} scene @param {Size} size @param {number} top the height of the captions */
-export function layOutBelow(scene, size, top) {
+/**
+ * @param {Scene} scene @param {Size} size
+ * @param {object} [options]
+ * @param {number} [options.top] the height of the captions
+ * @param {boolean} [options.hasTally]
+ * @param {Map<number, string>} [options.roles] words beside the names of some nodes
+ * @param {(node: Point, r: number, id: number) => Box[]} [options.marks] what names must not cover
+ */
+export function layOut(scene, size, { top = CAPTION_HEIGHT, hasTally = true, ...labels } = {}) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
-  const tally = layOutTally(scene, size);
+  const tally = layOutTally(size, hasTally);
   const margin = nodesOnly ? 18 : 0;
   const area = {
     x: margin,
@@ -54,7 +55,7 @@ export function layOutBelow(scene, size, top) {
     size,
     tally,
     nodesOnly,
-    names: nodesOnly ? [] : layOutNames(scene, arranged, area),
+    names: nodesOnly ? [] : layOutNames(scene, arranged, area, labels),
     outline: { x: 0, y: 0, rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) => straightRoute(from, to, r, center)),
     figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
@@ -72,28 +73,26 @@ const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
 /**
  * A name without a free position is shown only while its node is highlighted.
  * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
+ * @param {NonNullable<Parameters<typeof layOut>[2]>} options
  */
-function layOutNames({ names, index, hasIds }, arranged, area) {
+function layOutNames({ names, hasIds }, arranged, area, { roles, marks }) {
   const { nodes, r } = arranged;
   const size = Math.max(10, Math.min(12, r * 0.62));
-  const inbox = (/** @type {Point} */ { x, y }) =>
-    boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5);
   const taken = [
     { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
     ...nodes.map((node) => boxAround(node, r)),
-    ...(index.network ? nodes.map(inbox) : []),
+    ...nodes.flatMap((node, id) => marks?.(node, r, id) ?? []),
   ];
   return nodes.map((node, id) => {
     const name = nodeName(names, id);
     const below = { x: node.x, y: node.y + r + 12 };
-    const isMerchant = index.ledger?.shop === id;
-    if (isMerchant) taken.push(textBox({ x: node.x, y: below.y + 2 }, LOSS_WIDTH));
-    for (const text of isMerchant ? [`${name} · ${t('stage-merchant')}`, name] : [name]) {
+    const role = roles?.get(id);
+    for (const text of role ? [`${name} · ${role}`, name] : [name]) {
       const width = textWidth(text, size);
       const at = freePosition(node, width, arranged, area, taken);
       if (!at) continue;
       const fits = hasIds && width <= Math.max(2.4 * r, 30);
-      const isShown = r >= LABEL_RADIUS_MIN && (isMerchant || fits);
+      const isShown = r >= LABEL_RADIUS_MIN && (role || fits);
       taken.push(textBox(at, width));
       return { ...at, text, size, box: isShown ? textBox(at, width) : null };
     }

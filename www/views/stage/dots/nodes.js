@@ -6,11 +6,9 @@ import { textWidth } from '../../../draw/pen.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
-import { faultOf, highlightOf, isCrashed, nodeOpacity, sum } from '../scene.js';
+import { faultOf, highlightOf, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
-import { countVersions, valueOf } from './tally.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
@@ -18,46 +16,48 @@ import { countVersions, valueOf } from './tally.js';
 
 /** How far the letter is below the middle of each shape. @type {Record<string, number>} */
 const BASELINES = { up: 0.52, down: 0.14 };
-/** How long a peer that just got the item has a ring, in milliseconds at normal speed. */
-const RIPPLE_MS = 900;
-/** How many straight lines approximate a circle. */
-const SEGMENTS = 40;
-const STRIPES = 5;
 
 /**
- * What a node shows: one value; or its number of items by version; or the height of its chain, and
- * whether the chain ends in another block than most.
- * @param {Scene} scene @param {number} id
- * @returns {{value?: string, parts?: [string, number][], height?: number, behind?: boolean}}
+ * What a node shows, unless it is Byzantine.
+ * @typedef {object} NodeLook
+ * @property {(pen: Pen, frame: DotFrame, id: number) => void} disc
+ * @property {(pen: Pen, frame: DotFrame, id: number) => void} marks around the disc
+ * @property {(scene: Scene, id: number) => string} square its style
  */
-export function contentOf(scene, id) {
-  const { items, chain } = scene.index;
-  // A client that made two versions has neither.
-  if (items && id >= items.peers && (scene.followed?.versions.length ?? 0) > 1) return {};
-  if (!items || scene.followed) return { value: valueOf(scene, id) ?? undefined };
-  if (id >= items.peers) return {};
-  if (!chain) return { parts: countVersions(scene, items, [id]) };
-  const head = chain.head(scene.t, id);
-  return { height: chain.heightOf(head), behind: head !== chain.best(scene.t) };
-}
 
-/** @param {Pen} pen @param {DotFrame} frame */
-export function drawDiscs(pen, frame) {
+/** @param {Scene} scene @param {number} id */
+export const heldBy = ({ trace, index, t: now }, id) =>
+  valueName(trace.header, index.votes.held(now, id));
+
+/** A node shows the value that it holds, and whether it has decided. @type {NodeLook} */
+const HOLDING = {
+  disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldBy(frame, id)),
+  marks(pen, frame, id) {
+    if (faultOf(frame, id) !== 'byzantine' && frame.index.decision(frame.t, id) !== null)
+      drawDecided(pen, frame.layout.r);
+  },
+  square: (scene, id) => (heldBy(scene, id) ? `cell.${heldBy(scene, id)}` : 'mark'),
+};
+
+/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} [look] */
+export const drawNodes = (pen, frame, look = HOLDING) =>
+  (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame, look);
+
+/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} look */
+function drawDiscs(pen, frame, look) {
   const { nodes, names, r } = frame.layout;
-  const inboxes = frame.index.network?.inboxes(frame.t);
   nodes.forEach(({ x, y }, id) => {
-    const highlight = highlightOf(frame, 'node', id);
+    const [highlight, fault] = [highlightOf(frame, 'node', id), faultOf(frame, id)];
+    const body = () => (fault === 'byzantine' ? drawByzantine(pen, r) : look.disc(pen, frame, id));
+    const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r * 1.5 + 2).paint(highlight);
-      if (frame.index.network?.offline(frame.t, id) && !isCrashed(frame, id)) {
-        pen.group({ data: { offline: id } }, () =>
-          drawOffline(pen, r, () => drawBody(pen, frame, id)),
-        );
+      if (isUp && frame.index.faults.offline(frame.t, id)) {
+        pen.group({ data: { offline: id } }, () => drawOffline(pen, r, body));
         if (highlight) pen.text(t('stage-offline'), 0, -r * 1.5 - 6, 'label-lie');
-      } else drawBody(pen, frame, id);
-      drawMarks(pen, frame, id);
-      const waiting = inboxes?.get(id);
-      if (waiting && (r >= LABEL_RADIUS_MIN || highlight)) drawInbox(pen, r, waiting.length);
+      } else body();
+      if (isUp && fault === 'crash') pen.ellipse(0, 0, r * 1.24).paint('may-crash');
+      look.marks(pen, frame, id);
     });
     const name = names[id];
     if (name.box || highlight)
@@ -65,53 +65,16 @@ export function drawDiscs(pen, frame) {
   });
 }
 
-/** @param {Pen} pen @param {DotFrame} frame @param {number} id */
-function drawBody(pen, frame, id) {
-  const { r } = frame.layout;
-  const { n, clients } = frame.trace.header;
-  const { value, parts, height, behind } = contentOf(frame, id);
-  if (faultOf(frame, id) === 'byzantine') drawByzantine(pen, r);
-  else if (parts) drawPie(pen, r, parts, frame.index.items?.madeBy(frame.t) ?? 0);
-  else if (height !== undefined) drawHeight(pen, r, height, behind);
-  else {
-    if (id >= n - clients) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
-    else pen.ellipse(0, 0, r);
-    pen.paint(value ? `peer.${value}` : 'mark', { width: Math.max(1, r / 10) });
-    if (value) drawValue(pen, r, value);
-  }
+/** @param {Pen} pen @param {number} r @param {string | null} value */
+export function drawDisc(pen, r, value, isSquare = false) {
+  if (isSquare) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
+  else pen.ellipse(0, 0, r);
+  pen.paint(value ? `peer.${value}` : 'mark', { width: Math.max(1, r / 10) });
+  if (value) drawValue(pen, r, value);
 }
 
-/** What is around a disc. @param {Pen} pen @param {DotFrame} frame @param {number} id */
-function drawMarks(pen, frame, id) {
-  const { trace, index, followed, t: now } = frame;
-  const { r } = frame.layout;
-  const fault = faultOf(frame, id);
-  if (fault === 'crash' && !isCrashed(frame, id)) pen.ellipse(0, 0, r * 1.24).paint('may-crash');
-  const receipt = followed?.by[id];
-  if (receipt && receipt.t <= now) {
-    const age = (now - receipt.t) / (RIPPLE_MS * playbackSpeedAt(trace, now));
-    const ripple = () =>
-      pen
-        .ellipse(0, 0, r * (1.15 + 0.75 * age))
-        .paint(`ripple.${valueName(trace.header, receipt.value)}`);
-    if (age <= 1 && now < trace.header.ticks) pen.group({ opacity: 1 - 0.8 * age }, ripple);
-  }
-  if (fault !== 'byzantine' && hasDecided(frame, id))
-    drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
-  if (index.ledger?.shop === id && r >= 6) {
-    drawAwning(pen, r);
-    const amount = index.ledger.lost(now);
-    if (amount > 0) pen.text(t('stage-merchant.loss', { amount }), 0, r + 14, 'label-lie');
-  }
-}
-
-/** @param {Scene} scene @param {number} id */
-function hasDecided({ index, followed, t: now }, id) {
-  const { network } = index;
-  if (!network) return index.decision(now, id) !== null;
-  if (!followed || id >= network.peers) return false;
-  return network.decided(now, id, followed.id) !== null;
-}
+/** @param {Pen} pen @param {number} r of the disc */
+export const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
 
 /** @param {Pen} pen @param {number} r @param {string} value */
 function drawValue(pen, r, value) {
@@ -136,31 +99,6 @@ function drawByzantine(pen, r) {
   pen.group({ scale: r / 17 }, () => mask(pen));
 }
 
-/** @param {Pen} pen @param {number} r @param {number} height of the node's chain */
-function drawHeight(pen, r, height, behind = false) {
-  pen.ellipse(0, 0, r).paint(behind ? 'peer-behind' : 'mark');
-  if (r >= 7) pen.text(String(height), 0, r * 0.3, 'peer-count', { size: r * 0.86 });
-}
-
-/** @param {Pen} pen @param {number} r @param {[string, number][]} parts @param {number} total */
-export function drawPie(pen, r, parts, total) {
-  pen.ellipse(0, 0, r).paint('mark');
-  let drawn = 0;
-  for (const [value, count] of parts) {
-    const steps = Math.ceil((SEGMENTS * count) / Math.max(1, total));
-    pen.move(0, 0);
-    for (let i = 0; i <= steps; i++) {
-      const angle = (2 * Math.PI * (drawn + (count * i) / steps)) / Math.max(1, total);
-      pen.line(0.97 * r * Math.sin(angle), -0.97 * r * Math.cos(angle));
-    }
-    pen.close().paint(`cell.${value}`);
-    drawn += count;
-  }
-  if (r < LABEL_RADIUS_MIN) return;
-  pen.ellipse(0, 0, r * 0.58).paint('pie-middle');
-  pen.text(String(drawn), 0, r * 0.25, 'peer-count', { size: r * 0.68 });
-}
-
 /** @param {Pen} pen @param {number} r @param {() => void} [body] shows through */
 export function drawOffline(pen, r, body) {
   pen.ellipse(0, 0, r).paint('peer-off');
@@ -179,45 +117,13 @@ export function drawCheck(pen, r, at) {
     .paint('badge-tick', { width: r / 3.6 });
 }
 
-/** @param {Pen} pen @param {number} r @param {number} count */
-function drawInbox(pen, r, count) {
-  const [x, y] = [r * 0.7, -r * 1.05];
-  pen.group({ x, y, data: { inbox: count } }, () => {
-    pen.rect(0, -5, 14, 10).paint('scroll');
-    pen.move(0, -5).line(7, 1).line(14, -5).paint('scroll-line');
-    pen.text(String(count), 17, 4, 'inbox-text');
-  });
-}
-
-/** The mark of the merchant. @param {Pen} pen @param {number} r  of the disc */
-export function drawAwning(pen, r) {
-  const [top, low, half] = [-1.4 * r, -0.98 * r, 0.82 * r];
-  const at = (/** @type {number} */ stripe, /** @type {number} */ wide) =>
-    wide * ((2 * stripe) / STRIPES - 1);
-  const roof = (/** @type {number} */ from, /** @type {number} */ to) => {
-    pen
-      .move(at(from, 0.8 * half), top)
-      .line(at(to, 0.8 * half), top)
-      .line(at(to, half), low);
-    // The lower edge has one round flap for each stripe.
-    for (let stripe = to - 1; stripe >= from; stripe--) {
-      pen.bend(at(stripe + 0.5, half), low + 0.3 * r, at(stripe, half), low);
-    }
-    pen.close();
-  };
-  for (let stripe = 0; stripe < STRIPES; stripe += 2) roof(stripe, stripe + 1);
-  pen.paint('awning-stripe');
-  roof(0, STRIPES);
-  pen.paint('awning', { width: Math.max(0.8, r / 18) });
-}
-
-/** @param {Pen} pen @param {DotFrame} frame */
-export function drawSquares(pen, frame) {
+/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} look */
+function drawSquares(pen, frame, look) {
   const { nodes, r } = frame.layout;
   /** @param {number} id @param {number} half */
   const square = (id, half) => pen.rect(nodes[id].x - half, nodes[id].y - half, 2 * half, 2 * half);
   const size = Math.min(13, r * 1.2);
-  for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id))) {
+  for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
     for (const id of ids) square(id, r * (r > 3 ? 0.9 : 0.96));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
@@ -232,14 +138,8 @@ export function drawSquares(pen, frame) {
   }
 }
 
-/** @param {Scene} scene @param {number} id */
-function squareStyle(scene, id) {
+/** @param {Scene} scene @param {number} id @param {NodeLook} look */
+function squareStyle(scene, id, look) {
   if (faultOf(scene, id) === 'byzantine') return 'peer-faulty';
-  if (isCrashed(scene, id)) return 'mark';
-  const { value, parts = [], height, behind } = contentOf(scene, id);
-  if (value) return `cell.${value}`;
-  if (height !== undefined) return behind ? 'peer-behind' : 'square-all';
-  if (parts.length === 0) return 'mark';
-  const hasAll = sum(parts.map(([, count]) => count)) === scene.index.items?.madeBy(scene.t);
-  return hasAll ? 'square-all' : 'square-some';
+  return isCrashed(scene, id) ? 'mark' : look.square(scene, id);
 }

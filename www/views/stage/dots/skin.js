@@ -1,21 +1,20 @@
-// The skin of networks: nodes are discs. A message is a flag with its value, a tag with its kind or
-// literal, a row of symbols for several items, or a square for a block.
+// The skin of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
+// or literal.
 
-import { flag, glyph, mask } from '../../../draw/figures.js';
+import { flag, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
-import { messageLabel, valueStyle } from '../../../draw/values.js';
+import { messageLabel } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
-import { carriedBy, hasControlMessages } from '../../../trace/message-types.js';
-import { literalOf, valueName } from '../../../trace/votes.js';
+import { literalOf } from '../../../trace/votes.js';
+import { byKind } from '../../../trace/rows-by-kind.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { layOut } from './layout.js';
-import { drawAwning, drawCheck, drawDiscs, drawOffline, drawPie, drawSquares } from './nodes.js';
-import { drawPayments, paymentsOf } from '../../../families/payments/forgery.js';
-import { drawTally } from './tally.js';
+import { drawCheck, drawNodes, drawOffline, heldBy } from './nodes.js';
+import { countedNodes, countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -23,8 +22,6 @@ import { drawTally } from './tally.js';
 /** @import { DotFrame, DotLayout } from './layout.js' */
 
 const TEXT_SIZE = 11;
-/** How many items a message shows; a number stands for the rest. */
-const ITEMS_MAX = 4;
 
 /** @type {Skin<DotLayout>} */
 export const dots = {
@@ -39,18 +36,19 @@ export const dots = {
     return [
       { x: 0, y: tally.top, ...size },
       ...frame.trace.header.faulty.map((id) => boxAround(nodes[id], 1.5 * r)),
-      ...paymentsOf(frame).map(({ box }) => box),
     ];
   },
   messageBox,
   drawBackground() {},
-  drawNodes: (pen, frame) => (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame),
+  drawNodes,
   drawMessage,
   drawForeground(pen, frame) {
     if (frame.trace.signatures.length > 0) drawSignatures(pen, frame);
-    drawPayments(pen, frame);
     const { bar } = frame.layout.tally;
-    if (bar) drawTally(pen, frame, bar);
+    if (!bar) return;
+    const values = countedNodes(frame).map((id) => heldBy(frame, id));
+    const title = t('stage-tally.honest', { count: values.length });
+    drawTally(pen, bar, title, segmentsOf(countValues(values), values.length));
   },
   legend,
 };
@@ -63,13 +61,7 @@ const isTag = (trace, id, value) =>
 const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
 
 /** @param {Scene} scene @param {DotLayout} layout @param {Message} message @returns {Box} */
-function messageBox({ trace }, layout, { id, x, y, content, value }) {
-  if (content === 'block') return boxAround({ x, y }, 4.5);
-  if (content === 'items') {
-    const { length } = carriedBy(trace, id);
-    const box = boxAround({ x, y }, 4.5 + 4.5 * Math.min(ITEMS_MAX, length), 4.5);
-    return length > ITEMS_MAX ? { ...box, width: box.width + 16 } : box;
-  }
+function messageBox({ trace }, layout, { id, x, y, value }) {
   if (isTag(trace, id, value)) {
     const width = textWidth(messageLabel(trace, id), TEXT_SIZE, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
@@ -81,13 +73,11 @@ function messageBox({ trace }, layout, { id, x, y, content, value }) {
 
 /** @param {Pen} pen @param {DotFrame} frame @param {Message} message @param {Box} box */
 function drawMessage(pen, frame, message, box) {
-  const { id, x, y, content, value, isLie } = message;
+  const { id, x, y, value, isLie } = message;
   const center = box.x + box.width / 2;
   if (message.isHighlighted)
     pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
-  if (content === 'block') pen.group({ x, y }, () => drawBlock(pen));
-  else if (content === 'items') pen.group({ x, y }, () => drawItems(pen, frame, id));
-  else if (isTag(frame.trace, id, value)) {
+  if (isTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
       pen.rect(box.x, box.y, box.width, box.height).paint(style);
     }
@@ -102,27 +92,6 @@ function drawFlag(pen, { value, isLie }) {
   pen.rect(0, -26, 31, 18).paint('flag-rim');
   pen.group({ y: -26 }, () => flag(pen, value));
   if (isLie) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
-}
-
-/** @param {Pen} pen */
-function drawBlock(pen) {
-  pen.rect(-5.5, -5.5, 11, 11).paint('block');
-  pen.move(-5.5, -1.5).line(5.5, -1.5).move(0, -5.5).line(0, -1.5).paint('block-line');
-}
-
-/** @param {Pen} pen @param {Scene} scene @param {number} id */
-function drawItems(pen, { trace }, id) {
-  const carried = carriedBy(trace, id);
-  const shown = carried
-    .slice(0, ITEMS_MAX)
-    .map(({ value }) => valueName(trace.header, value) ?? 'u');
-  const half = 4.5 * (shown.length - 1);
-  pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('items');
-  shown.forEach((value, i) =>
-    glyph(pen, valueStyle(value).shape, 9 * i - half, 0, 3.8).paint(`dot.${value}`),
-  );
-  if (carried.length > ITEMS_MAX)
-    pen.text(`+${carried.length - ITEMS_MAX}`, half + 9, 4, 'pack-more');
 }
 
 /** Who signed a message, beside its flag, where there is space.
@@ -142,60 +111,26 @@ function drawSignatures(pen, { layout, messages, index, names }) {
   }
 }
 
-/** The symbols of the legend by the id of their text.
- * @satisfies {Record<string, (pen: Pen) => void>} */
-const SYMBOLS = {
-  'stage-offline': (pen) => drawOffline(pen, 8),
-  'stage-byzantine': (pen) => {
-    pen.ellipse(0, 0, 9).paint('traitor-ring', { width: 1 });
-    pen.group({ scale: 0.5 }, () => mask(pen));
-  },
-  'stage-may-crash': (pen) => pen.ellipse(0, 0, 8).paint('may-crash'),
-  'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
-  'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
-  'stage-height': (pen) => {
-    pen.ellipse(0, 0, 8).paint('mark');
-    pen.text('1', 0, 4, 'count');
-  },
-  'stage-behind': (pen) => pen.ellipse(0, 0, 8).paint('peer-behind'),
-  'stage-merchant': (pen) => pen.group({ y: 11 }, () => drawAwning(pen, 10)),
-  'stage-block': drawBlock,
-  'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),
-  'stage-signatures': (pen) => pen.text('0·2', -9, 4, 'signature'),
-  'stage-decided': (pen) => drawCheck(pen, 7.5, 0),
-  'stage-request': (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint'),
-};
-
 /** @param {DotFrame} frame */
 function legend(frame) {
-  const { trace, index, followed, layout } = frame;
-  const { network, votes, chain } = index;
+  const { trace, index, layout } = frame;
   const faults = trace.header.faulty.map((id) => faultOf(frame, id));
-  /** Which symbols occur, the most important first.
-   * @type {Record<keyof typeof SYMBOLS, unknown>} */
-  const occurs = {
-    'stage-offline': index.milestones().some(({ kind }) => kind === 'first-crash'),
-    'stage-byzantine': faults.includes('byzantine'),
-    'stage-may-crash': faults.includes('crash') && !layout.nodesOnly,
-    'stage-forged': index.milestones().some(({ kind }) => kind === 'first-tampered'),
-    'stage-pie': network && !followed && !chain && trace.header.clients > 0,
-    'stage-height': chain && !followed,
-    'stage-behind': chain && !followed,
-    'stage-merchant': index.ledger,
-    'stage-block': chain,
-    'stage-client': trace.header.clients > 0,
-    'stage-signatures': trace.signatures.length > 0,
-    'stage-decided': network
-      ? followed && chain
-      : votes?.loyal.some((id) => index.decidedAt(id) !== null),
-    'stage-request': network && hasControlMessages(trace),
+  /** @param {Pen} pen */
+  const byzantine = (pen) => {
+    pen.ellipse(0, 0, 9).paint('traitor-ring', { width: 1 });
+    pen.group({ scale: 0.5 }, () => mask(pen));
   };
-  const variants = { generals: false, chain: chain !== null };
-  const isComplete = network !== null && trace.header.edges.length === 0 && !layout.nodesOnly;
-  return {
-    entries: /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
-      .filter((id) => occurs[id])
-      .map((id) => entry(t(id, variants), SYMBOLS[id])),
-    captions: [isComplete && t('stage-complete')],
-  };
+  const entries = [
+    byKind(trace).rows('offline').length > 0 &&
+      entry(t('stage-offline'), (pen) => drawOffline(pen, 8)),
+    faults.includes('byzantine') && entry(t('stage-byzantine'), byzantine),
+    faults.includes('crash') &&
+      !layout.nodesOnly &&
+      entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
+    trace.signatures.length > 0 &&
+      entry(t('stage-signatures'), (pen) => pen.text('0·2', -9, 4, 'signature')),
+    index.votes.loyal.some((id) => index.decidedAt(id) !== null) &&
+      entry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
+  ];
+  return { entries, captions: [] };
 }

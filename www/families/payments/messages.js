@@ -1,17 +1,12 @@
 // The types of messages in a network, and their contents. Some carry items or blocks. The
 // others are control messages: they ask for items, announce them, or keep connections alive.
 
-import { present } from './decode.js';
-import { memoizeWeak } from './memoize.js';
+import { present } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 
-/** @import { MessageKind } from '../pkg/types.js' */
-/** @import { Trace } from './decode.js' */
+/** @import { Trace } from '../../trace/decode.js' */
 
 /** @typedef {{item: number, value: number}} Version */
-
-/** All kinds without a class count as one type.
- * @param {MessageKind | undefined} kind @returns {string} */
-const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
 
 /** @param {Trace} trace @param {number} id  a message */
 export const isControlMessage = ({ header, messages }, id) =>
@@ -23,9 +18,8 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
 );
 
 /** @param {Trace} trace @param {number} id  a message @returns {string} */
-export function messageTypeOf({ header, messages }, id) {
-  return typeOfKind(header.message_kinds[messages.kind[id]]);
-}
+export const messageTypeOf = ({ header, messages }, id) =>
+  header.message_kinds[messages.kind[id]]?.name ?? '';
 
 /**
  * @param {Trace} trace

@@ -1,18 +1,14 @@
-// A network of peers at a tick: who is online, who listens to whom, what waits in each inbox, and
-// how items spread. All of it comes from the rows of the trace.
+// A network of peers at a tick: who listens to whom, what waits in each inbox, and
+// what is final. All of it comes from the rows of the trace.
 
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { Items } from './payments.js' */
 /** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
 
-/** @typedef {{from: number, to: number}} OfflinePeriod */
 /**
  * @typedef {Object} Links
  * @property {boolean} recorded  whether the trace records who listens to whom
- * @property {(t: number, node: number) => number[]} listens  the nodes that a node listens to, by
- *   id
  * @property {(t: number, one: number, two: number) => number} ways  0 if neither listens to the
  *   other, 1 if one does, 2 if both do
  */
@@ -20,9 +16,6 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @typedef {Object} Peers
  * @property {number} peers     ids from here on are clients
  * @property {number[]} loyal   the honest peers
- * @property {(t: number, node: number) => boolean} offline
- * @property {(node: number) => OfflinePeriod[]} offlinePeriods  the periods in which a node was
- *   offline
  * @property {Links} links
  * @property {(t: number) => Map<number, number[]>} inboxes  the messages that wait at a node
  * @property {(t: number, span: number) => number[]} undelivered  the rows of messages that failed
@@ -30,7 +23,6 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {(t: number, node: number, item: number) => number | null} decided  the version that a
  *   node treats as final
  */
-/** @typedef {Peers & Pick<Items, 'list' | 'wave' | 'holds'>} Network */
 
 /**
  * The kinds of row for messages that failed to arrive.
@@ -41,49 +33,19 @@ const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 /**
  * @param {Trace} trace
  * @param {RowsByKind} kinds
- * @param {Items} items
- * @returns {Network}
+ * @returns {Peers}
  */
-export function network(trace, kinds, items) {
+export function network(trace, kinds) {
   const { header } = trace;
   const peers = header.n - header.clients;
   const faulty = new Set(header.faulty);
   return {
     peers,
     loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id)),
-    ...downtime(trace, kinds),
     links: linksOf(trace, kinds),
     inboxes: inboxesOf(trace),
     undelivered: undeliveredOf(trace, kinds),
     ...decisionsOf(trace, kinds),
-    list: items.list,
-    wave: items.wave,
-    holds: items.holds,
-  };
-}
-
-/**
- * @param {Trace} trace
- * @param {RowsByKind} kinds
- * @returns {Pick<Peers, 'offline' | 'offlinePeriods'>}
- */
-function downtime({ header, rows }, kinds) {
-  /** @type {OfflinePeriod[][]} */
-  const all = Array.from({ length: header.n }, () => []);
-  const crashed = new Set();
-  for (const row of kinds.rows('offline', 'online', 'crash', 'restart')) {
-    const [kind, t] = [header.kinds[rows.kind[row]], rows.time[row]];
-    if (kind === 'crash') crashed.add(rows.node[row]);
-    if (kind === 'restart') crashed.delete(rows.node[row]);
-    const periods = all[rows.node[row]];
-    const offline = kind === 'offline' || crashed.has(rows.node[row]);
-    const last = periods.at(-1);
-    if (offline && last?.to !== Infinity) periods.push({ from: t, to: Infinity });
-    if (!offline && last?.to === Infinity) last.to = t;
-  }
-  return {
-    offlinePeriods: (node) => all[node],
-    offline: (t, node) => all[node].some(({ from, to }) => from <= t && t < to),
   };
 }
 
@@ -96,7 +58,6 @@ function linksOf({ header, rows }, kinds) {
   const changes = kinds.rows('link', 'unlink');
   const link = header.kinds.indexOf('link');
   const byPair = groupBy(changes, (row) => rows.node[row] * header.n + rows.peer[row]);
-  const nodes = [...Array(header.n).keys()];
   /** @param {number} t @param {number} node @param {number} peer */
   const listening = (t, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
@@ -105,7 +66,6 @@ function linksOf({ header, rows }, kinds) {
   };
   return {
     recorded: changes.length > 0,
-    listens: (t, node) => nodes.filter((peer) => listening(t, node, peer)),
     ways: (t, one, two) => Number(listening(t, one, two)) + Number(listening(t, two, one)),
   };
 }

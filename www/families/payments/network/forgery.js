@@ -1,15 +1,16 @@
 // Shows why a forgery is rejected: the payment and its signature, on the way to the forger and on
 // the way from it.
 
-import { textWidth } from '../../draw/pen.js';
-import { boxAround } from '../../draw/text-layout.js';
-import { valueStyle } from '../../draw/values.js';
-import { t } from '../../i18n/index.js';
-import { valueName } from '../../trace/votes.js';
-import { rejectedCopies } from '../../views/stage/links.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { valueName } from '../../../trace/votes.js';
+import { followedIn } from '../readers.js';
+import { rejectedCopies } from './links.js';
 
-/** @import { Pen } from '../../draw/pen.js' */
-/** @import { DotFrame } from '../../views/stage/dots/layout.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 
 const SIZE = 12;
 /** On a short arrow the type shrinks, down to this size. */
@@ -20,7 +21,7 @@ const END = 10;
 /** The first forgery that was rejected, and the payment that it was made from.
  * @param {DotFrame} frame */
 export function paymentsOf(frame) {
-  const { trace, layout, followed } = frame;
+  const [{ trace, layout }, followed] = [frame, followedIn(frame)];
   const { from, to, value } = trace.messages;
   const id = rejectedCopies(frame).find((one) => valueName(trace.header, value[one]) === 't');
   const got = id === undefined ? null : followed?.by[from[id]];

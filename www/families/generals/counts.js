@@ -1,0 +1,68 @@
+// The table of all lieutenants: what each has heard, and how it decides by either rule. The core can
+// compute it without messages, so a scenario that is too large to run has it too.
+
+import { html, nothing } from 'lit';
+import { formatNumber, t } from '../../i18n/index.js';
+import * as icons from '../../ui/icons.js';
+import { namesIn, nodeName } from '../../ui/names.js';
+import { COMMANDER, reportOf } from './orders.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/** @typedef {Record<'a' | 'r', number | string | bigint>} Orders how many of each were received */
+/** @typedef {{ decisions: (string | null)[] }} RuleResult */
+
+const GENERALS_MAX = 120;
+
+/** @param {Orders} orders */
+const pairText = ({ a, r }) => `${formatNumber(BigInt(a))} / ${formatNumber(BigInt(r))}`;
+
+/** @param {string | null | undefined} letter */
+const initial = (letter) =>
+  html`<b class="value-${letter ?? 'none'}">${letter?.toUpperCase() ?? '—'}</b>`;
+
+/**
+ * @param {{ n: number, faulty: number[], names: string[] }} generals
+ * @param {Orders[] | null} heard by general
+ * @param {{ flat?: RuleResult, recursive?: RuleResult }} results
+ */
+function table(generals, heard, { flat, recursive }) {
+  const sum = (/** @type {'a' | 'r'} */ key) =>
+    (heard ?? []).reduce((total, orders) => total + BigInt(orders[key]), 0n);
+  const traitor = html`${icons.mask}<span class="unseen">${t('generals-stage-byzantine')}</span>`;
+  /** @param {number} id */
+  const row = (id) => html`<tr>
+    <th scope="row">${nodeName(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
+    <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
+    <td>${initial(flat?.decisions[id])}</td><td>${initial(recursive?.decisions[id])}</td></tr>`;
+  const ids = [...Array(Math.min(generals.n, GENERALS_MAX)).keys()].filter((id) => id !== COMMANDER);
+  const heads = ['general', 'heard', 'flat', 'recursive'].map((head) => t(`counts-column.${head}`));
+  const total = html`<tfoot><tr><th scope="row">${t('counts-total')}</th>
+    <td data-heard="all">${pairText({ a: sum('a'), r: sum('r') })}</td></tr></tfoot>`;
+  return html`<table class="tally">
+    <thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead>
+    <tbody>${ids.map(row)}</tbody>${heard ? total : nothing}</table>`;
+}
+
+/** @param {Run} run of OM(m) @param {number} tick */
+export function countsAt(run, tick) {
+  const { header } = run.trace;
+  const heard = Array.from({ length: header.n }, (_, node) => {
+    const [r, a] = run.index.heard(tick, node);
+    return { a, r };
+  });
+  return table(header, heard, tick >= header.ticks ? reportOf(run) : {});
+}
+
+/** The result of a scenario that has too many messages. @param {Valid | null} [valid] */
+export function forecast(valid) {
+  if (valid?.forecast) {
+    return html`<p class="note" data-forecast>${t('counts-forecast')}</p>
+      ${table(valid, valid.forecast.heard, valid.forecast)}`;
+  }
+  const lemma = valid?.loyal_decisions;
+  if (!lemma) return nothing;
+  return html`<p class="note" data-forecast>${t('counts-forecast.lemma', { paths: lemma.paths })}</p>
+    ${table(valid, null, { recursive: lemma })}`;
+}

@@ -1,0 +1,38 @@
+// What the generals of a run hold and count.
+
+import { present } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { byKind } from '../../trace/rows-by-kind.js';
+
+/** @import { Generals, Report } from '../../pkg/types.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+export const COMMANDER = 0;
+
+/** Whether the generals pass the order on, as in OM(m). Otherwise they send receipts.
+ * @param {Pick<Run, 'trace'>} run */
+export const isOral = ({ trace }) => trace.header.algorithm === 'om';
+
+/** @param {Pick<Run, 'trace'>} run */
+export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
+
+/** @param {Run} run @returns {Report & Partial<Generals>} only OM(m) has all parts */
+export const reportOf = ({ report }) => report;
+
+/** By general, the message with the commander's order that it received. */
+const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { round, to } = trace.messages;
+  const orders = byKind(trace).messages('arrive').filter((id) => round[id] === 1);
+  return new Map(Array.from(orders, (id) => [to[id], id]));
+});
+
+/** A general's decision, or before that the order that it gave or received.
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick @param {number} node
+ * @returns {number | null} */
+export function orderHeld({ trace, index }, tick, node) {
+  const { held, arrived, value } = trace.messages;
+  const id = directOrders(trace).get(node) ?? -1;
+  const received = arrived[id] <= tick ? value[id] : null;
+  return index.decision(tick, node) ?? (node === COMMANDER ? present(held, 0) : received);
+}

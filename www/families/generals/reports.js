@@ -1,0 +1,83 @@
+// What one general heard, and how it decides: the inbox for one round of reports, the tree for more.
+// Details shows it, and so does a lesson beside the stage.
+
+import { html, noChange, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { defineView, paint, selectClicked, trackHover } from '../../ui/view.js';
+import { shownNode } from '../../views/details/parts.js';
+import { sceneOf } from '../../views/stage/scene.js';
+import { forecast } from './counts.js';
+import { inboxTable, resultLine } from './inbox.js';
+import { COMMANDER, isFlat, isOral } from './orders.js';
+import { shownLevels, treePicture } from './tree.js';
+
+/** @import { ReportTree } from '../../pkg/types.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/** The greatest height of a tree in Details, in px. */
+const TREE_HEIGHT = 800;
+/** Beside the stage, so much of the height is for the words around the tree. */
+const WORDS_HEIGHT = 120;
+
+/** The senders that a lesson marks. @param {Scene} scene */
+const markedIn = ({ remarks }) => remarks.flatMap(({ rows }) => rows);
+
+/** How high the tree may be. @param {HTMLElement} el */
+function roomIn(el) {
+  const stage = el.closest('.stage');
+  return stage ? Math.max(140, stage.clientHeight - WORDS_HEIGHT) : TREE_HEIGHT;
+}
+
+/** @param {Scene} scene @param {ReportTree | null} tree @param {number} height */
+function treePart(scene, tree, height) {
+  const hidden = tree ? tree.levels.length - shownLevels(tree, height).length : 0;
+  // The majorities about each general, for screen readers.
+  const direct = tree?.levels[1];
+  const votes = direct?.from.flatMap((from, i) =>
+    direct.complete[i] === '1' && !isFlat(scene)
+      ? t('tree-vote', {
+          node: nodeNamesOf(scene.trace.header).name(from),
+          value: t(`value-${direct.answer[i]}.inline`),
+        })
+      : [],
+  );
+  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend')}
+      ${hidden > 0 ? t('tree-hidden', { count: hidden }) : nothing}</p>
+    <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
+}
+
+/** @type {import('../../store/family.js').FamilyView} */
+export const mount = defineView((host, { commands }) => {
+  const { el, store, query, update } = host;
+  const ask = commands.createQuery(update);
+  /** @type {{ scene: Scene, tree: ReportTree } | null} */
+  let drawn = null;
+  trackHover(host);
+  return {
+    responsive: true,
+    render(state) {
+      const run = store.run();
+      drawn = null;
+      // The inbox of the run before stays until the new one is there, so the stage keeps its size.
+      if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
+      const [scene, node] = [sceneOf(run, state), shownNode(state, run)];
+      if (!isOral(run) || node === COMMANDER) return nothing;
+      const isDeep = Number(run.trace.header.settings.m) > 1;
+      const tree = isDeep ? ask({ report_tree: { t: state.t, node } }) : null;
+      drawn = tree && { scene, tree };
+      const remarks = scene.remarks.filter(({ rows }) => rows.length > 0);
+      return html`<div class="inbox" ?data-deep=${isDeep}
+        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
+        <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>
+        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.t, node, markedIn(scene))}
+        ${remarks.map(({ text }) => html`<p class="inbox-remark">${text}</p>`)}
+        ${resultLine(run, state.t, node)}</div>`;
+    },
+    updated() {
+      if (!drawn) return;
+      const most = { width: query('.inbox-note').clientWidth, height: roomIn(el) };
+      paint(query('svg.tree'), treePicture(drawn.scene, drawn.tree, most, markedIn(drawn.scene)));
+    },
+  };
+});

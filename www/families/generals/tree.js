@@ -1,0 +1,113 @@
+// The reports of a general as a tree, with the commander's order at the left. A flag shows what a
+// report said, and a circle the majority of that flag and of the circles to its right. All majorities
+// are the core's. Levels for which there is no room are left out.
+
+import { flag, glyph } from '../../draw/figures.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { highlightOf } from '../../views/stage/scene.js';
+import { isFlat } from './orders.js';
+
+/** @import { Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Level, ReportTree } from '../../pkg/types.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/** @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number }} Report
+ *   `branch` is the general whose order it is about */
+
+/** The height of a leaf, in px. */
+const ROW = { min: 12, max: 26 };
+const MARGIN = { x: 24, y: 14, right: 70 };
+
+/** @param {ReportTree} tree @param {number} height @returns {Level[]} those that fit into it */
+export const shownLevels = ({ levels }, height) =>
+  levels.filter(({ from }) => from.length > 0 && from.length * ROW.min <= height - 2 * MARGIN.y);
+
+/** @param {Level[]} levels @param {Size} size @param {number} right the margin there
+ * @returns {Report[][]} by level */
+function layOut(levels, { width, height }, right) {
+  const step = (width - MARGIN.x - right) / Math.max(1, levels.length - 1);
+  /** @type {Report[][]} */
+  const all = [];
+  levels.forEach((level, depth) => {
+    all[depth] = level.from.map((from, i) => {
+      const parent = all[depth - 1]?.[Math.floor(i / levels[depth - 1].relays)] ?? null;
+      const y = MARGIN.y + ((i + 0.5) * (height - 2 * MARGIN.y)) / level.from.length;
+      const branch = depth > 1 && parent ? parent.branch : from;
+      return { level, i, parent, branch, x: MARGIN.x + depth * step, y };
+    });
+  });
+  return all;
+}
+
+/**
+ * @param {Scene} scene @param {ReportTree} tree @param {Size} most the picture may be lower
+ * @param {number[]} marked if there are any, the branches of other generals are faint
+ * @returns {Picture}
+ */
+export function treePicture(scene, tree, most, marked) {
+  const levels = shownLevels(tree, most.height);
+  const leaves = levels.at(-1)?.from.length ?? 1;
+  const row = Math.min(ROW.max, (most.height - 2 * MARGIN.y) / leaves);
+  const size = { width: most.width, height: row * leaves + 2 * MARGIN.y };
+  const isWhole = levels.length === tree.levels.length;
+  const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right).flat();
+  /** @param {Pen} pen @param {Report} report @param {() => void} draw */
+  function group(pen, { level, i, parent, branch }, draw) {
+    const isFaint = parent !== null && marked.length > 0 && !marked.includes(branch);
+    const message = level.message[i];
+    pen.group({ opacity: isFaint ? 0.35 : 1, data: message === null ? {} : { message } }, draw);
+  }
+  /** @param {Pen} pen */
+  function draw(pen) {
+    for (const report of reports) group(pen, report, () => drawEdge(pen, scene, report));
+    for (const report of reports) {
+      const isLast = report.level === levels.at(-1);
+      const r = isLast ? Math.min(10, 0.45 * row) : 10;
+      group(pen, report, () => drawReport(pen, scene, report, r, isLast));
+    }
+  }
+  return { size, draw };
+}
+
+/** @param {Pen} pen @param {Scene} scene @param {Report} report */
+function drawEdge(pen, { index }, { level, i, parent, x, y }) {
+  if (!parent) return;
+  const message = level.message[i];
+  const isLie = message !== null && index.isLie(message);
+  const style = { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
+  const middle = (parent.x + x) / 2;
+  pen.move(parent.x, parent.y).curve(middle, parent.y, middle, y, x, y);
+  pen.paint(style ?? (isLie ? 'lie' : 'branch'));
+}
+
+/** Where every message is a vote, a circle shows its own report.
+ * @param {Pen} pen @param {Scene} scene @param {Report} report @param {number} r
+ * @param {boolean} isLast nothing is drawn to its right */
+function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
+  const [heard, message] = [level.heard[i], level.message[i]];
+  const isMajority = level.relays > 0 && !isFlat(scene);
+  const value = isFlat(scene) ? heard : level.answer[i];
+  const highlight = message !== null && highlightOf(scene, 'message', message);
+  if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
+  if ('ar'.includes(value)) {
+    const isSure = !isMajority || level.complete[i] === '1';
+    pen.ellipse(x, y, r).paint(isSure ? `sure.${value}` : `unsure.${value}`);
+    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint(isSure ? 'flag-shape' : `dot.${value}`);
+  } else pen.ellipse(x, y, r).paint('empty-disc');
+  const sender = parent ? String(level.from[i]) : t('graph-commander');
+  const votes = isMajority && value !== '-' ? `${level.attack[i]}·${level.retreat[i]}` : '';
+  if (isLast) {
+    pen.text(sender, x + r + 6, y + 4, 'twig-start');
+    pen.text(votes, x + r + 24, y + 4, 'count-start');
+    return;
+  }
+  pen.text(sender, x, y + r + 14, 'twig');
+  pen.text(votes, x + r + 4, y + r + 10, 'count-start');
+  if (!isMajority || !'ar'.includes(heard)) return;
+  pen.group({ x: x - r - 1, y: y - r - 12, scale: 0.52 }, () => {
+    pen.move(0, 0).line(0, 26).paint('pole');
+    flag(pen, heard);
+  });
+}

@@ -1,0 +1,127 @@
+// Generals in the worlds of a lesson. Three generals, or three groups, are a triangle with their
+// inboxes under it. Equal inboxes of neighbouring worlds are joined.
+
+import { html, nothing } from 'lit';
+import { t } from '../../../i18n/index.js';
+import { absent } from '../../../trace/decode.js';
+import { literalOf, valueName } from '../../../trace/votes.js';
+import * as icons from '../../../ui/icons.js';
+import { nodeNamesOf } from '../../../ui/names.js';
+import { decisionText, inboxSummary, valueChip } from '../inbox.js';
+import { COMMANDER, isOral, orderHeld } from '../orders.js';
+import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
+
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { World, WorldParts } from '../../../views/worlds.js' */
+
+const LIEUTENANTS = [1, 2];
+
+/** @param {World} world */
+const isTriangle = ({ run, groupSize }) => run.trace.header.n === 3 * groupSize;
+
+/** @type {WorldParts} */
+export const world = {
+  draw: (one, size) =>
+    isTriangle(one) ? (pen) => drawTriangle(pen, one, size, one.scene.remarks) : null,
+  property: (one) =>
+    (isTriangle(one) || isOral(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
+      ? 'validity'
+      : null,
+  below(one) {
+    const { run, tick, scene } = one;
+    if (isTriangle(one))
+      return html`<div class="world-inboxes">${LIEUTENANTS.map((id) => inboxOf(one, id))}</div>`;
+    return scene.followedNode === null ? nothing : inboxSummary(run, tick, scene.followedNode);
+  },
+  footer: (worlds, { follow }) => sameInboxes(worlds, follow),
+  isWide: (one) => !isTriangle(one),
+};
+
+/** @param {World} world @param {number} node a lieutenant, or a group that acts as one */
+function inboxOf(world, node) {
+  const { run, tick, groupSize } = world;
+  if (run.index.faults.byzantine(tick, node * groupSize)) {
+    return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
+  }
+  const row = (/** @type {number} */ from) => html`<li>
+    <span class="world-long">${roleName(from)}</span>
+    <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
+    ${valueChip(firstMessage(world, from, node)?.value ?? null, { isWord: true })}</li>`;
+  const decision = orderOf(run, run.index.decision(tick, node * groupSize));
+  return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
+    <b class="world-long" aria-hidden="true">${t('inbox-title')}</b>
+    <ul>${row(0)}${row(3 - node)}</ul>
+    <p><span class="world-long">${decision ? decisionText(decision) : '?'}</span>
+      <span class="world-short" aria-hidden="true">${valueChip(decision)}</span></p>
+  </div>`;
+}
+
+/** All that a node receives in a run: the values by round, phase and path. A literal stands for
+ * itself, because it may have another name in another run.
+ * @param {Run} run @param {number} node @returns {Map<string, string>} */
+function receivedBy({ trace: { header, rows, messages }, index }, node) {
+  const arrivals = node < header.n ? index.arrivals(Infinity, node) : [];
+  const ids = Array.from(arrivals, (row) => rows.message[row]);
+  return new Map(
+    ids
+      .filter((id) => id !== absent(rows.message))
+      .map((id) => {
+        const name = valueName(header, messages.value[id]) ?? '';
+        const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
+        return [key, literalOf(name) || name];
+      }),
+  );
+}
+
+/** Whether a node is honest in two runs, and has by now received all that it will: the same in both.
+ * @param {Run} here @param {Run} there @param {number} node @param {number} tick */
+export function hasSameInbox(here, there, node, tick) {
+  if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;
+  const [one, other] = [receivedBy(here, node), receivedBy(there, node)];
+  return (
+    one.size > 0 &&
+    one.size === other.size &&
+    [...one].every(([key, value]) => other.get(key) === value) &&
+    [here, there].every(({ index }) => index.arrivals(tick, node).length === one.size)
+  );
+}
+
+/** A loyal commander in one of two worlds must be obeyed, and so in both.
+ * @param {World[]} worlds @param {number} i the first of the two */
+function dutyText(worlds, i) {
+  const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
+  if (loyal.length !== 1) return nothing;
+  const [one] = loyal;
+  const { run, tick, groupSize: count } = worlds[one];
+  const order = orderOf(run, orderHeld(run, tick, COMMANDER));
+  const other = one === i ? i + 1 : i;
+  const names = { count, one: one + 1, other: other + 1, order: order ?? '' };
+  return html`<br>${t('worlds-same.must', names)}`;
+}
+
+/** Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
+ * @param {World[]} worlds @param {number | null} follow */
+function sameInboxes(worlds, follow) {
+  const hasInboxes = worlds.every(isTriangle);
+  const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
+  const kinds = worlds.map(({ run: { trace } }) => `${trace.header.n} ${trace.header.settings.m}`);
+  if (nodes.length === 0 || new Set(kinds).size > 1) return nothing;
+  const links = worlds.slice(1).flatMap(({ run, tick, groupSize }, i) => {
+    const count = hasInboxes ? groupSize : 1;
+    const isSame = (/** @type {number} */ node) =>
+      [...Array(count).keys()].every((k) =>
+        hasSameInbox(worlds[i].run, run, node * count + k, tick),
+      );
+    return nodes.filter(isSame).map((node) => {
+      const { header } = run.trace;
+      const name = hasInboxes ? roleName(node) : nodeNamesOf(header).name(node);
+      const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
+      const names = { node: name, count, one: i + 1, other: i + 2 };
+      return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
+        <b>${t('worlds-same')}</b>
+        <span>${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
+          ${hasInboxes && isSameRule ? dutyText(worlds, i) : nothing}</span></li>`;
+    });
+  });
+  return html`<ul class="same-inboxes">${links}</ul>`;
+}

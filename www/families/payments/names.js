@@ -1,0 +1,32 @@
+// The names of payments, of their versions and of blocks.
+
+import { t } from '../../i18n/index.js';
+import { nodeName, nodeNamesOf } from '../../ui/names.js';
+import { letterLabel } from '../../ui/values.js';
+import { VERSION } from './payments.js';
+import { readersOf } from './readers.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Item } from './payments.js' */
+
+/** @param {string[]} names @param {Item} item @returns {string} such as 26_3 */
+export const itemName = (names, { client, counter }) => `${nodeName(names, client)}_${counter}`;
+
+/** @param {number | null | undefined} value a version by number @returns {string | null} */
+export function versionLetter(value) {
+  if (value === VERSION.a) return 'a';
+  if (value === VERSION.b) return 'b';
+  return value === VERSION.tampered ? 't' : null;
+}
+
+/** A version in its colour, with its shape. @param {number | null | undefined} value */
+export const versionLabel = (value) => letterLabel(versionLetter(value));
+
+/** @param {Run} run @param {number | null} id @param {number} [subject] a miner to leave out */
+export function blockText(run, id, subject) {
+  const { chain } = readersOf(run);
+  const block = chain?.blocks[chain.positionOf(id ?? -1) ?? -1];
+  if (!block) return t('event-block.unknown');
+  const args = { height: block.height, miner: nodeNamesOf(run.trace.header).name(block.miner) };
+  return t(block.miner === subject ? 'event-block.own' : 'event-block', args);
+}

@@ -1,0 +1,77 @@
+// The lines between the nodes of gossip: who listens to whom, how the followed payment has spread,
+// and where messages were just lost.
+
+import { cross } from '../../../draw/figures.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { valueName } from '../../../trace/votes.js';
+import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
+import { along, arrowhead, crossbar } from '../../../views/stage/route.js';
+import { faultOf } from '../../../views/stage/scene.js';
+import { followedIn, readersOf } from '../readers.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Frame, Scene } from '../../../views/stage/scene.js' */
+
+const ARROWS_MAX = 24;
+/** How long an undelivered message is marked, in milliseconds at normal speed. */
+const UNDELIVERED_MS = 700;
+
+/** @type {typeof linkStyle} */
+export function connectionStyle(scene, ends) {
+  const { links } = readersOf(scene).network;
+  const ways = links.recorded ? links.ways(scene.t, ...ends) : 2;
+  const usual = linkStyle(scene, ends);
+  if (ways === 0 || usual === 'link-closed') return 'link-closed';
+  if (ways === 1) return 'link-one-way';
+  if (usual === 'link-related') return usual;
+  return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
+}
+
+/** From whom each node got the followed payment. In a small network these are arrows, and the copies
+ * that were rejected stay too. @param {Pen} pen @param {Frame} frame */
+export function drawSpread(pen, frame) {
+  const [{ layout, trace, t: now }, followed] = [frame, followedIn(frame)];
+  if (!followed) return;
+  const { header, messages } = trace;
+  const isSmall = followed.order.length <= ARROWS_MAX;
+  for (const { node, from, value, t } of followed.order) {
+    if (from === null || t > now) continue;
+    const [route, name] = [layout.route(from, node), valueName(header, value)];
+    const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
+    along(pen, route).paint(isForgery ? 'lie' : `spread.${name}`);
+    if (isSmall) arrowhead(pen, route).paint(`dot.${name}`);
+  }
+  for (const id of rejectedCopies(frame)) {
+    const route = layout.route(messages.from[id], messages.to[id]);
+    along(pen, route).paint('lie');
+    pen.group(route.at(1), () => cross(pen, 6).paint('undelivered'));
+  }
+}
+
+/** @param {Scene} scene @returns {number[]} messages with the followed payment, in a small network */
+export function rejectedCopies(scene) {
+  const [{ header, rows, messages }, followed] = [scene.trace, followedIn(scene)];
+  if (!followed || followed.order.length > ARROWS_MAX) return [];
+  return Array.from(readersOf(scene).network.undelivered(scene.t, Infinity))
+    .filter((row) => header.kinds[rows.kind[row]] === 'reject')
+    .map((row) => rows.message[row])
+    .filter((id) => messages.about[id] === followed.id);
+}
+
+/** Marks where messages were just lost or refused. @param {Pen} pen @param {Frame} frame */
+export function drawUndelivered(pen, { trace, layout, t }) {
+  const { header, rows, messages } = trace;
+  const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, t)));
+  for (const row of readersOf({ trace }).network.undelivered(t, span)) {
+    const [id, kind] = [rows.message[row], header.kinds[rows.kind[row]]];
+    if (id >= messages.length) continue;
+    const route = layout.route(messages.from[id], messages.to[id]);
+    const { x, y, angle } = route.at(kind === 'lose' ? 0.5 : 1);
+    const opacity = 1 - (0.75 * (t - rows.time[row])) / span;
+    pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
+      if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });
+      else cross(pen, 4);
+      pen.paint('undelivered');
+    });
+  }
+}

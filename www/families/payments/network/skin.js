@@ -1,0 +1,154 @@
+// The stage of gossip, and of a lottery as a network: the dots, with payments and blocks. A message is
+// a flag with its version, a row of symbols for several payments, or a square for a block.
+
+import { cross, glyph } from '../../../draw/figures.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { byKind } from '../../../trace/rows-by-kind.js';
+import { milestonesOf } from '../../../trace/milestones.js';
+import { valueName } from '../../../trace/votes.js';
+import { layOut } from '../../../views/stage/dots/layout.js';
+import { drawCheck, drawNodes } from '../../../views/stage/dots/nodes.js';
+import { dots } from '../../../views/stage/dots/skin.js';
+import { drawTally } from '../../../views/stage/dots/tally.js';
+import { entry } from '../../../views/stage/legend.js';
+import { drawLinks } from '../../../views/stage/links.js';
+import { carriedBy, hasControlMessages, isControlMessage, itemsIn, messageTypeOf } from '../messages.js';
+import { followedIn, readersOf } from '../readers.js';
+import { drawPayments, paymentsOf } from './forgery.js';
+import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
+import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
+
+/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
+/** @import { Scene, Skin } from '../../../views/stage/scene.js' */
+
+/** How many payments a message shows; a number stands for the rest. */
+const ITEMS_MAX = 4;
+
+/** @type {Skin<DotLayout>} */
+export const network = {
+  ...dots,
+  layOut(scene, size) {
+    const shop = readersOf(scene).ledger?.shop;
+    /** The inbox, and the merchant's loss. @param {Point} at @param {number} r @param {number} id */
+    const marks = ({ x, y }, r, id) => [
+      boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5),
+      ...(id === shop ? [boxAround({ x, y: y + r + 10 }, 30, 6)] : []),
+    ];
+    return layOut(scene, size, { roles: new Map([[shop ?? -1, t('stage-merchant')]]), marks });
+  },
+  occupied: (frame) => [...(dots.occupied?.(frame) ?? []), ...paymentsOf(frame).map(({ box }) => box)],
+  contentOf,
+  messageBox(scene, layout, message) {
+    if (message.content === 'block') return boxAround(message, 4.5);
+    if (message.content !== 'items') return dots.messageBox(scene, layout, message);
+    const { length } = carriedBy(scene.trace, message.id);
+    const box = boxAround(message, 4.5 + 4.5 * Math.min(ITEMS_MAX, length), 4.5);
+    return length > ITEMS_MAX ? { ...box, width: box.width + 16 } : box;
+  },
+  drawLinks(pen, frame) {
+    drawLinks(pen, frame, connectionStyle);
+    drawSpread(pen, frame);
+  },
+  drawNodes: (pen, frame) => drawNodes(pen, frame, look),
+  drawMessage(pen, frame, message, box) {
+    const { id, x, y, content } = message;
+    if (content === 'value') return dots.drawMessage(pen, frame, message, box);
+    if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
+    pen.group({ x, y }, () => (content === 'block' ? drawBlock(pen) : drawItems(pen, frame, id)));
+  },
+  drawForeground(pen, frame) {
+    if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
+    drawPayments(pen, frame);
+    const [{ bar }, { title, segments }] = [frame.layout.tally, tallyOf(frame)];
+    if (bar) drawTally(pen, bar, title, segments);
+  },
+  legend,
+};
+
+/** While a payment is followed, only messages with it count as having content.
+ * @param {Scene} scene @param {number} id */
+function contentOf(scene, id) {
+  const [{ trace }, followed] = [scene, followedIn(scene)];
+  const carried = carriedBy(trace, id);
+  const version = carried.find(({ item }) => item === followed?.id) ?? carried[0];
+  const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
+  if (isControlMessage(trace, id)) return { content: 'other', value };
+  if (followed) return { content: itemsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
+  if (messageTypeOf(trace, id) === 'block') return { content: 'block', value };
+  return { content: carried.length === 1 ? 'value' : 'items', value };
+}
+
+/** @param {Pen} pen */
+function drawBlock(pen) {
+  pen.rect(-5.5, -5.5, 11, 11).paint('block');
+  pen.move(-5.5, -1.5).line(5.5, -1.5).move(0, -5.5).line(0, -1.5).paint('block-line');
+}
+
+/** @param {Pen} pen @param {Scene} scene @param {number} id */
+function drawItems(pen, { trace }, id) {
+  const carried = carriedBy(trace, id);
+  const shown = carried
+    .slice(0, ITEMS_MAX)
+    .map(({ value }) => valueName(trace.header, value) ?? 'u');
+  const half = 4.5 * (shown.length - 1);
+  pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('items');
+  shown.forEach((value, i) =>
+    glyph(pen, valueStyle(value).shape, 9 * i - half, 0, 3.8).paint(`dot.${value}`),
+  );
+  if (carried.length > ITEMS_MAX)
+    pen.text(`+${carried.length - ITEMS_MAX}`, half + 9, 4, 'pack-more');
+}
+
+/** The symbols of the legend by the id of their text.
+ * @satisfies {Record<string, (pen: Pen) => void>} */
+const SYMBOLS = {
+  'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
+  'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
+  'stage-height': (pen) => {
+    pen.ellipse(0, 0, 8).paint('mark');
+    pen.text('1', 0, 4, 'count');
+  },
+  'stage-behind': (pen) => pen.ellipse(0, 0, 8).paint('peer-behind'),
+  'stage-merchant': (pen) => pen.group({ y: 11 }, () => drawAwning(pen, 10)),
+  'stage-block': drawBlock,
+  'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),
+  'stage-final': (pen) => drawCheck(pen, 7.5, 0),
+  'stage-request': (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint'),
+};
+
+/** @param {DotFrame} frame */
+function legend(frame) {
+  const { trace, layout } = frame;
+  const [{ chain, ledger }, followed] = [readersOf(frame), followedIn(frame)];
+  /** Which symbols occur, the most important first.
+   * @type {Record<keyof typeof SYMBOLS, unknown>} */
+  const occurs = {
+    'stage-forged': milestonesOf(frame.run).some(({ kind }) => kind === 'first-tampered'),
+    'stage-pie': !followed && !chain && trace.header.clients > 0,
+    'stage-height': chain && !followed,
+    'stage-behind': chain && !followed,
+    'stage-merchant': ledger,
+    'stage-block': chain,
+    'stage-client': trace.header.clients > 0,
+    'stage-final': chain && followed,
+    'stage-request': hasControlMessages(trace),
+  };
+  const own = /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
+    .filter((id) => occurs[id])
+    .map((id) => entry(t(id), SYMBOLS[id]));
+  const { rows } = byKind(trace);
+  const isLost = rows('lose').length + rows('refuse').length + rows('miss').length > 0;
+  const failure = isLost ? 'stage-undelivered' : rows('reject').length > 0 && 'stage-rejected';
+  const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
+  return {
+    entries: [
+      ...dots.legend(frame).entries,
+      ...own,
+      failure && entry(t(failure), mark, { width: 10, isFault: true }),
+    ],
+    captions: [trace.header.complete && !layout.nodesOnly && t('stage-complete')],
+  };
+}

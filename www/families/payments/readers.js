@@ -1,0 +1,52 @@
+// What a run of gossip or a lottery says about payments and blocks. It is read once for each run.
+
+import { memoizeWeak } from '../../trace/memoize.js';
+import { byKind } from '../../trace/rows-by-kind.js';
+import { TAMPERED } from '../../trace/votes.js';
+import { chainOf } from './chain.js';
+import { ledgerOf } from './ledger.js';
+import { itemsOf } from './payments.js';
+import { network } from './peers.js';
+
+/** @import { StageOptions } from '../../store/state.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+
+const read = memoizeWeak((/** @type {Trace} */ trace) => {
+  const kinds = byKind(trace);
+  const [items, chain] = [itemsOf(trace, kinds), chainOf(trace, kinds)];
+  const ledger = ledgerOf(trace, kinds, items, chain);
+  return { items, chain, ledger, network: network(trace, kinds) };
+});
+
+/** `chain` is null if nobody mines, and `ledger` if there is no merchant.
+ * @param {{ trace: Trace }} run or a scene */
+export const readersOf = ({ trace }) => read(trace);
+
+/** The payment whose spread the stage shows: the one that the reader chose, or the only one of gossip.
+ * @param {{ trace: Trace, options: StageOptions }} scene */
+export function followedIn(scene) {
+  const { items, chain } = readersOf(scene);
+  const only = !chain && items.list.length === 1 ? items.list[0].id : -1;
+  return items.wave(Number(scene.options.follow)) ?? items.wave(only);
+}
+
+/** @param {{ trace: Trace, options: StageOptions }} scene */
+export const showsBlockTree = (scene) =>
+  scene.options.layout !== 'network' && readersOf(scene).chain !== null;
+
+/** @type {NonNullable<import('../../store/family.js').Family['milestones']>} */
+export function milestones({ trace }) {
+  const { rows } = byKind(trace);
+  return [
+    ['first-reverse', rows('reverse')[0]],
+    ['ship', rows('ship')[0]],
+    ['first-tampered', rows('store').find((row) => trace.rows.value[row] === TAMPERED)],
+    ['partition', rows('partition')[0]],
+    ['heal', rows('heal')[0]],
+    ['first-reorganise', rows('reorganise')[0]],
+    ['first-confirm', rows('confirm')[0]],
+    ['first-crash', rows('offline')[0]],
+    ['first-item', rows('produce')[0]],
+    ['first-block', rows('mine')[0]],
+  ];
+}

@@ -1,0 +1,55 @@
+// The toolbar over the stage: the choice of blocks or network, and the payment to follow.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { namesIn } from '../../ui/names.js';
+import { defineView, inputValue } from '../../ui/view.js';
+import { itemName } from './names.js';
+import { readersOf, showsBlockTree } from './readers.js';
+
+/** @import { StageOptions } from '../../store/state.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/** @typedef {(change: StageOptions) => void} Choose */
+
+/** A lottery is shown as its block tree or as its network.
+ * @param {boolean} isTree @param {Choose} choose */
+function layoutButtons(isTree, choose) {
+  const buttons = ['blocks', 'network'].map(
+    (layout) => html`<button class="layout-choice" data-layout=${layout}
+      aria-pressed=${isTree === (layout === 'blocks')} title=${t(`stage-layout-${layout}.title`)}
+      @click=${() => choose({ layout: layout === 'blocks' ? undefined : layout })}
+      >${t(`stage-layout-${layout}`)}</button>`,
+  );
+  return html`<div class="layouts ${isTree ? 'layouts-over' : ''}" role="group"
+    aria-label=${t('stage-layout')}>${buttons}</div>`;
+}
+
+/** @param {Run} run @param {StageOptions} options @param {Choose} choose */
+function paymentMenu(run, { follow }, choose) {
+  const { items, chain } = readersOf(run);
+  if (items.list.length <= (chain ? 0 : 1)) return nothing;
+  const options = items.list.map(
+    (item) => html`<option value=${item.id} .selected=${String(item.id) === follow}
+      >${itemName(namesIn(run.trace.header), item)}</option>`,
+  );
+  const onChange = (/** @type {Event} */ event) => choose({ follow: inputValue(event) || undefined });
+  return html`<label class="follow">${t('stage-follow')}
+    <select class="field" data-follow @change=${onChange}>
+      <option value="" .selected=${!follow}>${t('stage-follow.all')}</option>${options}
+    </select></label>`;
+}
+
+/** @type {import('../../store/family.js').FamilyView} */
+export const mount = defineView(({ store }) => ({
+  reads: ['stage', store.run],
+  render({ stage: options }) {
+    const run = store.run();
+    if (!run) return nothing;
+    /** @type {Choose} */
+    const choose = (change) => store.dispatch({ type: 'stage', options: { ...options, ...change } });
+    const isTree = showsBlockTree({ ...run, options });
+    return html`${readersOf(run).chain ? layoutButtons(isTree, choose) : nothing}
+      ${isTree ? nothing : paymentMenu(run, options, choose)}`;
+  },
+}));
