@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { parseAst } from 'vite';
+import { FAMILIES } from '../../www/app/families.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';
@@ -88,7 +89,9 @@ for (const [tag, catalog] of catalogs) {
 const code = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.js') && !file.startsWith('pkg'))
   .flatMap((file) => nodesOf(parseAst(read(file))));
-const calls = code.filter(({ callee }) => callee?.name === 't').map((call) => call.arguments);
+const calls = code
+  .filter(({ callee }) => ['t', 'tFor'].includes(callee?.name))
+  .map(({ callee, arguments: all }) => all.slice(callee.name === 't' ? 0 : 1));
 const inMarkup = [...read('index.html').matchAll(/data-(?:text|label)="(.*?)"/g)].map(
   ([, id]) => id,
 );
@@ -112,7 +115,7 @@ function idsMatching(pattern) {
   if (!ID_PATTERN.test(pattern) || !pattern.includes('*'))
     return english.has(pattern) ? [pattern] : [];
   const expression = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
-  return IDS.filter((id) => expression.test(id));
+  return IDS.filter((id) => expression.test(id) || expression.test(replaced(id)));
 }
 
 test('every id that the page uses is defined', () => {
@@ -127,21 +130,27 @@ test('every id that the page uses is defined', () => {
   );
 });
 
+/** A family's sentence is used where the one that it replaces is. @param {string} id */
+const replaced = (id) => id.replace(new RegExp(`^(${Object.keys(FAMILIES).join('|')})-`), '');
+
 test('every id is used', () => {
   const references = [...catalogs.values()].flatMap((catalog) =>
     [...catalog.values()].flatMap((sentence) => sentence.references),
   );
   // The build reads the first, and the command the others.
   const elsewhere = ['language', 'core-sweep.*', 'core-measures.*', 'core-units.*'];
+  // These ids begin with the name of a family.
+  const ofFamilies = ['word.*', 'world.*', 'violation.*', 'node-name.first'];
   const patterns = distinct([
     ...code.flatMap(patternsOf),
     ...inMarkup,
     ...references,
     ...elsewhere,
+    ...ofFamilies.map((id) => `generals-${id}`),
   ]);
   const used = new Set(patterns.flatMap(idsMatching));
   assert.deepEqual(
-    IDS.filter((id) => !used.has(id)),
+    IDS.filter((id) => !used.has(id) && !used.has(replaced(id))),
     [],
   );
 });

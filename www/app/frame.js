@@ -5,7 +5,7 @@ import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
 import { isFramed } from '../platform/browser.js';
-import { VIEWS, viewsOf } from '../views/index.js';
+import { VIEW_NAMES } from '../views/index.js';
 import { THEMES } from './theme.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -23,13 +23,12 @@ const GOT_MAX = 40;
 /** @param {URLSearchParams} query @returns {boolean} whether the address hides some controls */
 const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
 
-/** A notice for each parameter whose value is not allowed. With few controls the reader cannot
- * choose a view, so the run must have the one that is named.
- * @param {URLSearchParams} query @param {Pick<State, 'preview'>} state @returns {Notice[]} */
-export function noticesOfParameters(query, state) {
+/** A notice for each parameter whose value is not allowed.
+ * @param {URLSearchParams} query @returns {Notice[]} */
+export function noticesOfParameters(query) {
   const choices = {
     ...FRAME_PARAMETERS,
-    view: (hasFewControls(query) ? viewsOf(state) : VIEWS).map(({ name }) => name),
+    view: VIEW_NAMES,
     theme: /** @type {string[]} */ (THEMES),
     lang: Object.keys(LANGUAGES),
   };
@@ -49,7 +48,7 @@ function showNotices(store, query) {
   const stop = store.subscribe((state) => {
     if (!state.preview && state.phase !== 'failed') return;
     stop();
-    for (const notice of noticesOfParameters(query, state)) {
+    for (const notice of noticesOfParameters(query)) {
       store.dispatch({ type: 'notice', notice });
     }
   });

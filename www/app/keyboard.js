@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { isFramed } from '../platform/browser.js';
 import { SPEEDS } from '../store/state.js';
-import { openTab, TABS } from '../views/index.js';
+import { TABS } from '../views/index.js';
 import { stepFrom } from '../views/narration/step.js';
 import { t } from '../i18n/index.js';
 
@@ -64,7 +64,7 @@ function actionsOf(store, commands) {
     end: () => dispatch({ type: 'seek', t: state.ticks }),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
-    tab: (key) => openTab(store, TABS[Number(key) - 1]),
+    tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),
     undo: () => !state.lesson && commands.undo(),
     redo: () => !state.lesson && commands.redo(),
     settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),

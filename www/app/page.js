@@ -24,7 +24,6 @@ import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
-import { activeView } from '../views/index.js';
 import { t } from '../i18n/index.js';
 import * as check from '../views/check.js';
 import * as controls from '../views/controls.js';
@@ -118,10 +117,6 @@ export function createPage(options) {
   window.addEventListener('vite:preloadError', () =>
     store.dispatch(showNotice('NO_MODULE', t('notice-module-missing'))),
   );
-  // The panel needs this view soon: it loads while the other parts are mounted.
-  activeView(store.state())
-    .load()
-    .catch(() => {});
   const documents = createDocuments(window);
   convertOldDrafts(documents, client);
   const commands = createCommands({

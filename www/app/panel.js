@@ -52,7 +52,11 @@ const content = switchView((state) => VIEWS[activeView(state)].mount);
 
 /** @type {FamilyView} */
 export const mount = defineView(({ store }, services) => {
-  const body = Object.assign(document.createElement('div'), { id: 'panel-body', tabIndex: 0, role: 'group' });
+  const body = Object.assign(document.createElement('div'), {
+    id: 'panel-body',
+    tabIndex: 0,
+    role: 'group',
+  });
   /** @type {(() => void) | undefined} */
   let unmount;
   return {

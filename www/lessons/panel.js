@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
-import { formatNumber, idFor, t } from '../i18n/index.js';
+import { formatNumber, t, tFor } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
@@ -206,11 +206,10 @@ const choices = ({ key, choices: all }, now, control) =>
 
 /** Who is faulty now, because this can change with the settings. @param {State} state */
 function faultyNow(state) {
-  const { preview, faulty, phase } = state;
-  if (phase !== 'ready' || faulty.length === 0) return nothing;
-  const names = faulty.map((node) => fullName(state, node)).join(', ');
-  const id = idFor(preview?.valid ?? { family: '' }, 'lesson-faulty');
-  return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
+  const valid = state.preview?.valid;
+  if (!valid?.faulty.length) return nothing;
+  const names = valid.faulty.map((node) => fullName(state, node)).join(', ');
+  return html`<p class="quiet small" data-figure="faulty">${tFor(valid, 'lesson-faulty', { names })}</p>`;
 }
 
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson

@@ -4,7 +4,7 @@ import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
-import { VIEWS } from '../views/index.js';
+import { VIEW_NAMES } from '../views/index.js';
 import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 
@@ -16,9 +16,7 @@ const WORLDS_MAX = 3;
 /** The most characters of a remark. */
 const REMARK_MAX = 200;
 /** The views of one run. */
-const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').map(
-  ({ name }) => name,
-);
+const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
 
 /** @type {Record<string, string[]>} */
 const ATTRIBUTES = {

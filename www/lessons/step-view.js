@@ -9,7 +9,6 @@ import * as worlds from '../views/worlds.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { FamilyView } from '../store/family.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Mount } from '../ui/view.js' */
 
 /** A diagram of the whole run would answer an open question. @param {State} state */
 function chosenView(state) {
@@ -28,7 +27,8 @@ const content = switchView((state) => {
   return name === 'worlds' ? worlds.mount : VIEWS[name]?.mount;
 });
 
-/** @type {Mount<Commands>} */
+/** @param {HTMLElement} el @param {import('../store/store.js').Store} store
+ * @param {Commands} commands @returns {() => void} removes it */
 export function mount(el, store, commands) {
   const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);
@@ -39,7 +39,9 @@ export function mount(el, store, commands) {
     if (name === el.dataset.shows) return;
     el.dataset.shows = name;
     body.className = VIEWS[name] ? `step-body panel-body panel-${name}` : 'step-body';
-    body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t(`lesson-view.${name}`);
+    body.ariaLabel = VIEWS[name]
+      ? viewTitle(store.state(), name)
+      : name && t(`lesson-view.${name}`);
   }
   label();
   const unsubscribe = store.subscribe(label);

@@ -67,7 +67,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {readonly import('./lesson-state.js').Unplaced[]} unplaced
  * @property {StageOptions} stage
  * @property {number | null} why the row whose causes are shown
- * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
+ * @property {string} view the name of the view that was chosen
  * @property {Theme} theme @property {DialogName} dialog
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
@@ -116,7 +116,6 @@ export const NO_CHECK = Object.freeze({
   opened: null,
   message: '',
 });
-
 
 /** What is known of a run; a new run begins with these values. */
 export const NO_RUN = Object.freeze({

@@ -125,9 +125,7 @@ function provenance({ header, messages, hops, signatures }, departures, forged) 
     isLie,
     lies: departures.filter(isLie),
     path: (id) =>
-      hops.length > 0
-        ? Array.from(hops.node.subarray(path[id], path[id] + round[id]))
-        : [from[id]],
+      hops.length > 0 ? Array.from(hops.node.subarray(path[id], path[id] + round[id])) : [from[id]],
     signers: (id) =>
       outcome[id] === silent
         ? []

@@ -253,7 +253,10 @@ function nodeForms(menu, node) {
   if (faults.crashed(menu.t, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
   const isFaulty = faults.traitor(menu.t, node);
-  const label = tFor(menu.valid, `fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`);
+  const label = tFor(
+    menu.valid,
+    `fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`,
+  );
   const toggle = html`<button data-fault="turn"
     @click=${() => menu.openEdited(toggleFaulty(menu, node))}>${label}</button>`;
   const isClient = node >= menu.valid.n;

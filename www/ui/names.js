@@ -24,7 +24,9 @@ export const nodeNamesOf = (header) => ({
   name(node) {
     const [given, id] = [namesIn(header)[node], idFor(header, 'node-name')];
     if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
-    return t(node < header.n - header.clients ? id : 'node-client', { name: given || String(node) });
+    return t(node < header.n - header.clients ? id : 'node-client', {
+      name: given || String(node),
+    });
   },
 });
 
@@ -41,7 +43,11 @@ export function titleOf(state) {
   if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
   const { algorithm, title, n, faulty } = valid;
   if (title) return scenarioTitle(title);
-  return tFor(valid, 'name-run', { algorithm: algorithmTitle(algorithm), n, faulty: faulty.length });
+  return tFor(valid, 'name-run', {
+    algorithm: algorithmTitle(algorithm),
+    n,
+    faulty: faulty.length,
+  });
 }
 
 /** @param {Trace} trace @param {number} id @returns {string} such as "Peer 1 to peer 2" */

@@ -31,12 +31,12 @@ import { show, svgPen } from '../draw/svg.js';
  */
 /**
  * Shows a view in an element, and returns the function that removes it.
- * @template [Services=void]
- * @typedef {(el: HTMLElement, store: Store, services: Services) => () => void} Mount
+ * @template [Services=any]
+ * @typedef {(el: HTMLElement, store: Store, services?: Services) => () => void} Mount
  */
 
 /**
- * @template [Services=void]
+ * @template [Services=any]
  * @param {(host: Host, services: Services) => View} create runs each time the view is mounted, so
  *   its variables are the view's local state
  * @returns {Mount<Services>}
@@ -47,7 +47,7 @@ export function defineView(create) {
     const { signal } = controller;
     /** @type {Host['query']} */
     const query = (selector) => /** @type {HTMLElement} */ (el.querySelector(selector));
-    const view = create({ el, store, query, update, signal }, services);
+    const view = create({ el, store, query, update, signal }, /** @type {Services} */ (services));
     /** @type {{ state: State, inputs: unknown[] } | null} */
     let rendered = null;
 

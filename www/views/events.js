@@ -140,7 +140,7 @@ export const mount = defineView(({ el, store, query, update }) => {
         Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.row));
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
-          ${run ? null : html`<p class="quiet pad">${t('inspector-no-run')}</p>`}
+          ${run ? null : html`<p class="quiet pad">${t('panel-no-run')}</p>`}
           <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>
         </div>`;
     },

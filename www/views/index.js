@@ -10,6 +10,8 @@ import * as details from './details/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
+/** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
+
 /** From left to right. Each has the name of the view with which it opens. */
 export const TABS = ['details', 'diagram', 'events', 'many-runs', 'code'];
 
@@ -20,7 +22,8 @@ const lazy = (load) => (el, store, services) => {
   let unmount = () => render(null, el);
   load().then(
     ({ mount }) => unmount && (unmount = mount(el, store, services)),
-    () => unmount && render(html`<p class="quiet pad" role="alert">${t('panel-load-failed')}</p>`, el),
+    () =>
+      unmount && render(html`<p class="quiet pad" role="alert">${t('panel-load-failed')}</p>`, el),
   );
   return () => {
     unmount?.();
@@ -47,9 +50,13 @@ export const VIEWS = {
   code: { tab: 'code', mount: lazy(() => import('./editor/view.js')) },
 };
 
+/** What a link can name. */
+export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
+
 /** The name of the view in the panel. A link may name the stage, or something unknown.
  * @param {Pick<State, 'view'>} state */
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'details');
 
 /** @param {Pick<State, 'preview'>} state @param {string} name */
-export const viewTitle = ({ preview }, name) => tFor(preview?.valid ?? { family: '' }, `view-${name}`);
+export const viewTitle = ({ preview }, name) =>
+  tFor(preview?.valid ?? { family: '' }, `view-${name}`);

@@ -86,10 +86,14 @@ function slider(state, store) {
     store.dispatch({ type: 'seek', t: state.t + sign * PAGE_STEP * state.ticks });
   const x = percent(state, state.t);
   const all = ready ? marks(state, run) : [];
-  const lines = all.map(({ kind, t: tick }) => svg`<line class="mark mark-${kind}"
-    x1=${percent(state, tick)} x2=${percent(state, tick)} y1="4" y2="20" />`);
-  const labels = all.map(({ kind, t: tick, text }) => html`<span class="label label-${kind}"
-    data-share=${share(state, tick)}>${text}</span>`);
+  const lines = all.map(
+    ({ kind, t: tick }) => svg`<line class="mark mark-${kind}"
+    x1=${percent(state, tick)} x2=${percent(state, tick)} y1="4" y2="20" />`,
+  );
+  const labels = all.map(
+    ({ kind, t: tick, text }) => html`<span class="label label-${kind}"
+    data-share=${share(state, tick)}>${text}</span>`,
+  );
   return html`<div class="line">
     <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}

@@ -100,7 +100,8 @@ export const mount = defineView(({ el }) => {
   /** @param {World} world @param {Size} size @returns {Picture['draw']} */
   function stageOf({ run, scene }, size) {
     const known = arrangements.get(run);
-    const fits = known?.layout.size.width === size.width && known.layout.size.height === size.height;
+    const fits =
+      known?.layout.size.width === size.width && known.layout.size.height === size.height;
     const arrangement = fits ? known : layOut(scene, size);
     arrangements.set(run, arrangement);
     return (pen) => drawFrame(pen, frameOf(scene, arrangement));

@@ -1,32 +1,27 @@
-// Opens views as a reader does: by their tab, and then by their button if the tab has several.
+// Opens views as a reader does: by their tab, and then by their button if the tab has two.
 
 import { VIEWS } from '../../../www/views/index.js';
 
 /** @import { Page } from '@playwright/test' */
 
-/** @param {Page} page @param {string} id */
-async function openTab(page, id) {
-  await page.locator(`#${id}`).click();
-  await page.locator(`#${id}[aria-selected=true]`).waitFor();
-}
-
 /** @param {Page} page @param {string} name */
 export async function openView(page, name) {
-  await openTab(page, `tab-${VIEWS.find((view) => view.name === name)?.tab}`);
-  const [body, button] = [page.locator(`.panel-${name}`), page.locator(`#view-${name}`)];
-  await body.or(button).first().waitFor({ state: 'attached' });
-  if ((await body.count()) === 0) await button.click();
-  await body.locator('> *').first().waitFor({ state: 'attached' });
+  const { tab } = VIEWS[name];
+  await page.locator(`#tab-${tab}`).click();
+  await page.locator(`#tab-${tab}[aria-selected=true]`).waitFor();
+  // A run without a diagram of its family has no choice.
+  const hasChoice = tab !== name && (await page.locator(`#view-${name}`).count()) > 0;
+  if (hasChoice) await page.locator(`#view-${name}`).click();
+  await page
+    .locator(`.panel-${hasChoice ? name : tab} > *`)
+    .first()
+    .waitFor({ state: 'attached' });
 }
 
-/** Opens each view that the panel offers, and yields its name. @param {Page} page */
+/** Opens each view of the panel, and yields its name. @param {Page} page */
 export async function* eachView(page) {
-  for (const id of await page.getByRole('tab').evaluateAll((tabs) => tabs.map((tab) => tab.id))) {
-    await openTab(page, id);
-    for (const { name } of VIEWS.filter(({ tab }) => id === `tab-${tab}`)) {
-      if ((await page.locator(`.panel-${name}, #view-${name}`).count()) === 0) continue;
-      await openView(page, name);
-      yield name;
-    }
+  for (const name of Object.keys(VIEWS)) {
+    await openView(page, name);
+    yield name;
   }
 }

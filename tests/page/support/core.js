@@ -20,9 +20,6 @@ export const parse = (text) => call({ parse: { text, file: false } });
 export const run = (text) => call({ run: { text } });
 
 /** @param {number} t @param {number} node */
-export const answers = (t, node) => call({ answers: { t, node } });
-
-/** @param {number} t @param {number} node */
 export const reportTree = (t, node) => call({ report_tree: { t, node } });
 
 /** @param {string} question as lessons ask it @param {string} text */

@@ -1,10 +1,11 @@
 // A store that stays at one moment of a run, for tests of views.
 
+import { FAMILIES, loadFamily } from '../../../www/app/families.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
-import { parse, reportTree, run } from './core.js';
+import { parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
@@ -14,11 +15,23 @@ import { narrate } from '../../../www/views/narration/narrate.js';
 /** @import { Store } from '../../../www/store/store.js' */
 /** @import { State } from '../../../www/store/state.js' */
 
+/** All families, by name. */
+export const families = Object.fromEntries(
+  await Promise.all(Object.keys(FAMILIES).map(async (name) => [name, await loadFamily(name)])),
+);
+
+/** @param {Run['trace']} trace @param {object} [report] @returns {Run} */
+export const runOf = (trace, report = {}) => ({
+  trace,
+  index: indexTrace(trace),
+  report: /** @type {Run['report']} */ (report),
+  family: families[trace.header.family],
+});
+
 /** @param {string} text @returns {Run} */
 export function load(text) {
   const { buffer, report } = run(text);
-  const trace = decode(buffer);
-  return { trace, index: indexTrace(trace), report };
+  return runOf(decode(buffer), report);
 }
 
 /**
@@ -29,18 +42,16 @@ export function load(text) {
  */
 export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
-  const { n, faulty, ticks, order } = known.trace.header;
+  const { n, ticks } = known.trace.header;
   const t = Math.round(ticks * share);
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
     preview: parse(text),
+    family: known.family,
     scenario: text,
     notices: [],
   });
-  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, faulty, ticks, at: t });
-  if (order !== null && n > 1) {
-    state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
-  }
+  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, ticks, at: t });
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };
   return {
     state: () => state,
@@ -51,7 +62,7 @@ export function storeAt(text, share = 0.5, change = {}) {
   };
 }
 
-/** The markup of the inspector. @param {Store} store @param {State['selection']} selection */
+/** The markup of Details. @param {Store} store @param {State['selection']} selection */
 export const inspect = (store, selection) =>
   markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
 
@@ -59,6 +70,5 @@ export const inspect = (store, selection) =>
  * @param {Run} known @param {number} t @param {Partial<State>} [change] */
 export function narrationAt(known, t, change) {
   const { ticks } = known.trace.header;
-  const { kicker, sentence } = narrate({ ...INITIAL_STATE, t, ticks, ...change }, known, null);
-  return { kicker, sentence: plainText(sentence) };
+  return plainText(narrate({ ...INITIAL_STATE, t, ticks, ...change }, known, null));
 }

@@ -7,7 +7,7 @@ import { addressOf } from '../../store/link.js';
 import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { inputValue } from '../../ui/view.js';
-import { viewsOf, viewTitle } from '../../views/index.js';
+import { VIEW_NAMES, viewTitle } from '../../views/index.js';
 import { FRAME_PARAMETERS } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -41,12 +41,10 @@ export function embedPart(store, redraw, copyField) {
 
   return (home, text) => {
     const state = store.state();
-    const views = viewsOf(state).map(({ name }) => name);
-    if (!views.includes(chosen.view)) chosen.view = DEFAULTS.view;
     const changed = Object.entries(chosen).filter(([key, value]) => value !== DEFAULTS[key]);
     const address = addressOf(new URL('embed.html', home).href, text, Object.fromEntries(changed));
     return html`<div class="control-row">${choice('controls', FRAME_PARAMETERS.controls)}
-        ${choice('view', views, viewTitle)}${choice('autoplay', FRAME_PARAMETERS.autoplay)}</div>
+        ${choice('view', VIEW_NAMES, (name) => viewTitle(state, name))}${choice('autoplay', FRAME_PARAMETERS.autoplay)}</div>
       ${copyField(iframeOf(address ?? '', titleOf(state)), t('embed-code'), 'embed-code')}
       <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a> ·
         <a href="./docs/embedding.html" target="_blank" rel="noopener">${t('embed-guide')}</a></p>`;

@@ -36,7 +36,9 @@ function table(generals, heard, { flat, recursive }) {
     <th scope="row">${nodeName(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
     <td>${initial(flat?.decisions[id])}</td><td>${initial(recursive?.decisions[id])}</td></tr>`;
-  const ids = [...Array(Math.min(generals.n, GENERALS_MAX)).keys()].filter((id) => id !== COMMANDER);
+  const ids = [...Array(Math.min(generals.n, GENERALS_MAX)).keys()].filter(
+    (id) => id !== COMMANDER,
+  );
   const heads = ['general', 'heard', 'flat', 'recursive'].map((head) => t(`counts-column.${head}`));
   const total = html`<tfoot><tr><th scope="row">${t('counts-total')}</th>
     <td data-heard="all">${pairText({ a: sum('a'), r: sum('r') })}</td></tr></tfoot>`;

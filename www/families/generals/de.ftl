@@ -70,7 +70,7 @@ generals-stage-node =
     .empty = hat noch nichts gehört
 generals-stage-byzantine = Verräter
 generals-stage-lie = eine Lüge: nicht das, was der General gehört hat
-generals-inspector-outcome =
+generals-details-outcome =
     .cut = Sie kam zu spät: Die Zeit war abgelaufen.
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Verräter
@@ -146,13 +146,13 @@ generals-view-diagram = Ausführungsgraph
 ## Sentences that only generals have.
 
 narration-generals =
-    { generals-name-run }, { inspector-all-messages }. Entscheiden die loyalen Generäle am Ende
+    { generals-name-run }, { details-all-messages }. Entscheiden die loyalen Generäle am Ende
     gleich?
 generals-details-role =
     .honest = Loyal
     .faulty = Verräter
 details-general =
-    .received = hat { $count } von { inspector-all-messages } bekommen
+    .received = hat { $count } von { details-all-messages } bekommen
     .queue = Warten auf seinen Boten
     .path = Ihr Pfad
     .order = Der Befehl

@@ -70,7 +70,7 @@ generals-stage-node =
     .empty = has heard nothing yet
 generals-stage-byzantine = traitor
 generals-stage-lie = a lie: not what the general heard
-generals-inspector-outcome =
+generals-details-outcome =
     .cut = It came too late: the time limit was over.
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } becomes a traitor
@@ -142,13 +142,13 @@ generals-view-diagram = Execution graph
 ## Sentences that only generals have.
 
 narration-generals =
-    { generals-name-run }, { inspector-all-messages }. Watch whether the loyal generals decide the
+    { generals-name-run }, { details-all-messages }. Watch whether the loyal generals decide the
     same.
 generals-details-role =
     .honest = Loyal
     .faulty = Traitor
 details-general =
-    .received = has received { $count } of { inspector-all-messages }
+    .received = has received { $count } of { details-all-messages }
     .queue = Waiting for its messenger
     .path = Its path
     .order = The order

@@ -80,7 +80,7 @@ export function inboxSummary(run, tick, node) {
     Array.from(run.index.arrivals(tick, node), (row) =>
       t('stage-receipt', { number: messages.round[rows.message[row]] - 1 }),
     ).join(', ');
-  return html`<div class="inbox world-votes">
+  return html`<div class="inbox">
     <b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>
     ${isOral(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;
 }

@@ -26,7 +26,9 @@ export const narration = {
   end(run) {
     const { header } = run.trace;
     const { decisions, verdict } = run.report;
-    const loyal = decisions.filter((_, node) => node !== COMMANDER && !header.faulty.includes(node));
+    const loyal = decisions.filter(
+      (_, node) => node !== COMMANDER && !header.faulty.includes(node),
+    );
     if (loyal.length === 0) return t('ending-generals.nobody');
     // Only in OM(m) does validity mean obedience.
     const validity = isOral(run) ? verdict.validity : 'other';

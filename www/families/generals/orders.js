@@ -23,7 +23,9 @@ export const reportOf = ({ report }) => report;
 /** By general, the message with the commander's order that it received. */
 const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
   const { round, to } = trace.messages;
-  const orders = byKind(trace).messages('arrive').filter((id) => round[id] === 1);
+  const orders = byKind(trace)
+    .messages('arrive')
+    .filter((id) => round[id] === 1);
   return new Map(Array.from(orders, (id) => [to[id], id]));
 });
 

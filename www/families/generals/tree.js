@@ -17,7 +17,7 @@ import { isFlat } from './orders.js';
  *   `branch` is the general whose order it is about */
 
 /** The height of a leaf, in px. */
-const ROW = { min: 12, max: 26 };
+const ROW = { min: 12, max: 24 };
 const MARGIN = { x: 24, y: 14, right: 70 };
 
 /** @param {ReportTree} tree @param {number} height @returns {Level[]} those that fit into it */
@@ -94,7 +94,9 @@ function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
   if ('ar'.includes(value)) {
     const isSure = !isMajority || level.complete[i] === '1';
     pen.ellipse(x, y, r).paint(isSure ? `sure.${value}` : `unsure.${value}`);
-    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint(isSure ? 'flag-shape' : `dot.${value}`);
+    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint(
+      isSure ? 'flag-shape' : `dot.${value}`,
+    );
   } else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = parent ? String(level.from[i]) : t('graph-commander');
   const votes = isMajority && value !== '-' ? `${level.attack[i]}·${level.retreat[i]}` : '';

@@ -30,8 +30,16 @@ function followedFacts({ state, run }, node) {
   const source =
     from === null
       ? t('details-peer.own')
-      : t('details-peer.source', { node: nodeNamesOf(header).name(from), time: timeText(tick), hop });
-  return [fact(label, versionLabel(stored.value)), fact(t('details-peer.received'), source), decision];
+      : t('details-peer.source', {
+          node: nodeNamesOf(header).name(from),
+          time: timeText(tick),
+          hop,
+        });
+  return [
+    fact(label, versionLabel(stored.value)),
+    fact(t('details-peer.received'), source),
+    decision,
+  ];
 }
 
 /** @param {Context} context @param {number} node */
@@ -65,14 +73,14 @@ export const details = {
   node(context, node) {
     const { t: now } = context.state;
     const { trace, index } = context.run;
-    const { items, network } = readersOf(context.run);
-    const { regions, region_of: regionOf, payments } = trace.header;
+    const { items, network, ledger } = readersOf(context.run);
+    const { regions, region_of: regionOf } = trace.header;
     const region = regions[regionOf[node]];
     const stored = { count: items.holds(now, node).count, all: items.madeBy(now) };
     const unread = network.inboxes(now).get(node)?.length;
     return {
       subtitle: [
-        payments?.merchant === node && t('stage-merchant'),
+        ledger?.shop === node && t('stage-merchant'),
         index.faults.offline(now, node) && t('stage-offline'),
       ]
         .filter(Boolean)

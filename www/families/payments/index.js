@@ -23,7 +23,9 @@ export default {
     const [{ items, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
     return [
       ledger?.shop === node && t('stage-merchant'),
-      value ? t('stage-node.holds', { value }) : t('event-payments', { count: items.holds(scene.t, node).count }),
+      value
+        ? t('stage-node.holds', { value })
+        : t('event-payments', { count: items.holds(scene.t, node).count }),
       chain !== null && describeMiner(scene, node),
     ];
   },

@@ -18,7 +18,17 @@ import { followedIn, readersOf } from './readers.js';
 /** @import { Item } from './payments.js' */
 
 /** The events that are told, the least important first. */
-const TOLD = ['offline', 'online', 'skip', 'produce', 'reject', 'mine', 'reorganise', 'ship', 'reverse'];
+const TOLD = [
+  'offline',
+  'online',
+  'skip',
+  'produce',
+  'reject',
+  'mine',
+  'reorganise',
+  'ship',
+  'reverse',
+];
 /** How long an event is recent. */
 const RECENT_TICKS = 90_000;
 /** A sentence does not mention a shorter wait in an inbox. */
@@ -60,7 +70,10 @@ export const narration = {
       return t('ending-network.gossip', { count, share: formatPercent(share), agreed });
     }
     const final = countItems(run, ticks, 'confirmation');
-    return sentences(chainsText(run, chain, ticks), count > 0 && t('ending-network.final', { final, count }));
+    return sentences(
+      chainsText(run, chain, ticks),
+      count > 0 && t('ending-network.final', { final, count }),
+    );
   },
 
   next: decideButtons,

@@ -33,7 +33,8 @@ function paymentMenu(run, { follow }, choose) {
     (item) => html`<option value=${item.id} .selected=${String(item.id) === follow}
       >${itemName(namesIn(run.trace.header), item)}</option>`,
   );
-  const onChange = (/** @type {Event} */ event) => choose({ follow: inputValue(event) || undefined });
+  const onChange = (/** @type {Event} */ event) =>
+    choose({ follow: inputValue(event) || undefined });
   return html`<label class="follow">${t('stage-follow')}
     <select class="field" data-follow @change=${onChange}>
       <option value="" .selected=${!follow}>${t('stage-follow.all')}</option>${options}
@@ -47,7 +48,8 @@ export const mount = defineView(({ store }) => ({
     const run = store.run();
     if (!run) return nothing;
     /** @type {Choose} */
-    const choose = (change) => store.dispatch({ type: 'stage', options: { ...options, ...change } });
+    const choose = (change) =>
+      store.dispatch({ type: 'stage', options: { ...options, ...change } });
     const isTree = showsBlockTree({ ...run, options });
     return html`${readersOf(run).chain ? layoutButtons(isTree, choose) : nothing}
       ${isTree ? nothing : paymentMenu(run, options, choose)}`;

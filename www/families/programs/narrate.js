@@ -11,7 +11,13 @@ import { valueName } from '../../trace/votes.js';
 import { READING_MS } from '../../ui/live-region.js';
 import { markedValue } from '../../ui/values.js';
 import { participantsOf, recentMessage } from '../../views/narration/narrate.js';
-import { agreementText, holdingsText, inputsText, newsText, progressText } from '../../views/narration/values.js';
+import {
+  agreementText,
+  holdingsText,
+  inputsText,
+  newsText,
+  progressText,
+} from '../../views/narration/values.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { sentences } from '../../ui/events.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';

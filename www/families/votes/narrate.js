@@ -25,7 +25,9 @@ export const narration = {
 /** The messages of phase 2 are proposals.
  * @type {NonNullable<import('../../store/family.js').Family['event']>} */
 export const event = ({ trace }, { message, letter }) => ({
-  variants: [trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal')],
+  variants: [
+    trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
+  ],
 });
 
 /** By round, when its first proposal departs. */

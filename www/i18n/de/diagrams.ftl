@@ -47,45 +47,14 @@ spacetime-round = Runde { $round }
 ## The report tree.
 
 tree-title = Der Baum der Nachrichten.
-tree-keys = Die Pfeiltasten führen von Nachricht zu Nachricht.
-tree-none = Es gibt keinen General, der eine Nachricht bekommen könnte.
-tree-loading = Die Nachrichten werden geladen…
-tree-of = Was { $who } gehört hat
-tree-choose = Wessen Nachrichten
-tree-fold = Die nächste Mehrheit bilden
-tree-unfold = Zurück zur letzten Stufe
-tree-folded =
-    { $round ->
-        [1] Mehrheiten bis zur Entscheidung
-       *[other] Mehrheiten bis Runde { $round }
-    }
-tree-unfolded = noch keine Mehrheit
-tree-flat = Jede Nachricht
-tree-votes = { $a } A · { $r } R
-tree-lie = hörte { $held }, sagt { $value }
-tree-commander = B
 tree-legend =
     Eine Fahne ist eine Nachricht. Jeder Kreis ist die Mehrheit seiner Fahne und der Kreise rechts
     von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
-tree-too-many =
-    { $count } { $count ->
-        [one] Nachricht
-       *[other] Nachrichten
-    } in { $levels } Stufen, zu viele zum Zeichnen.
-tree-pivotal =
-    { $count ->
-        [0] Wenn sich eine einzige Nachricht änderte, bliebe diese Entscheidung gleich.
-        [one] Mit Rahmen: 1 Nachricht. Wenn sie sich änderte, änderte sich diese Entscheidung.
-       *[other] Mit Rahmen: { $count } Nachrichten. Wenn sich eine davon änderte, änderte sich diese
-            Entscheidung.
-    }
-tree-pivotal-subtrees = { tree-pivotal } Hervorgehoben: die Mehrheiten, die entscheiden.
 
 ## The table of payments.
 
 table-title = Welcher Knoten hat welche Version?
-table-none = In diesem Lauf gibt es keine Zahlungen.
 table-show-legend = Was die Tabelle zeigt
 table-show =
     .versions = Versionen

@@ -108,22 +108,9 @@ why-past =
     { $count ->
         [0] Keine Nachricht hat zu dieser Entscheidung geführt.
         [one]
-            1 von { inspector-all-messages } hat zu dieser Entscheidung geführt. Jede Ansicht hebt
+            1 von { details-all-messages } hat zu dieser Entscheidung geführt. Jede Ansicht hebt
             sie hervor.
        *[other]
-            { $count } von { inspector-all-messages } haben zu dieser Entscheidung geführt. Jede
+            { $count } von { details-all-messages } haben zu dieser Entscheidung geführt. Jede
             Ansicht hebt sie hervor.
     }
-why-result =
-    { $decided ->
-        [true] die Entscheidung
-       *[false] das bisherige Ergebnis
-    }
-why-pivots =
-    { $count ->
-        [0] Wenn sich eine einzige Nachricht änderte, bliebe { why-result } gleich.
-        [one] 1 Nachricht: Wenn sie sich änderte, änderte sich { why-result }.
-       *[other] { $count } Nachrichten: Wenn sich eine davon änderte, änderte sich { why-result }.
-    }
-    .title = Welche Nachrichten sind wichtig?
-    .more = und { $count } weitere, mit einem Rahmen in „Wer sagte wem“

@@ -12,8 +12,8 @@ narration-unreadable =
     Dieser Link enthält kein Szenario, das die Seite öffnen kann.
     .heading = Kein Szenario
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
-narration-progress = { $sent } von { inspector-all-messages } gesendet
-    .open = { inspector-all-messages } gesendet
+narration-progress = { $sent } von { details-all-messages } gesendet
+    .open = { details-all-messages } gesendet
 narration-button =
     .play = Diesen Lauf abspielen
 narration-next =
@@ -151,29 +151,9 @@ ending-generals =
        *[other] Die loyalen Generäle entscheiden sich für { $value }.
     }
     .nobody = Kein loyaler General ist übrig, der entscheidet.
-ending-other-rule =
-    { $flat ->
-        [true] Mit OM({ $m })
-       *[false] Wenn jede Nachricht als Stimme zählte,
-    } { $agreed ->
-        [true] wäre die Entscheidung { $value }.
-       *[false] wären sie sich nicht einig.
-    }
 narration-followed =
     Du siehst nur die Nachrichten an { INFLECT($node, "den") }. Bisher angekommen: { $count } von { $all }.
 
-ending-heard =
-    { CAPITALIZE($node) } hat { $a ->
-        [1] einmal
-        [2] zweimal
-       *[other] { $a }-mal
-    } { $attack } und { $r ->
-        [1] einmal
-        [2] zweimal
-       *[other] { $r }-mal
-    } { $retreat } gehört.
-    .only = { CAPITALIZE($node) } hat nur { $value } gehört.
-    .tie = Gleichstand bedeutet { $retreat }.
 
 ending-rounds =
     { $rounds ->

@@ -54,11 +54,6 @@ cost-offer =
         [true] { $setting } { $value }: 1 Nachricht
        *[false] { $setting } { $value }: { $count } Nachrichten
     }
-cost-forecast =
-    Eine Formel liefert das Ergebnis. Ein loyaler General würde { $attack }-mal Angriff und
-    { $retreat }-mal Rückzug hören. Wenn jede Nachricht als Stimme zählte, wäre seine Entscheidung
-    { $flat }.
-    .om = Mit OM wäre sie { $om }.
 
 condition-generals =
     .holds = { $left } Generäle reichen für OM: n ≥ 3m + 1 = { $right }.

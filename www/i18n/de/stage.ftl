@@ -2,7 +2,7 @@
 
 stage-label = Animation
     .keys = Animation: Die Pfeiltasten wählen einen Knoten aus, Escape verlässt sie
-stage-node = Knoten { $name }
+stage-node =
     .decided = entschieden: { $value }
     .holds = hält { $value }
     .empty = hält noch keinen Wert
@@ -167,5 +167,3 @@ stage-layout-network = Netz
     .title = Die Knoten und ihre Nachrichten
 stage-follow = Zeigen
     .all = alle Zahlungen
-    .previous = Vorige Zahlung
-    .next = Nächste Zahlung

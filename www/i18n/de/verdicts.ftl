@@ -56,7 +56,3 @@ property-python =
        *[eventually] Die Funktion { $name } ist am Ende wahr.
     }
 
-verdict-flat = jede Nachricht zählt als eine Stimme
-verdict-too-many = { $bound }, aber { $faulty } Verräter > m = { $m }
-verdict-honest = { $count } von { narration-peers } ehrlich
-verdict-messages = { $count } von { inspector-all-messages }

@@ -46,42 +46,12 @@ spacetime-round = round { $round }
 ## The report tree.
 
 tree-title = The tree of messages.
-tree-keys = The arrow keys go from message to message.
-tree-none = There is no general who could receive a message.
-tree-loading = Loading the messages…
-tree-of = What { $who } heard
-tree-choose = Whose messages
-tree-fold = Take the next majority
-tree-unfold = Back to the last level
-tree-folded =
-    { $round ->
-        [1] majorities up to the decision
-       *[other] majorities up to round { $round }
-    }
-tree-unfolded = no majority yet
-tree-flat = Every message
-tree-votes = { $a } A · { $r } R
-tree-lie = heard { $held }, says { $value }
-tree-commander = C
 tree-legend = A flag is a message. Each circle is the majority of its flag and the circles to its right.
     .flat = Each circle is a message, with the number of its sender. Each is one vote.
-tree-too-many =
-    { $count } { $count ->
-        [one] message
-       *[other] messages
-    } in { $levels } levels, too many to draw.
-tree-pivotal =
-    { $count ->
-        [0] A change of one message would not change this decision.
-        [one] With a frame: 1 message. A change of it would change this decision.
-       *[other] With a frame: { $count } messages. A change of any one would change this decision.
-    }
-tree-pivotal-subtrees = { tree-pivotal } Highlighted: the majorities that decide.
 
 ## The table of payments.
 
 table-title = Which node has which version?
-table-none = There are no payments in this run.
 table-show-legend = What the table shows
 table-show =
     .versions = Versions

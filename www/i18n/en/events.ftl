@@ -111,19 +111,6 @@ why-past =
     { $count ->
         [0] No message led to this decision.
        *[other]
-            { $count } of { inspector-all-messages } led to this decision. Every view highlights
+            { $count } of { details-all-messages } led to this decision. Every view highlights
             them.
     }
-why-result =
-    { $decided ->
-        [true] the decision
-       *[false] the result so far
-    }
-why-pivots =
-    { $count ->
-        [0] A change of one message would not change { why-result }.
-        [one] 1 message: a change of it would change { why-result }.
-       *[other] { $count } messages: a change of any one of them would change { why-result }.
-    }
-    .title = Which messages matter?
-    .more = and { $count } more, with a frame in “Who told whom”

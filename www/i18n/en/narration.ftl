@@ -12,8 +12,8 @@ narration-unreadable =
     This link contains no scenario that the page can open.
     .heading = No scenario
 narration-question = The run is ready. Answer the question to see it.
-narration-progress = { $sent } of { inspector-all-messages } sent
-    .open = { inspector-all-messages } sent
+narration-progress = { $sent } of { details-all-messages } sent
+    .open = { details-all-messages } sent
 narration-button =
     .play = Play this run
 narration-next =
@@ -159,28 +159,8 @@ ending-generals =
        *[other] The loyal generals decide to { $value }.
     }
     .nobody = No loyal general is left to decide.
-ending-other-rule =
-    { $flat ->
-        [true] With OM({ $m })
-       *[false] If every message counted as a vote,
-    } { $agreed ->
-        [true] the decision would be { $value }.
-       *[false] they would disagree.
-    }
 narration-followed = Only the messages to { $node } are shown. So far, { $count } of { $all } have arrived.
 
-ending-heard =
-    { CAPITALIZE($node) } heard { $attack } { $a ->
-        [1] once
-        [2] twice
-       *[other] { $a } times
-    } and { $retreat } { $r ->
-        [1] once
-        [2] twice
-       *[other] { $r } times
-    }.
-    .only = { CAPITALIZE($node) } heard only { $value }.
-    .tie = A tie means { $retreat }.
 
 ## How a vote ended.
 

@@ -55,10 +55,6 @@ cost-offer =
         [true] { $setting } { $value }: 1 message
        *[false] { $setting } { $value }: { $count } messages
     }
-cost-forecast =
-    A formula gives the result. A loyal general would hear attack { $attack } times and retreat
-    { $retreat } times. If every message counted as a vote, its decision would be { $flat }.
-    .om = With OM it would be { $om }.
 
 ## The conditions of an algorithm: $left is at least $right, and so more than $below.
 

@@ -2,7 +2,7 @@
 
 stage-label = Animation
     .keys = Animation: the arrow keys select a node, Escape leaves it
-stage-node = Node { $name }
+stage-node =
     .decided = decided: { $value }
     .holds = holds { $value }
     .empty = holds no value yet
@@ -163,5 +163,3 @@ stage-layout-network = Network
     .title = The nodes and their messages
 stage-follow = Show
     .all = all payments
-    .previous = Previous payment
-    .next = Next payment

@@ -17,15 +17,6 @@ worlds-verdict =
         [held] holds.
        *[other] is violated.
     }
-worlds-votes = What { $node } counts
-    .two = The votes that two generals count
-    .about = order of
-    .heard = messages
-    .does = does
-worlds-known = What they know of the messages of { $node }
-    .to = { $name } told General
-    .row = { $node } knows
-    .vote = vote
 worlds-lie = a lie
 worlds-two-orders = two different orders
 worlds-no-rule = A traitor follows no rule.
@@ -47,31 +38,11 @@ worlds-same = the same inbox
     .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
 
 inbox-of = Inbox of { $node }
-inbox-question = It asks the others: “Which order did this general get?”
-inbox-asked-about = Asked about
-inbox-answer-from = Answer from General
-inbox-own = from the commander
-    .row = its own order,
-inbox-opened = The marked cell: what did loyal { $from } say about { $about }? A message passes no
-    general twice, so only these ways are left:
-    .flat = The ways of the messages in the marked cell:
-inbox-copy = the copy of a lie
-inbox-other = votes of { $node }
-inbox-vote = majority
-inbox-tie = tie { $count } : { $count }
 inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
 inbox-so = so it
     .a = attacks
     .r = retreats
     .tie = a tie,
-inbox-note =
-    .recursive = The majority of each row is one vote. A tie counts as retreat. Dashed: a lie.
-        Dashed and hollow: the copy of a lie, passed on as it was heard.
-    .recursive-deep = A letter with a count under it is the majority of further messages. The
-        majority of each row is one vote. A tie counts as retreat.
-    .flat = Every message is one vote. Dashed: a lie. Dashed and hollow: the copy of a lie, passed on
-        as it was heard.
-    .flat-deep = Every message is one vote. A cell counts the messages of several ways.
 
 ## Mistakes in the text of a lesson.
 
@@ -79,7 +50,6 @@ lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
 lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
-lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
 lesson-problem-groups = Groups of { $size } need a commander, and three times as many generals in all.

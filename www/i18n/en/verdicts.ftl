@@ -56,11 +56,3 @@ property-python =
 
 ## The figures beside the verdicts.
 
-verdict-flat = every message counts as a vote
-verdict-too-many =
-    { $bound }, but { $faulty } { $faulty ->
-        [one] traitor
-       *[other] traitors
-    } > m = { $m }
-verdict-honest = { $count } of { narration-peers } honest
-verdict-messages = { $count } of { inspector-all-messages }

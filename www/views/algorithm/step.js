@@ -4,7 +4,7 @@
 
 import { upperBound } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
-import { messageTypeOf } from '../../families/payments/messages.js';
+import { kindOf } from '../../trace/fields.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
@@ -23,7 +23,7 @@ function belongingTo({ trace }, row) {
   const message = present(rows.message, row);
   const kind = header.kinds[rows.kind[row]];
   const round = rows.round[row];
-  const type = message === null ? '' : messageTypeOf(trace, message);
+  const type = message === null ? '' : kindOf(trace, message);
   const phase = message === null ? 0 : messages.phase[message];
   return (step) =>
     (step.kinds.length === 0 || step.kinds.includes(kind)) &&

@@ -55,4 +55,6 @@ export const link = (text, onClick) =>
 
 /** @param {Context} context @param {number | null} tick */
 export const timeLink = ({ store }, tick) =>
-  tick === null ? t('inspector-never') : link(timeText(tick), () => store.dispatch({ type: 'seek', t: tick }));
+  tick === null
+    ? t('details-never')
+    : link(timeText(tick), () => store.dispatch({ type: 'seek', t: tick }));

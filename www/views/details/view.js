@@ -6,7 +6,15 @@ import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
-import { clipped, dataText, fieldsOf, hasValues, kindOf, programKindOf, valueFieldOf } from '../../trace/fields.js';
+import {
+  clipped,
+  dataText,
+  fieldsOf,
+  hasValues,
+  kindOf,
+  programKindOf,
+  valueFieldOf,
+} from '../../trace/fields.js';
 import { hasStates, stateAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
 import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
@@ -63,14 +71,21 @@ function nodeCard(context, node, familyView) {
 }
 
 /** @param {Context} context @param {number} node */
-function neighbours({ run: { trace: { header } } }, node) {
+function neighbours(
+  {
+    run: {
+      trace: { header },
+    },
+  },
+  node,
+) {
   if (header.complete) return null;
   const all = header.edges
     .flatMap(([a, b]) => (a === node ? b : b === node ? a : []))
     .sort((a, b) => a - b);
   const listed = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeName(namesIn(header), other));
   const names = listed.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
-  return fact(t('inspector-neighbours'), t('inspector-neighbours.some', { count: all.length, names }));
+  return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
 }
 
 /** A field of a message or of a node's state. @param {Field} field */
@@ -84,16 +99,16 @@ function fieldFact([name, data]) {
 
 /** @param {Context} context @param {number} node */
 function nodeState({ state, run: { trace } }, node) {
-  if (!hasStates(trace, state.t)) return note(t('inspector-state.truncated'));
+  if (!hasStates(trace, state.t)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
-      t('inspector-timer', { name: clipped(name, NAME_MAX) }),
-      t('inspector-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
+      t('details-timer', { name: clipped(name, NAME_MAX) }),
+      t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
     );
   const own = stateAt(trace, state.t, node);
   if (!own) return null;
   const { fields, timers } = own;
-  return html`<section class="part" data-part="state"><h3>${t('inspector-state')}</h3>
+  return html`<section class="part" data-part="state"><h3>${t('details-state')}</h3>
     ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
     ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
   </section>`;
@@ -108,9 +123,9 @@ function latestMessages({ state, store, run }, node) {
   );
   const count = rows.length - items.length;
   return section(
-    t('inspector-latest'),
+    t('details-latest'),
     html`<ol class="events">${items.reverse()}</ol>`,
-    note(count > 0 && t('inspector-latest.more', { count })),
+    note(count > 0 && t('details-latest.more', { count })),
   );
 }
 
@@ -121,14 +136,14 @@ function messageCard(context, id, familyView) {
   const own = run.family.details.message(context, id);
   const kind = kindOf(trace, id);
   const fields = [
-    kind && fact(t('inspector-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
+    kind && fact(t('details-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
     fieldsOf(trace, id).map(fieldFact),
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
       <p class="role">${own.subtitle}</p></header>
     ${familyView}
     ${messageValue(context, id)} ${facts([...(own.facts ?? []), ...fields])}
-    ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('inspector-message.truncated'))}
+    ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}
     ${note(signersText(run, id))} ${own.sections}
     ${messageFaultMenu(state, store, run, id, commands)} ${messageTimes(context, id)}`;
 }
@@ -142,15 +157,15 @@ function messageValue({ run: { trace, index } }, id) {
   if (!hasValues(trace)) return null;
   if (!isLie && letters[0] === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id)))
     return null;
-  const says = fact(t('inspector-message.value'), valueLabel(header, messages.value[id]));
+  const says = fact(t('details-message.value'), valueLabel(header, messages.value[id]));
   const both = facts([
     says,
-    fact(t('inspector-message.held'), valueLabel(header, messages.held[id])),
+    fact(t('details-message.held'), valueLabel(header, messages.held[id])),
   ]);
   const { to, isExtra } = index.faults;
   if (isExtra(id) || to(id).some(({ kind }) => kind === 'alter')) return both;
   const [value, held] = letters.map((letter) => markedValue(header, letter));
-  const text = isLie ? t('inspector-message.lie', { value, held }) : t('inspector-message.honest');
+  const text = isLie ? t('details-message.lie', { value, held }) : t('details-message.honest');
   return html`${both}<p class=${isLie ? 'lie' : 'quiet'}>${coloredText(text)}</p>`;
 }
 
@@ -163,21 +178,17 @@ function messageTimes(context, id) {
   const times = steps
     .filter((step) => step !== (messages.handled.length > 0 ? 'queued' : 'handled'))
     .map((step) =>
-      fact(t(`inspector-times.${step}`), timeLink(context, present(messages[step], id))),
+      fact(t(`details-times.${step}`), timeLink(context, present(messages[step], id))),
     );
   const arrived = present(messages.arrived, id) ?? 0;
   let outcome = header.outcomes[messages.outcome[id]];
-  if (
-    outcome === 'delivered' &&
-    arrived <= state.t &&
-    state.t < messages.handled[id]
-  )
+  if (outcome === 'delivered' && arrived <= state.t && state.t < messages.handled[id])
     outcome = 'unread';
   if (messages.departed[id] <= state.t && state.t < Math.min(arrived, state.ticks))
     outcome = 'in-transit';
   const to = nodeNamesOf(header).name(messages.to[id]);
-  const text = tFor(header, `inspector-outcome.${outcome}`, { to });
-  return section(t('inspector-times'), facts(times), html`<p class="small">${text}</p>`);
+  const text = tFor(header, `details-outcome.${outcome}`, { to });
+  return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);
 }
 
 /** @param {State} state @param {Store} store @param {Commands} commands

@@ -66,6 +66,7 @@ function problems(store, { closeProgramDraft }, editor) {
 export const mount = defineView(({ el, store, update, signal }, services) => {
   const { commands } = services;
   const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
+  const ask = commands.createQuery(update);
   const reference = help();
   let editor = /** @type {Editor | null} */ (null);
   let call = /** @type {ProgramCall | null} */ (null);
@@ -128,17 +129,14 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
     const node = selection?.kind === 'node' ? selection.id : null;
     // The timeline ends with the last event, and a timer may fail after that.
     const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
-    commands.loadProgramCall({ t: Math.max(now, failed), node }, (answer) => {
-      call = answer;
-      update();
-    });
+    call = ask({ program_call: { t: Math.max(now, failed), node } });
   }
 
   return {
     render(state) {
       if (!programOf(state)) return algorithmPage(state, store, services);
       const [{ text }, result, assignment] = [state.program, store.run(), assignmentOf(state)];
-      if (!result) call = null;
+      loadCall(state);
       if (editor && text !== shown) {
         [shown, marks] = [text, ''];
         editor.replace(text);
@@ -157,7 +155,6 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
       if (!programOf(state)) return;
       if (!isLoading) loadEditor();
       markLines(state);
-      loadCall(state);
     },
     dispose() {
       showCounterexample(false);

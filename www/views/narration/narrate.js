@@ -122,7 +122,9 @@ export function recentMessage(run, tick) {
   const { rows } = run.trace;
   /** @param {string} kind @param {number} row */
   const weightOf = (kind, row) =>
-    (kind in LIE_WEIGHTS && run.index.isLie(rows.message[row]) ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind];
+    (kind in LIE_WEIGHTS && run.index.isLie(rows.message[row]) ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[
+      kind
+    ];
   const reach = Math.min(RECENT_MESSAGE_ROWS, Math.ceil(rows.length / 16));
   return recentEvent(run, tick, weightOf, { reach });
 }

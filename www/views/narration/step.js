@@ -17,8 +17,7 @@ export function stepFrom(store, by) {
   /** @type {Map<number, string>} */
   const known = new Map();
   const sentenceAt = (/** @type {number} */ t) => {
-    const sentence =
-      known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null);
+    const sentence = known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null);
     known.set(t, sentence);
     return sentence;
   };

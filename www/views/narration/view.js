@@ -56,7 +56,8 @@ function ownNarration(state, run, hint) {
 function action(state, store, commands) {
   const run = store.run();
   if (!run || state.phase !== 'ready' || state.playing) return null;
-  if (state.t >= state.ticks) return state.lesson ? null : run.family.narration.next?.(run, state, commands);
+  if (state.t >= state.ticks)
+    return state.lesson ? null : run.family.narration.next?.(run, state, commands);
   if (state.t > 0) return null;
   return html`<button class="big" data-action="big-play"
     @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play} ${t('narration-button.play')}</button>`;

@@ -1,7 +1,7 @@
 // Draws the space-time diagram: a lifeline for each node, a band for each round, and an arrow for
 // each message. Lies are dashed, lost messages are crossed out, and withheld ones are dotted.
 
-import { crown, glyph } from '../../draw/figures.js';
+import { glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
@@ -228,7 +228,6 @@ function drawHead(pen, scene, layout) {
         r,
         looked: isFocused,
         faulty,
-        commands: node === header.commander,
         value: held === null ? null : valueName(header, held),
       }),
     );
@@ -237,10 +236,10 @@ function drawHead(pen, scene, layout) {
 
 /**
  * @param {Pen} pen
- * @param {{name: string, r: number, looked: boolean, faulty: boolean, commands: boolean,
+ * @param {{name: string, r: number, looked: boolean, faulty: boolean,
  *   value: string | null}} node
  */
-function drawNode(pen, { name, r, looked: isFocused, faulty, commands, value }) {
+function drawNode(pen, { name, r, looked: isFocused, faulty, value }) {
   if (r < 7) {
     pen.text(name, 0, 6, isFocused ? 'count-strong' : 'count');
     return;
@@ -250,7 +249,6 @@ function drawNode(pen, { name, r, looked: isFocused, faulty, commands, value }) 
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
   pen.text(name, 0, size * 0.36, 'node-text', { size });
-  if (commands) pen.group({ y: -r - 4, scale: 0.7 }, () => crown(pen));
 }
 
 /**

@@ -32,7 +32,9 @@ function drawTopology(pen, frame, styleOf) {
   const { nodes, route } = frame.layout;
   const { edges } = frame.trace.header;
   const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
-  const styles = groupBy(shown, (edge) => frame.index.faults.isCut(frame.t, ...edge) ? 'link-cut' : styleOf(frame, edge));
+  const styles = groupBy(shown, (edge) =>
+    frame.index.faults.isCut(frame.t, ...edge) ? 'link-cut' : styleOf(frame, edge),
+  );
   for (const [style, links] of styles) {
     if (style === 'link-cut') continue;
     for (const [a, b] of links) pen.move(nodes[a].x, nodes[a].y).line(nodes[b].x, nodes[b].y);

@@ -139,10 +139,6 @@ fn flags(flags: impl Iterator<Item = bool>) -> String {
     flags.map(|flag| if flag { '1' } else { '0' }).collect()
 }
 
-fn other(value: Value) -> Value {
-    if value == ATTACK { RETREAT } else { ATTACK }
-}
-
 /// The message that came along each path up to tick `t`.
 fn messages(tree: &EigTree, trace: &Trace, (t, node): (Tick, NodeId)) -> Vec<Vec<Option<u32>>> {
     let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();

@@ -26,7 +26,8 @@ export function armiesOf(frame) {
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
   return layout.nodes.flatMap((camp) => {
-    const decided = camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
+    const decided =
+      camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
     if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
     const value = values[decided];
     const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);

@@ -107,7 +107,8 @@ function relayPathOf(scene) {
   const { rows, messages } = scene.trace;
   const found = new Set();
   let id = target?.kind === 'message' ? target.id : Infinity;
-  for (; id < messages.length && !found.has(id); id = rows.message[messages.cause[id]]) found.add(id);
+  for (; id < messages.length && !found.has(id); id = rows.message[messages.cause[id]])
+    found.add(id);
   return found;
 }
 

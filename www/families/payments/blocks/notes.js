@@ -21,7 +21,7 @@ const TOOLBAR = 176;
 
 /** @param {Pen} pen @param {Placed} tree */
 export function drawNotes(pen, tree) {
-  const { payment, grid, scene } = tree;
+  const { payment, grid } = tree;
   if (payment) drawConfirmations(pen, tree, payment);
   drawHeadings(pen, tree);
   const followers = followersText(tree);

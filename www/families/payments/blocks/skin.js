@@ -51,15 +51,15 @@ export const blocks = {
 /** A miner, for screen readers.
  * @param {import('../../../views/stage/scene.js').Scene} scene @param {number} id */
 export function describeMiner(scene, id) {
-    const { shares, tip, isSecret } = minersOf(scene.run);
-    if (id >= shares.length) return '';
-    const block = tip(scene.t, id);
-    return t('blocks-miner', {
-      share: formatShortPercent(shares[id]),
-      height: chainIn(scene).heightOf(block),
-      secret: block !== GENESIS && isSecret(scene.t, block),
-    });
-  }
+  const { shares, tip, isSecret } = minersOf(scene.run);
+  if (id >= shares.length) return '';
+  const block = tip(scene.t, id);
+  return t('blocks-miner', {
+    share: formatShortPercent(shares[id]),
+    height: chainIn(scene).heightOf(block),
+    secret: block !== GENESIS && isSecret(scene.t, block),
+  });
+}
 
 /** @param {Placed} tree @param {number} position @returns {string} the end of its styles' names */
 function kindOf({ chain, isStale, isSecret, isAttacker }, position) {

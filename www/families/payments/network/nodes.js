@@ -31,7 +31,9 @@ const STRIPES = 5;
 function versionAt(scene, wave, id) {
   const receipt = wave.by[id];
   const received = receipt && receipt.t <= scene.t ? receipt.value : null;
-  return versionLetter(readersOf(scene).items.settled(scene.t, id, wave.position)?.value ?? received);
+  return versionLetter(
+    readersOf(scene).items.settled(scene.t, id, wave.position)?.value ?? received,
+  );
 }
 
 /** How many payments these nodes hold together, by version.
@@ -60,7 +62,9 @@ export function contentOf(scene, id) {
   return { height: chain.heightOf(head), behind: head !== chain.best(scene.t) };
 }
 
-const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) => readersOf(scene).network.inboxes(scene.t));
+const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
+  readersOf(scene).network.inboxes(scene.t),
+);
 
 /** @type {NodeLook} */
 export const look = {
@@ -104,7 +108,9 @@ function drawRipple(pen, { trace, layout, t: now }, receipt) {
   const age = (now - receipt.t) / (RIPPLE_MS * playbackSpeedAt(trace, now));
   if (age > 1) return;
   pen.group({ opacity: 1 - 0.8 * age }, () =>
-    pen.ellipse(0, 0, layout.r * (1.15 + 0.75 * age)).paint(`ripple.${versionLetter(receipt.value)}`),
+    pen
+      .ellipse(0, 0, layout.r * (1.15 + 0.75 * age))
+      .paint(`ripple.${versionLetter(receipt.value)}`),
   );
 }
 
@@ -172,7 +178,10 @@ export function tallyOf(scene) {
   const count = nodes.length;
   if (followed) {
     const item = itemName(scene.names, followed);
-    const title = t(items.list.length === 1 ? 'stage-count.versions' : 'stage-count.item', { count, item });
+    const title = t(items.list.length === 1 ? 'stage-count.versions' : 'stage-count.item', {
+      count,
+      item,
+    });
     const versions = nodes.map((id) => versionAt(scene, followed, id));
     return { title, segments: segmentsOf(countValues(versions), count) };
   }

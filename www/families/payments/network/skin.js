@@ -14,7 +14,13 @@ import { dots } from '../../../views/stage/dots/skin.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
-import { carriedBy, hasControlMessages, isControlMessage, itemsIn, messageTypeOf } from '../messages.js';
+import {
+  carriedBy,
+  hasControlMessages,
+  isControlMessage,
+  itemsIn,
+  messageTypeOf,
+} from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
 import { drawPayments, paymentsOf } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
@@ -39,7 +45,10 @@ export const network = {
     ];
     return layOut(scene, size, { roles: new Map([[shop ?? -1, t('stage-merchant')]]), marks });
   },
-  occupied: (frame) => [...(dots.occupied?.(frame) ?? []), ...paymentsOf(frame).map(({ box }) => box)],
+  occupied: (frame) => [
+    ...(dots.occupied?.(frame) ?? []),
+    ...paymentsOf(frame).map(({ box }) => box),
+  ],
   contentOf,
   messageBox(scene, layout, message) {
     if (message.content === 'block') return boxAround(message, 4.5);
@@ -76,7 +85,8 @@ function contentOf(scene, id) {
   const version = carried.find(({ item }) => item === followed?.id) ?? carried[0];
   const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
   if (isControlMessage(trace, id)) return { content: 'other', value };
-  if (followed) return { content: itemsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
+  if (followed)
+    return { content: itemsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
   if (messageTypeOf(trace, id) === 'block') return { content: 'block', value };
   return { content: carried.length === 1 ? 'value' : 'items', value };
 }

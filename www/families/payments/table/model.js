@@ -19,7 +19,14 @@ import { readersOf } from '../readers.js';
  * @property {{ node: number, item: number } | null} cell that is selected
  */
 /** @type {TableSettings} */
-export const DEFAULT_TABLE = { show: 'versions', stage: 'before', stores: null, column: 0, row: 0, cell: null };
+export const DEFAULT_TABLE = {
+  show: 'versions',
+  stage: 'before',
+  stores: null,
+  column: 0,
+  row: 0,
+  cell: null,
+};
 
 /** More cells at once would be slow to draw, and nobody could read them. */
 export const COLUMNS_MAX = 60;
@@ -268,7 +275,7 @@ export function compareStores(one, other) {
   };
 }
 
-/** The two peers that are compared: at first 3 and 17. 
+/** The two peers that are compared: at first 3 and 17.
  * @param {{table: TableSettings, names: string[]}} state @param {number} peers
  * @returns {[number, number]} */
 export function storesShown({ table, names }, peers) {

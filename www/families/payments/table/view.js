@@ -248,7 +248,11 @@ export const mount = defineView((host) => {
   function onClick(event) {
     const clicked = /** @type {Element} */ (event.target).closest('[data-item]');
     if (!clicked) return selectClicked(store, event);
-    const [{ stage }, node, id] = [store.state(), peerAt(event), clicked.getAttribute('data-item') ?? ''];
+    const [{ stage }, node, id] = [
+      store.state(),
+      peerAt(event),
+      clicked.getAttribute('data-item') ?? '',
+    ];
     const follow = node === null && stage.follow === id ? undefined : id;
     store.dispatch({ type: 'stage', options: { ...stage, follow } });
     change({ cell: node === null ? null : { node, item: Number(id) } });

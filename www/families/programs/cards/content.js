@@ -6,7 +6,6 @@ import { groupBy } from '../../../trace/binary-search.js';
 import { fieldsOf, shortText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../../trace/node-state.js';
-import { isCustom } from '../../../trace/run.js';
 import { valueName } from '../../../trace/votes.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -159,7 +158,8 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
     /** With logs, colours stand for epochs. Otherwise they stand for values. */
     hasLog: history.has('log'),
-    hasFoot: history.has('log') || (history.has('value') && !isCustom(trace)),
+    hasFoot:
+      history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
     entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
   };
 });
@@ -183,7 +183,10 @@ export function cardOf({ trace, index, t }, id) {
       .filter((name) => fields.has(name))
       .slice(0, slots)
       .map((name) => tallyOf(trace, fields, name)),
-    value: decision !== null || (fields.has('value') && !isCustom(trace)) ? value : null,
+    value:
+      decision !== null || (fields.has('value') && trace.header.settings.problem !== 'custom')
+        ? value
+        : null,
     hasDecided: decision !== null,
     log: itemsOf(fields.get('log') ?? []).map(entryOf),
     committed: Number(fields.get('committed')) || 0,

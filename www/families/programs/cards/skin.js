@@ -107,8 +107,7 @@ function legend(frame) {
   const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
   /** @param {string} id @param {(pen: Pen) => void} draw */
-  const symbol = (id, draw, more = {}) =>
-    entry(t(id), draw, { width: 14, ...more });
+  const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
   const cut = (/** @type {Pen} */ pen) => crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');

@@ -83,7 +83,9 @@ export const mount = defineView((host, { commands }) => {
     reads: ['phase', 'scenario', 'selection', 'lesson'],
     render({ lesson }) {
       const run = host.store.run();
-      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && !lesson ? tools(run) : nothing;
+      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && !lesson
+        ? tools(run)
+        : nothing;
     },
   };
 });

@@ -1,0 +1,84 @@
+details-all-messages =
+    { $all ->
+        [one] 1 Nachricht
+       *[other] { $all } Nachrichten
+    }
+details-not-yet = noch nicht
+details-never = nie
+
+details-choice = Wessen Details gezeigt werden
+details-role =
+    .honest = Ehrlich
+    .faulty = Fehlerhaft
+    .crashed = Abgestürzt
+    .client = Client, stimmt nicht ab
+details-input = Begann mit
+details-value = Hält
+details-neighbours = Nachbarn
+    .some =
+        { $count ->
+            [0] niemand
+           *[other] { $names } (insgesamt { $count })
+        }
+details-decision = Entscheidung
+    .round = Runde { $round }
+details-state = Zustand und Timer
+    .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
+details-timer = Timer „{ $name }“
+    .due = läuft ab in { $ms } ms
+details-latest = Letzte Nachrichten
+    .more =
+        { $count ->
+            [one] und 1 frühere Nachricht
+           *[other] und { $count } frühere Nachrichten
+        }
+
+details-message =
+    .round = Nachricht in Runde { $round }
+    .phase =
+        { $phase ->
+            [1] Nachricht in Runde { $round }, Phase 1: Werte
+           *[2] Nachricht in Runde { $round }, Phase 2: Vorschläge
+        }
+    .kind = Art
+    .value = Sagt
+    .held = Müsste sagen
+    .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
+    .honest = Keine Lüge.
+    .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
+details-times = Ihre Zeiten
+    .queued = Bereit zum Senden
+    .departed = Gesendet
+    .arrived = Angekommen
+    .handled = Gelesen
+details-outcome =
+    .in-transit = Sie ist unterwegs { INFLECT($to, "zu") }.
+    .unread = Sie ist angekommen. { CAPITALIZE($to) } hat sie noch nicht gelesen.
+    .delivered = Sie wurde zugestellt.
+    .lost = Sie ging unterwegs verloren.
+    .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.
+    .cut = Der Lauf endete, bevor sie ankam.
+    .refused = { CAPITALIZE($to) } ist nicht mit dem Absender verbunden und hat sie ignoriert.
+    .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
+    .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
+    .pending = Sie war noch unterwegs, als der Lauf endete.
+
+
+
+
+details-hops =
+    { $hop ->
+        [one] 1 Hop
+       *[other] { $hop } Hops
+    }
+details-type-hello = Ein Hello: öffnet eine Verbindung
+details-type-ping = Ein Ping: Bist du online?
+details-type-pong = Ein Pong: die Antwort auf einen Ping
+details-type-bye = Eine Abmeldung: beendet eine Verbindung
+details-type-item = Eine Zahlung
+details-type-known = Eine Liste der Zahlungen, die der Absender hat
+details-type-news = Eine Liste von Zahlungen, die der Empfänger nicht hat
+details-type-request = Eine Anfrage nach Zahlungen
+details-type-response = Eine Antwort mit Zahlungen
+details-type-block = Ein Block
+details-type-block_request = Eine Anfrage nach einem Block

@@ -1,0 +1,98 @@
+## The run.
+
+details-all-messages =
+    { $all ->
+        [one] 1 message
+       *[other] { $all } messages
+    }
+details-not-yet = not yet
+details-never = never
+
+## A node.
+
+details-choice = Whose details to show
+details-role =
+    .honest = Honest
+    .faulty = Faulty
+    .crashed = Crashed
+    .client = Client, does not vote
+details-input = Started with
+details-value = Holds
+details-neighbours = Neighbours
+    .some =
+        { $count ->
+            [0] nobody
+           *[other] { $names } ({ $count } in all)
+        }
+details-decision = Decision
+    .round = round { $round }
+details-state = State and timers
+    .truncated = This run is too long to record the states up to this moment.
+details-timer = Timer “{ $name }”
+    .due = fires in { $ms } ms
+details-latest = Latest messages
+    .more =
+        { $count ->
+            [one] and 1 earlier message
+           *[other] and { $count } earlier messages
+        }
+
+## A message.
+
+details-message =
+    .round = Message in round { $round }
+    .phase =
+        { $phase ->
+            [1] Message in round { $round }, phase 1: values
+           *[2] Message in round { $round }, phase 2: proposals
+        }
+    .kind = Kind
+    .value = Says
+    .held = Should say
+    .lie = A lie: should say { $held }, says { $value }.
+    .honest = No lie.
+    .truncated = This run is too long to record the fields of all messages.
+details-times = Its times
+    .queued = Ready to send
+    .departed = Sent
+    .arrived = Arrived
+    .handled = Read
+details-outcome =
+    .in-transit = It is on its way to { $to }.
+    .unread = It has arrived. { CAPITALIZE($to) } has not read it yet.
+    .delivered = It was delivered.
+    .lost = It was lost on the way.
+    .withheld = It was never sent: its sender is silent.
+    .cut = The run ended before it arrived.
+    .refused = { CAPITALIZE($to) } is not connected to the sender and ignored it.
+    .missed = { CAPITALIZE($to) } was offline and missed it.
+    .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
+    .pending = It was still on its way when the run ended.
+
+## Generals.
+
+
+## A run of generals that is too large to simulate.
+
+
+## Votes.
+
+
+## Gossip and blockchains.
+
+details-hops =
+    { $hop ->
+        [one] 1 hop
+       *[other] { $hop } hops
+    }
+details-type-hello = A hello: it opens a connection
+details-type-ping = A ping: are you online?
+details-type-pong = A pong: the answer to a ping
+details-type-bye = A goodbye: it ends a connection
+details-type-item = A payment
+details-type-known = A list of the payments that the sender has
+details-type-news = A list of payments that the receiver does not have
+details-type-request = A request for payments
+details-type-response = An answer with payments
+details-type-block = A block
+details-type-block_request = A request for a block
