@@ -27,6 +27,11 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
   };
 });
 
+/** Whether any node of a run sets a timer. */
+export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) =>
+  changes.kind.includes(header.change_kinds.indexOf('timer_set')),
+);
+
 /** The last moment of a run includes the timers that fire after its last row.
  * @param {Trace} trace @param {number} t */
 const until = ({ header }, t) => (t >= header.ticks ? Number.MAX_VALUE : t);

@@ -16,7 +16,7 @@ import {
   toggleFaulty,
 } from '../store/fault-schedule.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
-import { hasStates, stateAt } from '../trace/node-state.js';
+import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
@@ -216,7 +216,7 @@ function actionsOf(menu, node) {
     t: tick,
     isOver,
   } = menu;
-  const { wake = false, request = false } = trace.header.program ?? {};
+  const { request = false } = trace.header.program ?? {};
   const isUp = !faults.crashed(tick, node);
   const hasTimer = !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
   const isAlone = faults.groups(tick).some((group) => group.length === 1 && group[0] === node);
@@ -224,7 +224,7 @@ function actionsOf(menu, node) {
   const all = [
     [{ kind: 'crash', node }, isUp && !isOver],
     [{ kind: 'restart', node }, !isUp],
-    wake && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
+    hasTimers(trace) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
     [{ kind: 'isolate', node }, !isAlone && !isOver],
     [{ kind: 'heal' }, faults.partitioned(tick)],
     request && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],

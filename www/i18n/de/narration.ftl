@@ -1,26 +1,16 @@
 narration-starting = { narration-running }
-    .heading = Start
 narration-running = Der Lauf wird berechnet…
-    .heading = Wird berechnet
 narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.
-    .heading = Angehalten
 narration-failed =
     Der Lauf konnte nicht gezeigt werden. Dein Szenario bleibt erhalten. Du kannst es noch einmal
     versuchen.
-    .heading = Fehler
 narration-unreadable =
     Dieser Link enthält kein Szenario, das die Seite öffnen kann.
-    .heading = Kein Szenario
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
     .open = { details-all-messages } gesendet
 narration-button =
     .play = Diesen Lauf abspielen
-narration-next =
-    .general = Weiter: ein General mehr
-    .traitor = Weiter: ein Verräter mehr
-    .rule = Weiter: jeden General einmal zählen
-    .relay = Weiter: einmal öfter weitergeben
 narration-decide = Entscheide diese Zahlung ({ $payment }):
     .om = OM
     .majority = Mehrheit
@@ -29,25 +19,6 @@ narration-decide = Entscheide diese Zahlung ({ $payment }):
     .program = Dein Programm
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
 
-narration-heading =
-    .refused = Zu viele Nachrichten
-    .asking = Ein langer Lauf
-    .start = Anfang des Laufs
-    .during = Während des Laufs
-    .end = Ende des Laufs
-    .change = Dein Eingriff
-    .event = Was geschieht
-    .round = Runde { $round } von { $rounds }
-    .phase =
-        { $phase ->
-            [1] Phase 1, Werte
-           *[2] Phase 2, Vorschläge
-        }
-    .ahead = einige Generäle sind voraus
-    .order = der Befehl
-    .relay = Weitergeben
-    .receipt = eine Quittung
-    .offline = { $count } offline
 
 narration-peers =
     { $n ->

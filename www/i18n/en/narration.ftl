@@ -1,26 +1,16 @@
 ## While there is no run to narrate.
 
 narration-starting = { narration-running }
-    .heading = Starting
 narration-running = The run is being computed…
-    .heading = Computing
 narration-stopped = You stopped this run. You can run it again.
-    .heading = Stopped
 narration-failed = The run could not be shown. Your scenario is kept. You can try again.
-    .heading = Error
 narration-unreadable =
     This link contains no scenario that the page can open.
-    .heading = No scenario
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent
 narration-button =
     .play = Play this run
-narration-next =
-    .general = Next: add a general
-    .traitor = Next: add a traitor
-    .rule = Next: count each general once
-    .relay = Next: pass messages on once more
 narration-decide = Decide this payment ({ $payment }):
     .om = OM
     .majority = Majority
@@ -29,27 +19,6 @@ narration-decide = Decide this payment ({ $payment }):
     .program = Your program
 narration-long = This may take some seconds and much memory.
 
-## The parts of the line above the sentence.
-
-narration-heading =
-    .refused = Too many messages
-    .asking = A long run
-    .start = Start of the run
-    .during = During the run
-    .end = End of the run
-    .change = Your change
-    .event = What happens
-    .round = Round { $round } of { $rounds }
-    .phase =
-        { $phase ->
-            [1] phase 1, values
-           *[2] phase 2, proposals
-        }
-    .ahead = some generals are ahead
-    .order = the order
-    .relay = passing on
-    .receipt = a receipt
-    .offline = { $count } offline
 
 ## Before the first event. $counts is a list such as “A 3 · B 2”.
 
