@@ -39,11 +39,12 @@ const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
 
 /** A program may show any text. Capitals and digits are wider than the usual letter, and the
- * characters of East Asia much wider. @param {string} text @param {number} size */
+ * characters of East Asia much wider. Punctuation is narrower.
+ * @param {string} text @param {number} size */
 function widthOf(text, size, weight = 400) {
   const count = (/** @type {RegExp} */ pattern) => text.match(pattern)?.length ?? 0;
   const extra = 0.1 * count(/[\p{Lu}\d]/gu) + 0.35 * count(/[MWmw\u2e80-\u{10ffff}]/gu);
-  return textWidth(text, size, weight) + extra * size;
+  return textWidth(text, size, weight) + (extra - 0.2 * count(/[,.:()[\]]/g)) * size;
 }
 
 /** @param {string} text @param {number} width @param {number} size @returns {string} what fits */
