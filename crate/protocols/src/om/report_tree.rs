@@ -4,7 +4,7 @@
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::OmConfig;
 use crate::protocol::Scenario;
-use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_scenario::ATTACK;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 use serde::Serialize;
