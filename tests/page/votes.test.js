@@ -51,10 +51,6 @@ for (const text of RUNS) {
         if (rows.kind[row] === hold) held[rows.node[row]] = rows.value[row];
       }
       held.forEach((value, node) => assert.equal(run.votes.held(t, node), value));
-      const counts = header.values.map(
-        (_, value) => run.votes.loyal.filter((node) => held[node] === value).length,
-      );
-      assert.deepEqual(run.votes.counts(t), counts);
     }
   });
 

@@ -1,5 +1,5 @@
-// What peers hold at a tick and after a round: the value of each peer, how many honest peers have
-// each value, the proposals and the coin tosses. It reads the rows and does not count votes again.
+// What peers hold at a tick and after a round: the value of each peer, the proposals and the coin
+// tosses. It reads the rows and does not count votes again.
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
@@ -18,19 +18,13 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
  * @property {(t: number) => number} roundAt    the number of rounds that are over at t
  * @property {(t: number, node: number) => number | null} held  the value of a node
  * @property {(round: number, node: number) => number | null} heldAfter  round 0: at the start
- * @property {(t: number) => number[]} counts   how many honest peers hold each value
- * @property {Steps} steps            the same counts for every tick at which they change
+ * @property {number} lastChange     the last tick at which an honest node took a value
  * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
  *   phase 2
  * @property {(round: number, node: number) => number | null} toss      the result of its coin toss
  * @property {(node: number) => number | null} decidedIn  the round in which a node decided
  * @property {number} phases          the number of phases in a round: 2 if there are proposals,
  *   else 1
- */
-/**
- * @typedef {Object} Steps
- * @property {Float64Array} times
- * @property {Uint32Array} counts  for each time, one count for each value
  */
 
 /** The value of an empty proposal. */
@@ -99,14 +93,12 @@ export function voteHistory(trace, kinds) {
     if (row !== undefined) return rows.value[row];
     return node === sender ? header.inputs[node] : null;
   };
-  const steps = stepsOf(trace, holds, new Set(loyal), sender);
-  const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
   const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
     peers,
     loyal,
-    steps,
+    lastChange: rows.time[holds.findLast((row) => !faulty.has(rows.node[row])) ?? -1] ?? 0,
     phases,
     hasRounds,
     rounds: ends.length - 1,
@@ -116,12 +108,6 @@ export function voteHistory(trace, kinds) {
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
-    counts: (t) => {
-      const index = upperBound(steps.times, t) - 1;
-      return Array.from({ length: width }, (_, value) =>
-        index < 0 ? 0 : steps.counts[index * width + value],
-      );
-    },
     proposal: phases > 1 ? proposals(trace) : () => null,
     toss: byRound(trace, kinds.rows('toss')),
     decidedIn: decisionRounds(trace, kinds.rows('decide'), rounds),
@@ -139,38 +125,6 @@ function ofReceivers({ rows }, kinds, ends) {
     rounds[row] = Math.min(upperBound(ends, rows.time[row]), ends.length - 1);
   }
   return { holds: kinds.rows('hold', 'decide'), rounds };
-}
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} holds  rows
- * @param {Set<number>} counted
- * @param {number | null} sender  it holds its input without a row
- * @returns {Steps}
- */
-function stepsOf({ header, rows }, holds, counted, sender) {
-  const width = header.values.length;
-  const now = new Map();
-  const counts = new Uint32Array(width);
-  /** @type {number[]} */
-  const times = [];
-  /** @type {Uint32Array[]} */
-  const states = [];
-  /** @param {number} t @param {number} node @param {number} value */
-  const hold = (t, node, value) => {
-    if (!counted.has(node)) return;
-    const before = now.get(node);
-    if (before !== undefined) counts[before]--;
-    counts[value]++;
-    now.set(node, value);
-    if (times.at(-1) !== t) times.push(t);
-    states[times.length - 1] = counts.slice();
-  };
-  if (sender !== null) hold(0, sender, header.inputs[sender]);
-  for (const row of holds) hold(rows.time[row], rows.node[row], rows.value[row]);
-  const all = new Uint32Array(states.length * width);
-  states.forEach((state, i) => all.set(state, i * width));
-  return { times: Float64Array.from(times), counts: all };
 }
 
 /**

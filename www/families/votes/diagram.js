@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, paint } from '../../ui/view.js';
 import { sceneOf } from '../../views/stage/scene.js';
-import { COUNTS, drawTable, historyOf, LABEL, nodeInTable, NOTE, roundInTable } from './table.js';
+import { COUNTS, drawTable, LABEL, nodeInTable, NOTE, roundInTable } from './table.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -19,7 +19,7 @@ const COLUMN_MIN = 4;
 
 /** @param {Run} run @param {number} width @returns {Table} */
 export function layOutDiagram(run, width) {
-  const { peers, rounds } = historyOf(run);
+  const { peers, rounds } = run.index.votes;
   const free = Math.max(60, width - LABEL - COUNTS - 6);
   const stride = Math.ceil((peers * COLUMN_MIN) / free);
   const nodes = [...Array(peers).keys()].filter((node) => node % stride === 0);
@@ -31,7 +31,7 @@ export function layOutDiagram(run, width) {
 /** @param {Store} store @param {Size} size of which the width counts @returns {Picture | null} */
 export function picture(store, { width }) {
   const run = store.run();
-  if (!run?.index.votes) return null;
+  if (!run) return null;
   const table = layOutDiagram(run, width);
   return {
     size: { width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
@@ -48,7 +48,7 @@ export const mount = defineView(({ el, store, query }) => {
     const table = layOutDiagram(run, el.clientWidth);
     const id = nodeInTable(table, clientX - left, clientY - top);
     const round = roundInTable(sceneOf(run, store.state()), table, clientY - top);
-    if (round !== undefined) store.dispatch({ type: 'seek', t: historyOf(run).endOf(round) });
+    if (round !== undefined) store.dispatch({ type: 'seek', t: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
   }
   return {

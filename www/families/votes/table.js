@@ -15,8 +15,6 @@ import { highlightOf } from '../../views/stage/scene.js';
 import { turnTicks } from './turns.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
-/** @import { Run } from '../../trace/run.js' */
-/** @import { VoteHistory } from '../../trace/votes.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /**
@@ -36,18 +34,18 @@ export const [LABEL, COUNTS, NOTE] = [68, 84, { width: 190, height: 32 }];
 const TURNS_FROM = 30;
 const LATER_OPACITY = 0.25;
 
-/** @param {Pick<Run, 'index'>} run */
-export const historyOf = ({ index }) => /** @type {VoteHistory} */ (index.votes);
+/** Such a run has decisions, and no ending to name. @param {Scene} scene */
+const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /** The table is under the network, or beside it on a low stage. `rest` is left for the network.
  * @param {Scene} scene @param {Size} size @returns {Table & { rest: Size }} */
 export function layOutTable(scene, { width, height }) {
-  const { peers, rounds, phases } = historyOf(scene);
+  const { peers, rounds } = scene.index.votes;
   const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 42 * peers + 20)) : width;
   const least = scene.trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
-  const wanted = phases > 1 ? 'counts' : 'note';
-  const aside = phases > 1 ? COUNTS : NOTE.width;
+  const wanted = hasCoins(scene) ? 'counts' : 'note';
+  const aside = hasCoins(scene) ? COUNTS : NOTE.width;
   const beside = whole - LABEL - aside >= least * peers ? wanted : null;
   const free = Math.max(2 * peers, whole - LABEL - (beside ? aside : 14));
   const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
@@ -67,7 +65,7 @@ export function layOutTable(scene, { width, height }) {
 /** @param {Scene} scene @param {number} node @returns {number} the rounds that it has finished */
 function roundOf(scene, node) {
   const { run, index, t: now } = scene;
-  const decided = index.decision(now, node) === null ? null : historyOf(scene).decidedIn(node);
+  const decided = index.decision(now, node) === null ? null : scene.index.votes.decidedIn(node);
   return Math.max(upperBound(turnTicks(run)[node], now), decided ?? 0);
 }
 
@@ -75,7 +73,7 @@ function roundOf(scene, node) {
 function roundsIn(scene, { nodes, rows, showsLater }) {
   const current = Math.max(...nodes.map((node) => roundOf(scene, node)));
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
-  const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, historyOf(scene).rounds);
+  const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, scene.index.votes.rounds);
   const last = showsLater ? Math.max(current, pageEnd) : current;
   const first = Math.max(0, last - rows + 1);
   return { current, rounds: Array.from({ length: last - first + 1 }, (_, i) => first + i) };
@@ -119,13 +117,13 @@ export function drawTable(pen, scene, table, marked) {
       drawCounts(pen, scene, round, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
-  (historyOf(scene).phases > 1 ? drawKey : drawEnding)(pen, scene, table, rounds);
+  (hasCoins(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
 /** A node that has decided may go on voting for the others. Its decision is what counts.
  * @param {Scene} scene @param {number} node @param {number} round */
 function stateAfter(scene, node, round) {
-  const { heldAfter, decidedIn } = historyOf(scene);
+  const { heldAfter, decidedIn } = scene.index.votes;
   const hasDecided = (decidedIn(node) ?? Infinity) <= round;
   const value = hasDecided ? scene.index.decision(Infinity, node) : heldAfter(round, node);
   return { value, hasDecided };
@@ -134,7 +132,7 @@ function stateAfter(scene, node, round) {
 /** A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
  * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
 function drawCells(pen, scene, cells) {
-  const { toss, endOf } = historyOf(scene);
+  const { toss, endOf } = scene.index.votes;
   for (const { node, round, box } of cells) {
     const { value, hasDecided } = stateAfter(scene, node, round);
     const name = valueName(scene.trace.header, value) ?? 'u';
@@ -156,7 +154,7 @@ function drawCells(pen, scene, cells) {
 /** How many honest nodes hold the two most common values.
  * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x @param {number} y */
 function drawCounts(pen, scene, round, x, y) {
-  const { loyal } = historyOf(scene);
+  const { loyal } = scene.index.votes;
   const done = loyal.filter((node) => round <= roundOf(scene, node));
   const counts = countValues(
     scene.trace.header,

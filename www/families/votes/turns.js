@@ -6,7 +6,6 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { latestVotes } from '../../trace/votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
-/** @import { VoteHistory } from '../../trace/votes.js' */
 
 /**
  * @typedef {object} Turn
@@ -19,14 +18,13 @@ import { latestVotes } from '../../trace/votes.js';
 /** For each node, the tick of its vote in each round; the first round has index 0. */
 export const turnTicks = memoizeWeak(
   (/** @type {Run} */ { trace: { header, messages }, index }) => {
-    const { rounds, endOf, steps } = /** @type {VoteHistory} */ (index.votes);
+    const { rounds, endOf, lastChange } = index.votes;
     const isInTurn = header.settings.update === 'in_place';
     // Peers that vote at once do so one tick before they send again, which ends the round. The last
     // round ends with whatever happened last.
     const last = Array.from({ length: rounds }, (_, i) => endOf(i + 1) - Number(!isInTurn));
-    const changed = steps.times.at(-1) ?? 0;
     if (!isInTurn && rounds > 0)
-      last[rounds - 1] = changed > endOf(rounds - 1) ? changed : endOf(rounds);
+      last[rounds - 1] = lastChange > endOf(rounds - 1) ? lastChange : endOf(rounds);
     const ticks = Array.from({ length: header.n }, () => (isInTurn ? [...last] : last));
     for (let id = 0; isInTurn && id < messages.length; id++) {
       const [own, i] = [ticks[messages.from[id]], messages.round[id] - 2];
@@ -44,7 +42,7 @@ export const turnTicks = memoizeWeak(
  */
 export function turnAt(run, t, node) {
   const { header, messages } = run.trace;
-  const { heldAfter, rounds } = /** @type {VoteHistory} */ (run.index.votes);
+  const { heldAfter, rounds } = run.index.votes;
   const ticks = turnTicks(run)[node];
   const round = upperBound(ticks, t);
   const forgets = header.settings.update === 'sync';

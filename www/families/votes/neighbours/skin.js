@@ -20,7 +20,6 @@ import { drawTable, layOutTable, nodeInTable } from '../table.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
-/** @import { VoteHistory } from '../../../trace/votes.js' */
 /** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
@@ -112,7 +111,7 @@ const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
 function isVoting(scene, node) {
-  const { peers, decidedIn, roundAt } = /** @type {VoteHistory} */ (scene.index.votes);
+  const { peers, decidedIn, roundAt } = scene.index.votes;
   const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.t) - 1;
   const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
   return node < peers && !hasStopped && !isFaulty;
@@ -125,7 +124,7 @@ function isVoting(scene, node) {
  */
 function focusOf(scene) {
   const { run, t: now, selection, trace } = scene;
-  const { heldAfter, held } = /** @type {VoteHistory} */ (scene.index.votes);
+  const { heldAfter, held } = scene.index.votes;
   const ticks = turnTicks(run);
   const voters = [...ticks.keys()].filter((node) => isVoting(scene, node));
   const isInTurn = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
