@@ -66,14 +66,15 @@ test('every message in flight is drawn once, and no other', () => {
 });
 
 test('the bar under the network says how many of the loyal hold each value', () => {
-  const scene = sceneOf('v=2&alg=majority&n=25&t=5&values=4');
+  const scene = sceneOf('v=2&alg=majority&n=65&t=5&values=4');
   const { text } = draw(scene);
   const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
     Number(count),
   );
+  const inputs = scene.trace.header.inputs.slice(0, 60);
   assert.deepEqual(
     shown,
-    (scene.index.votes?.counts(0) ?? []).filter((count) => count > 0),
+    [0, 1, 2, 3].map((value) => inputs.filter((one) => one === value).length),
   );
 });
 

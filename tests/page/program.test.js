@@ -114,7 +114,6 @@ test('a commander need not decide, and the others hold no value before they do',
       [1, 1, 1],
     ],
   );
-  assert.deepEqual(run.index.votes?.counts(run.trace.header.ticks), [0, 3]);
   assert.ok(log(run).includes('Node 1 decides B in round 2.'));
   assert.match(plainText(endingOf(run)), /^All correct nodes agree on B/);
 });

@@ -41,7 +41,7 @@ const nearestIn = ({ x, y }, box) => ({
 
 /** The positions around a node, inside the picture.
  * @param {Note['node']} node @param {Size} bubble @param {Size} size @returns {Box[]} */
-function boxesAround(node, { width, height }, size) {
+export function boxesAround(node, { width, height }, size) {
   const inside = { x: 4, y: 4, width: size.width - width - 8, height: size.height - height - 8 };
   if (inside.width < 0 || inside.height < 0) return [];
   return GAPS.flatMap((gap) =>

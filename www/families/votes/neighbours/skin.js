@@ -16,6 +16,7 @@ import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
+import { boxesAround } from '../../../views/stage/remarks.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
@@ -247,11 +248,7 @@ function drawCaption(pen, frame, focus) {
 
 /** The place around a node that covers least. Its neighbours and their arrows count most.
  * @param {NeighbourFrame} frame @param {Focus} focus @param {Size} size @returns {Box} */
-function bubbleBox(
-  { layout: { nodes, names, r, table }, trace },
-  { node, turn },
-  { width, height },
-) {
+function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }, size) {
   const at = nodes[node];
   const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
   const arrows = senders.flatMap(({ x, y }) =>
@@ -262,22 +259,7 @@ function bubbleBox(
     { points: [...senders, ...arrows], weight: 4 },
     { points: [...nodes, names[node]], weight: 1 },
   ];
-  const inside = (/** @type {number} */ value, /** @type {number} */ most) =>
-    Math.max(4, Math.min(value, most - 4));
-  const boxes = [1.6 * r + 10, 4 * r, 7 * r].flatMap((gap) =>
-    [0, 4, 2, 6, 1, 7, 3, 5].map((eighth) => {
-      const [dx, dy] = [Math.sin((eighth * Math.PI) / 4), -Math.cos((eighth * Math.PI) / 4)];
-      const x = at.x + dx * gap + ((Math.round(dx) - 1) * width) / 2;
-      const y = at.y + dy * gap + ((Math.round(dy) - 1) * height) / 2;
-      const { rest } = table;
-      return {
-        x: inside(x, rest.width - width),
-        y: inside(y, rest.height - height),
-        width,
-        height,
-      };
-    }),
-  );
+  const boxes = boxesAround({ ...at, rx: 1.5 * r, ry: 1.5 * r }, size, table.rest);
   const costs = boxes.map((box) =>
     weighted.reduce(
       (cost, { points, weight }) =>
