@@ -259,7 +259,7 @@ function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }
     { points: [...senders, ...arrows], weight: 4 },
     { points: [...nodes, names[node]], weight: 1 },
   ];
-  const boxes = boxesAround({ ...at, rx: 1.5 * r, ry: 1.5 * r }, size, table.rest);
+  const boxes = boxesAround({ ...at, rx: 2 * r, ry: 2 * r }, size, table.rest);
   const costs = boxes.map((box) =>
     weighted.reduce(
       (cost, { points, weight }) =>
