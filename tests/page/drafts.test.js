@@ -63,7 +63,10 @@ test('a program is one draft through runs, Back and reloads, with its settings',
 
   const later = await visit(tabWith(tab.localStorage), 'v=2&alg=om&n=4');
   await later.openProgram();
-  assert.deepEqual([later.text(), programOf(later.state()), later.state().n], [`${ONE}(`, ONE, 5]);
+  assert.deepEqual(
+    [later.text(), programOf(later.state()), later.state().preview?.valid?.n],
+    [`${ONE}(`, ONE, 5],
+  );
   assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);
 });
 

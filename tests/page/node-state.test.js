@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { dataText, fieldsText } from '../../www/trace/fields.js';
 import { hasStates, stateAt } from '../../www/trace/node-state.js';
 import { valueName } from '../../www/trace/votes.js';
-import { logOf } from '../../www/trace/node-state.js';
+import { itemsOf, stateAt as recordedAt } from '../../www/trace/node-state.js';
 import { call } from './support/core.js';
 import { load, storeAt, inspect } from './support/store.js';
 
@@ -49,6 +49,9 @@ def end_round(me, round):
     me.decide('a')
 `;
 
+/** @type {(...moment: Parameters<typeof recordedAt>) => unknown[]} */
+const logAt = (...moment) => itemsOf(recordedAt(...moment)?.fields.get('log') ?? []);
+
 test('the recorded states of a program are those of a replay', () => {
   const { trace } = load(
     program(
@@ -64,7 +67,7 @@ def receive(me, message):
       'alg=program&n=3&t=0',
     ),
   );
-  assert.equal(logOf(trace, Infinity, 2).entries.length, 9);
+  assert.equal(logAt(trace, Infinity, 2).length, 9);
   for (const t of new Set(trace.changes.time)) {
     for (const node of [0, 1, 2]) {
       const variables = call({ program_call: { t, node } })?.variables ?? [];
@@ -94,8 +97,8 @@ test('a long log has all its entries', () => {
   const { trace } = load(
     program("def start(me):\n    me.log, me.committed = [(i, 'x, [y') for i in range(200)], 7\n"),
   );
-  const { entries, committed } = logOf(trace, 0, 1);
-  assert.deepEqual([entries.length, entries[199], committed], [200, "(199, 'x, [y')", 7]);
+  const log = logAt(trace, 0, 1);
+  assert.deepEqual([log.length, log[199]], [200, { tuple: [199, 'x, [y'] }]);
 });
 
 test('show chooses the fields, and may leave one out later', () => {

@@ -45,7 +45,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {{ node: number, text: string, figure: Figure | null }} Unplaced */
 
 /** What a step hides unless it asks for it. */
-export const STEP_PARTS = ['ids', 'program', 'tools', 'actions'];
+export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'diagram'];
 
 /** A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
  * because a comment may answer the question. @type {Show} */

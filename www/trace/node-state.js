@@ -2,7 +2,6 @@
 
 import { groupBy, groupItems, upperBoundBy } from './binary-search.js';
 import { textAt } from './decode.js';
-import { dataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
@@ -127,15 +126,3 @@ export function mostAtOnce(trace, fields) {
 /** @param {Data} data @returns {Data[]} the items of a list or a tuple, or else itself */
 export const itemsOf = (data) =>
   Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);
-
-/** Whether any node ever has a field `log`. */
-export const hasLogs = (/** @type {Trace} */ trace) => fieldHistory(trace).has('log');
-
-/** The field `log` of a node. Its field `committed` says how many entries are committed.
- * @param {Trace} trace @param {number} t @param {number} node
- * @returns {{ entries: string[], committed: number }} */
-export function logOf(trace, t, node) {
-  const fields = stateAt(trace, t, node)?.fields;
-  const entries = itemsOf(fields?.get('log') ?? []);
-  return { entries: entries.map(dataText), committed: Number(fields?.get('committed')) || 0 };
-}

@@ -6,9 +6,11 @@ import { t } from '../../i18n/index.js';
 import { messageRound, valueFacts } from '../../views/details/values.js';
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
+import { formatOf } from './cards/content.js';
 import { layOut } from './cards/layout.js';
 import { isReplicatedLog } from './cards/logs.js';
 import { cards, describeCard } from './cards/skin.js';
+import * as logTable from './log-table.js';
 import { narration } from './narrate.js';
 
 /** @type {import('../../store/family.js').Family} */
@@ -27,5 +29,6 @@ export default {
         : { facts: valueFacts(context, node, t('details-not-yet')) },
     message: messageRound,
   },
-  diagram: () => null,
+  diagram: ({ trace }) => (formatOf(trace).hasLog ? logTable.mount : null),
+  beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
 };

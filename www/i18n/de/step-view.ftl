@@ -2,7 +2,7 @@
 
 lesson-view =
     .worlds = Läufe nebeneinander
-    .beside = Was der verfolgte Knoten empfangen hat
+    .beside = Neben der Animation
 lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
     .fails = versagt

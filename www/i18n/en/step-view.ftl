@@ -2,7 +2,7 @@
 
 lesson-view =
     .worlds = Runs side by side
-    .beside = What the followed node has received
+    .beside = Beside the animation
 lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
     .fails = fails

@@ -1,16 +1,16 @@
 // Draws the space-time diagram: a lifeline for each node, a band for each round, and an arrow for
 // each message. Lies are dashed, lost messages are crossed out, and withheld ones are dotted.
 
-import { glyph } from '../../draw/figures.js';
+import { cross, glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { wrapText } from '../../draw/text-layout.js';
+import { boxAround, overlap, wrapText } from '../../draw/text-layout.js';
 import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
-import { has, t } from '../../i18n/index.js';
+import { t } from '../../i18n/index.js';
 import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
 
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -46,9 +46,9 @@ const STEP_RADIUS = 11;
 export function drawSpacetime(pen, scene, layout) {
   const ids = messagesIn(scene, layout);
   drawBands(pen, scene, layout);
-  drawLanes(pen, scene, layout);
-  if (layout.lane >= LANE_MIN) drawLifelines(pen, scene, layout);
-  const shown = ids ?? focused(scene);
+  drawLifelines(pen, scene, layout);
+  // If there are too many messages, only those of the selection are drawn.
+  const shown = ids ?? focused(scene, 'message').filter((id) => id < scene.trace.messages.length);
   const many = shown.length > MANY;
   drawMessages(pen, { ...scene, many }, layout, shown);
   if (layout.lane >= LANE_MIN) {
@@ -79,23 +79,10 @@ export function messagesIn(scene, layout) {
   return ids.length > ARROWS_MAX ? null : ids;
 }
 
-/** If there are too many messages, only those of the selection are drawn. @param {SpacetimeScene}
- * scene */
-function focused({ trace, selection, hover }) {
-  return [selection, hover].flatMap((target) =>
-    target?.kind === 'message' && target.id < trace.messages.length ? [target.id] : [],
-  );
-}
-
-/** Highlights the lanes of the selected nodes. @param {Pen} pen @param {SpacetimeScene} scene
- * @param {SpacetimeLayout} layout */
-function drawLanes(pen, { selection, hover, trace: { header } }, { x, lane, head, foot, size }) {
-  const wide = Math.min(lane, 26);
-  for (const target of [selection, hover]) {
-    if (target?.kind !== 'node' || target.id >= header.n) continue;
-    pen.rect(x(target.id) - wide / 2, head, wide, size.height - head - foot).paint('lane-near');
-  }
-}
+/** @param {SpacetimeScene} scene @param {Target['kind']} kind
+ * @returns {number[]} the nodes or messages that are selected or under the pointer */
+const focused = ({ selection, hover }, kind) =>
+  [selection, hover].flatMap((target) => (target?.kind === kind ? target.id : []));
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
 function drawBands(pen, { index }, layout) {
@@ -117,32 +104,24 @@ function drawBands(pen, { index }, layout) {
   }
 }
 
-/**
- * Draws the lifelines, coloured by the value that the node holds.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- */
-function drawLifelines(pen, { trace: { header }, past }, layout) {
-  const [top, bottom] = [
-    Math.max(layout.head, layout.steps[0]?.y ?? layout.y(0)),
-    Math.min(layout.size.height - layout.foot, layout.y(header.ticks) + 6),
-  ];
-  for (let node = 0; node < header.n; node++) {
-    pen.group({ opacity: past && !past.nodes[node] ? 0.25 : 1 }, () =>
-      pen.move(layout.x(node), top).line(layout.x(node), bottom).paint('lifeline'),
-    );
+/** Draws the lifelines, and highlights those of the selected nodes.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawLifelines(pen, scene, { x, y, lane, head, foot, size, steps }) {
+  const [{ n, ticks }, wide] = [scene.trace.header, Math.min(lane, 26)];
+  for (const node of focused(scene, 'node').filter((id) => id < n))
+    pen.rect(x(node) - wide / 2, head, wide, size.height - head - foot).paint('lane-near');
+  if (lane < LANE_MIN) return;
+  const top = Math.max(head, steps[0]?.y ?? y(0));
+  const bottom = Math.min(size.height - foot, y(ticks) + 6);
+  for (let node = 0; node < n; node++) {
+    const opacity = scene.past && !scene.past.nodes[node] ? 0.25 : 1;
+    pen.group({ opacity }, () => pen.move(x(node), top).line(x(node), bottom).paint('lifeline'));
   }
 }
 
-/** Draws decisions, coin tosses and noticed silences on the lifelines. @param {Pen} pen @param
- * {SpacetimeScene} scene
- * @param {SpacetimeLayout} layout */
-function drawMarks(pen, scene, layout) {
-  const {
-    trace: { header, rows },
-    index,
-    past,
-    t: tick,
-  } = scene;
+/** Draws values, coin tosses and decisions on the lifelines.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawMarks(pen, { trace: { header, rows }, index, past, t: tick }, layout) {
   const r = Math.min(9, Math.max(4, layout.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
     const marks = index.nodeEvents(node, layout.from, layout.until);
@@ -163,18 +142,12 @@ function drawMarks(pen, scene, layout) {
 
 /** @param {Pen} pen @param {string} kind @param {string} value @param {number} r */
 function drawMark(pen, kind, value, r) {
-  if (kind === 'toss') {
-    pen.ellipse(0, 0, r).paint(`coin.${value}`);
-    return;
-  }
-  if (kind === 'decide') {
+  if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
+  else if (kind === 'decide') {
     pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
     pen.text(text, 0, r * 0.5, 'flag-text', { size });
-    return;
-  }
-  glyph(pen, valueStyle(value).shape, 0, 0, r);
-  pen.paint(`dot.${value}`);
+  } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
 }
 
 /** Writes the numbers of a counterexample's steps on the lifelines.
@@ -195,84 +168,47 @@ function drawPlayhead(pen, { t: tick }, { size, head, foot, y, steps }) {
   pen.text(timeText(tick), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
 }
 
-/** Draws the names of the nodes above their lifelines. @param {Pen} pen @param {SpacetimeScene}
- * scene @param {SpacetimeLayout} layout */
-function drawHead(pen, scene, layout) {
-  const {
-    trace: { header },
-    index,
-    t: tick,
-    selection,
-    hover,
-    past,
-  } = scene;
-  pen.rect(0, 0, layout.size.width, layout.head).paint('ground-plain');
-  pen.move(0, layout.head).line(layout.size.width, layout.head).paint('ring');
-  const r = Math.min(15, layout.lane * 0.4);
-  const y = layout.head - r - 8;
-  const every = r >= 7 ? 1 : Math.ceil(26 / layout.lane);
-  for (let node = 0; node < header.n; node++) {
-    const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
-    if (r < 7 && node % every !== 0 && !isFocused) continue;
-    const held = index.decision(tick, node) ?? index.votes.held(tick, node);
-    const faulty = scene.index.faults.byzantine(tick, node);
-    const at = {
-      x: layout.x(node),
-      y,
-      opacity: past && !past.nodes[node] ? 0.3 : 1,
-      data: { node },
-    };
-    pen.group(at, () =>
-      drawNode(pen, {
-        name: String(node),
-        r,
-        looked: isFocused,
-        faulty,
-        value: held === null ? null : valueName(header, held),
-      }),
-    );
+/** Draws the nodes above their lifelines. In narrow lanes, only some have their number.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawHead(pen, scene, { x, lane, head, size }) {
+  pen.rect(0, 0, size.width, head).paint('ground-plain');
+  pen.move(0, head).line(size.width, head).paint('ring');
+  const r = Math.min(15, lane * 0.4);
+  for (let node = 0; node < scene.trace.header.n; node++) {
+    const isFocused = focused(scene, 'node').includes(node);
+    if (r < 7 && node % Math.ceil(26 / lane) !== 0 && !isFocused) continue;
+    const opacity = scene.past && !scene.past.nodes[node] ? 0.3 : 1;
+    pen.group({ x: x(node), y: head - r - 8, opacity, data: { node } }, () => {
+      if (r < 7) pen.text(String(node), 0, 6, isFocused ? 'count-strong' : 'count');
+      else drawNode(pen, scene, node, r);
+    });
   }
 }
 
-/**
- * @param {Pen} pen
- * @param {{name: string, r: number, looked: boolean, faulty: boolean,
- *   value: string | null}} node
- */
-function drawNode(pen, { name, r, looked: isFocused, faulty, value }) {
-  if (r < 7) {
-    pen.text(name, 0, 6, isFocused ? 'count-strong' : 'count');
-    return;
-  }
-  if (isFocused) pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
-  if (faulty) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {number} node @param {number} r */
+function drawNode(pen, scene, node, r) {
+  const { trace, index, t: tick } = scene;
+  const value = valueName(trace.header, index.decision(tick, node) ?? index.votes.held(tick, node));
+  if (focused(scene, 'node').includes(node))
+    pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
+  if (index.faults.byzantine(tick, node)) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
-  pen.text(name, 0, size * 0.36, 'node-text', { size });
+  pen.text(String(node), 0, size * 0.36, 'node-text', { size });
 }
 
-/**
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @param {number[] | null} ids
- */
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number[] | null} ids */
 function drawFoot(pen, scene, layout, ids) {
   const { width, height } = layout.size;
-  const { trace } = scene;
   pen.rect(0, height - layout.foot, width, layout.foot).paint('ground-plain');
-  const about = countIn(scene, layout);
+  const reason = layout.lane < LANE_MIN ? 'spacetime-lanes' : 'spacetime-too-many';
   const text = ids
-    ? t('spacetime-each', { seen: ids.length, all: trace.messages.length })
-    : layout.lane < LANE_MIN
-      ? t('spacetime-lanes', { seen: about })
-      : t('spacetime-too-many', { seen: about });
-  wrapText(text, width - 16, 12).forEach((line, i, lines) =>
-    pen.text(
-      line,
-      width / 2,
-      height - layout.foot / 2 + 5 + (i - (lines.length - 1) / 2) * 15,
-      'graph-caption',
-    ),
-  );
+    ? t('spacetime-each', { seen: ids.length, all: scene.trace.messages.length })
+    : t(reason, { seen: countIn(scene, layout) });
+  const lines = wrapText(text, width - 16, 12);
+  const top = height - layout.foot / 2 + 5 - 7.5 * (lines.length - 1);
+  lines.forEach((line, i) => pen.text(line, width / 2, top + 15 * i, 'graph-caption'));
 }
 
 const WITHHELD_MAX = 200;
@@ -307,14 +243,9 @@ export function lineOf({ trace: { messages } }, { x, y, firstY, steps }, id) {
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether the message, its
  * sender or its receiver is selected */
-function isNear({ trace: { messages }, selection, hover }, id) {
-  return [selection, hover].some(
-    (target) =>
-      target !== null &&
-      (target.kind === 'message'
-        ? target.id === id
-        : target.id === messages.from[id] || target.id === messages.to[id]),
-  );
+function isNear(scene, id) {
+  const ends = [scene.trace.messages.from[id], scene.trace.messages.to[id]];
+  return isSelected(scene, id) || focused(scene, 'node').some((node) => ends.includes(node));
 }
 
 /** @param {SpacetimeScene} scene @returns {boolean} whether anything is selected */
@@ -343,10 +274,7 @@ function drawMessages(pen, scene, layout, ids) {
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {number} id */
 function drawMessage(pen, scene, layout, id) {
-  const {
-    trace: { header, messages },
-    t: tick,
-  } = scene;
+  const [{ header, messages }, tick] = [scene.trace, scene.t];
   const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
   const value = valueName(header, messages.value[id]) ?? 'u';
   const selected = isSelected(scene, id);
@@ -362,33 +290,22 @@ function drawMessage(pen, scene, layout, id) {
   if (failure !== null) {
     // A message that is on its way when the run ends is not lost.
     const isUnfinished = failure === 'cut' && messages.arrived[id] >= header.ticks;
-    if (!isUnfinished) drawCross(pen, x2 - (x2 - x1) * 0.1, y2 - (y2 - y1) * 0.1);
+    const at = { x: x2 - (x2 - x1) * 0.1, y: y2 - (y2 - y1) * 0.1 };
+    if (!isUnfinished) pen.group(at, () => cross(pen, 4).paint('cut'));
     return;
   }
   const r = Math.max(2.4, Math.min(4.6, layout.lane * 0.16));
   const angle = Math.atan2(y2 - y1, x2 - x1);
-  glyph(pen, valueStyle(value).shape, x2 - Math.cos(angle) * r, y2 - Math.sin(angle) * r, r);
-  pen.paint(`dot.${value}`);
+  const { shape } = valueStyle(value);
+  glyph(pen, shape, x2 - Math.cos(angle) * r, y2 - Math.sin(angle) * r, r).paint(`dot.${value}`);
   if (messages.departed[id] > tick || messages.arrived[id] <= tick) return;
-  const u = (layout.y(tick) - y1) / Math.max(y2 - y1, 0.001);
-  pen.ellipse(x1 + (x2 - x1) * u, layout.y(tick), r + 1.2).paint('halo', { width: 1.4 });
-  glyph(pen, valueStyle(value).shape, x1 + (x2 - x1) * u, layout.y(tick), r);
-  pen.paint(`dot.${value}`);
+  const x = x1 + ((x2 - x1) * (layout.y(tick) - y1)) / Math.max(y2 - y1, 0.001);
+  pen.ellipse(x, layout.y(tick), r + 1.2).paint('halo', { width: 1.4 });
+  glyph(pen, shape, x, layout.y(tick), r).paint(`dot.${value}`);
 }
 
-/** @param {SpacetimeScene} scene @param {number} id @returns {boolean} */
-const isSelected = ({ selection, hover }, id) =>
-  [selection, hover].some((target) => target?.kind === 'message' && target.id === id);
-
-/** @param {Pen} pen @param {number} x @param {number} y */
-function drawCross(pen, x, y) {
-  pen
-    .move(x - 4, y - 4)
-    .line(x + 4, y + 4)
-    .move(x + 4, y - 4)
-    .line(x - 4, y + 4)
-    .paint('cut');
-}
+/** @param {SpacetimeScene} scene @param {number} id */
+const isSelected = (scene, id) => focused(scene, 'message').includes(id);
 
 /** Why the receiver did not get it, if so. @param {SpacetimeScene} scene @param {number} id
  * @returns {string | null} */
@@ -397,29 +314,17 @@ function failureOf({ trace: { header, messages } }, id) {
   return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
 }
 
-/** Draws a dotted arrow for each message that a traitor did not send. @param {Pen} pen
+/** Draws a dotted arrow for each message that a Byzantine node did not send. @param {Pen} pen
  * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawWithheld(pen, scene, layout) {
-  const {
-    trace: { messages },
-    index,
-    t: tick,
-  } = scene;
+function drawWithheld(pen, { trace: { messages }, index, t: tick }, layout) {
   const ids = index.withheld(layout.until, layout.until - layout.from + 1);
   for (const id of ids.slice(0, WITHHELD_MAX)) {
-    const [x1, x2, y] = [
-      layout.x(messages.from[id]),
-      layout.x(messages.to[id]),
-      layout.steps.find(({ message }) => message === id)?.y ?? layout.y(messages.queued[id]),
-    ];
-    const reach = x1 + (x2 - x1) * 0.82;
-    const opacity = messages.queued[id] > tick ? LATER : 1;
-    pen.group({ opacity, data: { message: id } }, () => {
-      pen
-        .move(x1, y)
-        .line(reach, y + 10)
-        .paint('silence');
-      pen.ellipse(reach, y + 10, 3).paint('silence');
+    const [x, queued] = [layout.x(messages.from[id]), messages.queued[id]];
+    const y = layout.steps.find(({ message }) => message === id)?.y ?? layout.y(queued);
+    const reach = (layout.x(messages.to[id]) - x) * 0.82;
+    pen.group({ x, y, opacity: queued > tick ? LATER : 1, data: { message: id } }, () => {
+      pen.move(0, 0).line(reach, 10).paint('silence');
+      pen.ellipse(reach, 10, 3).paint('silence');
     });
   }
 }
@@ -439,7 +344,7 @@ function drawLabels(pen, scene, layout, ids) {
       : others.filter(
           (id) => !isMain(id) && trace.messages.departed[id] <= tick && programKindOf(trace, id),
         );
-  /** @type {{x: number, y: number, width: number, text: string}[]} */
+  /** @type {(Box & { text: string })[]} */
   const taken = [];
   for (const id of [...selected, ...others.filter(isMain), ...kinds]) {
     if (taken.length === LABELS_MAX) break;
@@ -448,35 +353,27 @@ function drawLabels(pen, scene, layout, ids) {
     const visible = middleY > layout.head + 4 && middleY < layout.size.height - layout.foot;
     if (!visible && !isSelected(scene, id)) continue;
     const text = labelOf(scene, id, isSelected(scene, id));
-    const width = textWidth(text, 11.5, 600) + 8;
-    const middle = Math.min(
-      Math.max((x1 + x2) / 2, width / 2 + 2),
-      layout.size.width - width / 2 - 2,
-    );
+    const half = textWidth(text, 11.5, 600) / 2 + 4;
+    const middle = Math.min(Math.max((x1 + x2) / 2, half + 2), layout.size.width - half - 2);
     const y = Math.min(Math.max(middleY, layout.head + 12), layout.size.height - layout.foot - 8);
-    const clash = taken.some(
-      (one) => Math.abs(one.y - y) < 15 && Math.abs(one.x - middle) < (one.width + width) / 2,
-    );
-    const repeats = taken.some((one) => one.text === text && Math.abs(one.y - y) < REPEAT_MIN);
-    if (clash || (repeats && kinds.includes(id))) continue;
-    taken.push({ x: middle, y, width, text });
-    pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
+    const box = boxAround({ x: middle, y: y - 1 }, half, 8);
+    const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
+    if (taken.some((one) => overlap(one, box)) || (repeats && kinds.includes(id))) continue;
+    taken.push({ ...box, text });
+    pen.rect(box.x, box.y, box.width, box.height).paint('label-plate');
     pen.text(text, middle, y + 3.5, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
   }
 }
 
 /** @param {SpacetimeScene} scene @param {number} id @param {boolean} whole @returns {string} */
 function labelOf(scene, id, whole) {
-  const {
-    trace: { messages },
-    index,
-  } = scene;
+  const [{ messages }, { index }] = [scene.trace, scene];
   const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
   const value = letter(messages.value[id]);
   if (!whole) return value;
   const path = [...index.path(id), messages.to[id]].join(' › ');
   const failure = failureOf(scene, id);
-  if (failure !== null)
-    return `${path}: ${value}, ${has(`spacetime-failures.${failure}`) ? t(`spacetime-failures.${failure}`) : failure}`;
-  return `${path}: ${scene.index.isLie(id) ? t('spacetime-lie', { held: letter(messages.held[id]), value }) : value}`;
+  if (failure !== null) return `${path}: ${value}, ${t(`spacetime-failures.${failure}`)}`;
+  const held = letter(messages.held[id]);
+  return `${path}: ${index.isLie(id) ? t('spacetime-lie', { held, value }) : value}`;
 }
