@@ -45,7 +45,8 @@ export function createChangeControl(store, client, openRun) {
 
   /** @param {string} base @param {(valid: Valid) => Changes} changesOf */
   async function changed(base, changesOf) {
-    const { valid } = await client.parse(base, true);
+    const { scenario, preview } = store.state();
+    const { valid } = preview && base === scenario ? preview : await client.parse(base, true);
     if (!valid) return base;
     const wanted = changesOf(valid);
     let text = changeSettings(store.state(), valid.scenario, wanted);
