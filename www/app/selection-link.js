@@ -25,7 +25,7 @@ export const mount = defineView(({ store }) => {
     scrollToPanel();
   };
   return {
-    reads: ['selection', 'phase', 'scenario', 'names'],
+    reads: ['selection', 'phase', 'scenario'],
     render: (state) => {
       const run = store.run();
       const name = run && state.phase === 'ready' ? nameOf(state, run) : null;

@@ -1,6 +1,5 @@
 // How each action changes the state. Pure: it touches no document, no clock and no worker.
 
-import { isolateName } from '../i18n/given-name.js';
 import { withPlayhead, withStep } from './history.js';
 import { clampTick, NO_RUN, sameTarget } from './state.js';
 import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state.js';
@@ -58,7 +57,6 @@ const CHANGES = {
     history: historyWith(state, scenario),
     // What the stage follows belongs to one run. The first is that of the link.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
-    names: (preview.valid?.names ?? []).map(isolateName),
   }),
   running: () => ({ phase: 'running', progress: null }),
   asking: () => ({ phase: 'asking' }),

@@ -60,7 +60,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
- * @property {string[]} names given names of the nodes, may be shorter than n
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
  * @property {Target | null} selection @property {Target | null} hover
@@ -137,7 +136,6 @@ export const INITIAL_STATE = Object.freeze({
   scenario: '',
   preview: null,
   family: null,
-  names: [],
   speed: 1,
   stage: {},
   view: 'details',

@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { setInput, toggleEdge } from '../../../store/fault-schedule.js';
 import { valueNames } from '../../../trace/votes.js';
-import { nodeName } from '../../../ui/names.js';
+import { namesIn, nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
 import { defineView } from '../../../ui/view.js';
 import { hasRoundTable } from './skin.js';
@@ -50,11 +50,11 @@ function createTools({ el, store, update, signal }, commands) {
     el.parentElement?.addEventListener(type, finishEdge, { signal });
 
   return (run) => {
-    const { selection, scenario, names } = store.state();
+    const { selection, scenario } = store.state();
     if (start?.run !== run || !selection) start = null;
     const node = start?.node ?? peerIn(run, selection);
     if (node === null) return html`<p class="stage-tools quiet">${t('neighbours-select')}</p>`;
-    const name = nodeName(names, node);
+    const name = nodeName(namesIn(run.trace.header), node);
     const { header } = run.trace;
     const values = valueNames(header).map(
       (value, i) => html`<button class="layout-choice" data-input=${value}
