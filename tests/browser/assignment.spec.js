@@ -2,7 +2,6 @@
 // lecturer turns a file into a link.
 
 import { readFileSync } from 'node:fs';
-import { openView } from './support/panel.js';
 import { expect, test } from './support/test.js';
 
 /** @param {string} path from the top of the repository */

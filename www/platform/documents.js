@@ -9,7 +9,7 @@ import { attempt } from './browser.js';
  * @property {string} id changes whenever the draft is saved
  * @property {string} text
  * @property {string} base the scenario that the page showed beside it
- * @property {boolean} [isFromLink] it began as the program of a link, which anybody may have written
+ * @property {boolean} [isFromLink] it began as the program of a link, perhaps another person's
  * @property {number} time when it was saved, in ms since 1970
  */
 /** @typedef {'python' | 'answers' | 'visit'} Kind */

@@ -1,6 +1,6 @@
-// The assignment of the run on the page. The key `assignment` of a scenario has its address: the name
-// of one that comes with Bivouac, or a packed file with the ending `.toml`. So reloading, Back and
-// drafts all keep the assignment.
+// The assignment of the run on the page. The key `assignment` of a scenario has its address: the
+// name of one that comes with Bivouac, or a packed file with the ending `.toml`. So reloading, Back
+// and drafts all keep the assignment.
 
 import { language } from '../i18n/index.js';
 import { pack, unpack } from '../platform/packed-text.js';

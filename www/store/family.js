@@ -13,6 +13,8 @@
 /** @import { Commands } from './commands/index.js' */
 /** @import { State } from './state.js' */
 
+/** @typedef {{ id: string, on: string[], file: string, change?: Record<string, string> }} Question
+ *   stands `on` the pages of some algorithms, and opens the example in `file` */
 /** @typedef {Mount<{ commands: Commands }>} FamilyView */
 
 /**
@@ -27,6 +29,7 @@
  * @property {Narration} narration the sentence above the stage
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
+ * @property {Question[]} [questions] that “How it works” answers
  * @property {FamilyView} [toolbar] over the stage
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual

@@ -18,7 +18,7 @@ import { programOf } from './state.js';
 
 const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
-/** A counterexample has settings that the checker chose. They must not narrow the next run or check.
+/** A counterexample has settings that the checker chose. They must not narrow what comes next.
  * @param {State} state @returns {string} the scenario that the reader set up */
 export const baseScenario = ({ scenario, check: { opened } }) =>
   opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;

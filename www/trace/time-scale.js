@@ -75,7 +75,7 @@ function linear(times, heights) {
   };
 }
 
-/** Stretches a scale so that some ticks have given heights. Of a tick with several, the last counts.
+/** Stretches a scale so that some ticks have given heights. Of several, the last counts.
  * @param {TimeScale} scale @param {{ t: number, height: number }[]} marks both ascending
  * @param {number} after the height that follows the last mark @returns {TimeScale} */
 export function stretched(scale, marks, after) {

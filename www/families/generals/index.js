@@ -15,6 +15,11 @@ import { manyRuns } from './many-runs.js';
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'generals',
+  questions: [
+    { id: 'three-m', on: ['om'], file: 'three-m' },
+    { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
+    { id: 'finished', on: ['om'], file: 'notebook-4-2' },
+  ],
   manyRuns,
   controls,
   skin: () => camps,

@@ -16,6 +16,11 @@ import { manyRuns } from './many-runs.js';
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'payments',
+  questions: [
+    { id: 'versions', on: ['gossip'], file: 'crash-gossip' },
+    { id: 'order', on: ['gossip', 'lottery'], file: 'blockchain' },
+    { id: 'confirmations', on: ['lottery'], file: 'double-spend' },
+  ],
   manyRuns,
   controls,
   skin: (scene) => (showsBlockTree(scene) ? blocks : network),

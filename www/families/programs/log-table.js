@@ -1,5 +1,5 @@
-// The logs of all nodes as a table: a row for each node, a column for each index. Entries look as on
-// the cards, and a line divides the groups of a partition.
+// The logs of all nodes as a table: a row for each node, a column for each index. Entries look as
+// on the cards, and a line divides the groups of a partition.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -37,15 +37,17 @@ export function logTable(state, { trace, index }) {
   }
   /** @param {number} node */
   const row = (node) => html`<tr><th scope="row">${fullName(state, node)}
-    ${cards[node].isLeader ? icons.crown : nothing}</th>${indexes.map((at) => cell(node, at))}</tr>`;
+    ${cards[node].isLeader ? icons.crown : nothing}</th>
+    ${indexes.map((at) => cell(node, at))}</tr>`;
   const parts = index.faults.groups(state.t);
   const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [[...cards.keys()]];
+  const note = t(hasStates(trace, state.t) ? 'logs.key' : 'details-state.truncated');
   return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
     <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>
       ${indexes.map((at) => html`<th scope="col">${at}</th>`)}</tr></thead>
-      ${groups.map((group) => html`<tbody>${group.filter((node) => node in cards).map(row)}</tbody>`)}
+      ${groups.map((ids) => html`<tbody>${ids.filter((id) => id in cards).map(row)}</tbody>`)}
     </table></div>
-    <p class="small quiet">${t(hasStates(trace, state.t) ? 'logs.key' : 'details-state.truncated')}</p></section>`;
+    <p class="small quiet">${note}</p></section>`;
 }
 
 export const mount = defineView(({ store }) => ({

@@ -14,6 +14,16 @@ import { manyRuns } from './many-runs.js';
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'votes',
+  questions: [
+    { id: 'rounds', on: ['majority', 'neighbours', 'ben-or'], file: 'neighbours-cell' },
+    {
+      id: 'stopping',
+      on: ['majority', 'neighbours'],
+      file: 'neighbours-cell',
+      change: { stop: 'decided' },
+    },
+    { id: 'coins', on: ['ben-or'], file: 'benor-cell' },
+  ],
   manyRuns,
   controls,
   skin: (scene) => (hasRoundTable(scene) ? neighbours : dots),

@@ -16,30 +16,14 @@ import { libraryAlgorithm } from '../../store/library.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { ViewServices } from '../index.js' */
 
-/** Each question is shown `on` the pages of some algorithms, and opens an example. */
-const QUESTIONS = [
-  { id: 'three-m', on: ['om'], file: 'three-m' },
-  { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
-  { id: 'finished', on: ['om'], file: 'notebook-4-2' },
-  { id: 'rounds', on: ['majority', 'neighbours', 'ben-or'], file: 'neighbours-cell' },
-  {
-    id: 'stopping',
-    on: ['majority', 'neighbours'],
-    file: 'neighbours-cell',
-    change: { stop: 'decided' },
-  },
-  { id: 'coins', on: ['ben-or'], file: 'benor-cell' },
-  { id: 'versions', on: ['gossip'], file: 'crash-gossip' },
-  { id: 'order', on: ['gossip', 'lottery'], file: 'blockchain' },
-  { id: 'confirmations', on: ['lottery'], file: 'double-spend' },
-];
-
 /** @param {string} prefix of ids @returns {string[][]} the rest of each id, and its sentence */
 const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix + name)]);
 
 /** @param {string} prefix of ids @param {Store} store */
 const bulletList = (prefix, store) =>
-  html`<ul>${sentencesOf(prefix).map(([, text]) => html`<li>${withGlossaryLinks(text, store)}</li>`)}</ul>`;
+  html`<ul>${sentencesOf(prefix).map(
+    ([, text]) => html`<li>${withGlossaryLinks(text, store)}</li>`,
+  )}</ul>`;
 
 /** @param {string} algorithm @param {string | null} now @param {Store} store */
 const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</h3>
@@ -51,16 +35,18 @@ const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</
       }</li>`,
   )}</ol>`;
 
-/** @param {string} algorithm @param {ViewServices} services */
-const questions = (algorithm, { commands }) =>
-  QUESTIONS.filter(({ on }) => on.includes(algorithm)).map(({ id, file, change }) => {
-    const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
-    const scenario = change ? withParams(text, { ...change, title: null }) : text;
-    return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
+/** @param {State} state @param {string} algorithm @param {ViewServices} services */
+const questions = ({ family }, algorithm, { commands }) =>
+  (family?.questions ?? [])
+    .filter(({ on }) => on.includes(algorithm))
+    .map(({ id, file, change }) => {
+      const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
+      const scenario = change ? withParams(text, { ...change, title: null }) : text;
+      return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
       <p>${t(`question-${id}.answer`)}</p>
       <button data-see=${file} @click=${() =>
         commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button></details>`;
-  });
+    });
 
 /** @param {State} state @param {Store} store @param {ViewServices} services */
 export function algorithmPage(state, store, services) {
@@ -69,7 +55,8 @@ export function algorithmPage(state, store, services) {
   const { algorithm } = valid;
   const step = run ? algorithmStepAt(run, state.t, state.description?.algorithms ?? []) : null;
   const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
-  const answers = questions(algorithm, services);
+  const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
+  const answers = questions(state, algorithm, services);
   return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
     ${steps(algorithm, step?.step ?? null, store)}
@@ -77,7 +64,7 @@ export function algorithmPage(state, store, services) {
     ${bulletList(`about-${algorithm}.guarantee-`, store)}
     <h3>${t('algorithm-page.assumptions')}</h3>
     ${bulletList(`about-${algorithm}.assumption-`, store)}
-    ${valid.conditions.length ? html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}` : nothing}
+    ${valid.conditions.length ? here : nothing}
     ${
       answers.length > 0
         ? html`<h3>${t('algorithm-page.questions')}</h3>

@@ -1,6 +1,6 @@
 // An assignment around the editor: its task above, and its cases below.
 
-import { html, nothing } from 'lit';
+import { html } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
 import { errorText, titleOfProperty } from '../../i18n/core.js';
@@ -21,7 +21,8 @@ import { resultLine } from '../check.js';
 /** @import { Check, OpenAssignment } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 
-/** A task with mistakes stays readable, as plain text below them. @param {string} text in Markdown */
+/** A task with mistakes stays readable, as plain text below them.
+ * @param {string} text in Markdown */
 function taskText(text) {
   const plain = (/** @type {Problem[]} */ problems) =>
     html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
@@ -97,7 +98,8 @@ export function assignmentCases({ content }, { state, dispatch }, { showCountere
       <span class="check-${verdict}">${icons.verdict[verdict]}</span>
       <details><summary><bdi>${translated(one.name)}</bdi></summary>
         <pre>${one.model}\n${one.properties}</pre></details>
-      <span>${grade && result(grade, one)}</span><b>${grade?.points ?? '–'} / ${one.points}</b></li>`;
+      <span>${grade && result(grade, one)}</span>
+      <b>${grade?.points ?? '–'} / ${one.points}</b></li>`;
   }
   return html`<ol class="assignment-cases" aria-label=${t('assignment-cases')}>
     ${content.cases.map(item)}</ol>`;

@@ -24,7 +24,8 @@ export function refusal(error, editor) {
   return html`<div class="program-error" role="status"><p>${errorText(error)}</p>${
     at
       ? html`<button class="plain link" data-action="error-line"
-        @click=${() => editor?.goTo(at.line, at.column)}>${t('editor-error.line', { line: at.line })}</button>`
+        @click=${() => editor?.goTo(at.line, at.column)}
+        >${t('editor-error.line', { line: at.line })}</button>`
       : nothing
   }</div>`;
 }

@@ -61,7 +61,8 @@ export function tools(store, services, editor, run) {
   return html`${task(store, services)}<form>
     ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
     <div class="workbench-row">
-      <button type="button" data-action="run-program" @click=${run}>${icons.play}${t('editor-run')}</button>
+      <button type="button" data-action="run-program"
+        @click=${run}>${icons.play}${t('editor-run')}</button>
       <button class="primary" data-action="check"
         @click=${check}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
       <div class="workbench-status">${progress(state.check)}

@@ -1,5 +1,5 @@
-// The tab Code. For a program it is the workbench: the editor, the lines that ran last at the moment
-// shown, and the variables of the node that ran them. For a built-in algorithm it is “How it works”.
+// The tab Code. For a program it is the workbench: the editor, the lines that ran last, and the
+// variables of the node that ran them. For a built-in algorithm it is “How it works”.
 
 import { html, nothing, render } from 'lit';
 import { violationText } from '../../i18n/core.js';
@@ -54,7 +54,8 @@ function problems(store, { closeProgramDraft }, editor) {
         data-property-error=${ofProperty.property}>${violationText(ofProperty)}</p>`,
     (isRestored || error) && text !== program
       ? html`<p class="small">${t('drafts-restored')} <button class="plain link"
-        data-action="close-draft" @click=${closeProgramDraft}>${t('drafts-restored.original')}</button></p>`
+        data-action="close-draft" @click=${closeProgramDraft}
+        >${t('drafts-restored.original')}</button></p>`
       : nothing,
     uncalledFunctions(program).map(
       (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
@@ -63,7 +64,7 @@ function problems(store, { closeProgramDraft }, editor) {
 }
 
 /** @type {Mount<ViewServices>} */
-export const mount = defineView(({ el, store, update, signal }, services) => {
+export const mount = defineView(({ store, update, signal }, services) => {
   const { commands } = services;
   const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
   const ask = commands.createQuery(update);
@@ -124,7 +125,8 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
     if (isShown) place.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Asks for the last call of the selected node's program, or of any node's. @param {State} state */
+  /** Asks for the last call of the selected node's program, or of any node's.
+   * @param {State} state */
   function loadCall({ t: now, ticks, selection }) {
     const node = selection?.kind === 'node' ? selection.id : null;
     // The timeline ends with the last event, and a timer may fail after that.
@@ -147,7 +149,8 @@ export const mount = defineView(({ el, store, update, signal }, services) => {
           ${assignment && assignmentCases(assignment, store, commands)}
           ${result && [printed(state, result), call && variables(call, result)]}${reference}
           <p><button class="plain link" data-action="show-drafts"
-            @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${t('drafts-title')}</button></p>
+            @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}
+            >${t('drafts-title')}</button></p>
         </div>`;
     },
     updated(state) {

@@ -62,8 +62,8 @@ export function drawSpacetime(pen, scene, layout) {
   drawFoot(pen, scene, layout, ids);
 }
 
-/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @returns {number} about how many messages are
- *   under way in the window */
+/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @returns {number} about how many messages are under way in the window */
 function countIn({ index }, { from, until }) {
   return Math.max(0, index.counts(until).departed - index.counts(from).arrived);
 }
@@ -272,7 +272,8 @@ function drawMessages(pen, scene, layout, ids) {
   }
 }
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {number} id */
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number} id */
 function drawMessage(pen, scene, layout, id) {
   const [{ header, messages }, tick] = [scene.trace, scene.t];
   const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
@@ -329,8 +330,8 @@ function drawWithheld(pen, { trace: { messages }, index, t: tick }, layout) {
   }
 }
 
-/** Labels the messages of a counterexample, or else of the selection. Without a selection, or around
- * a counterexample, the other messages with a kind follow where there is room.
+/** Labels the messages of a counterexample, or else of the selection. Without a selection, or
+ * around a counterexample, the other messages with a kind follow where there is room.
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {

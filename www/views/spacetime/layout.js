@@ -18,7 +18,7 @@ import { stretched, timeScaleOf } from '../../trace/time-scale.js';
  * @property {number} lane    the width of a lane
  * @property {(node: number) => number} x
  * @property {(t: number) => number} y   in the window, below 0 or beyond its size too
- * @property {(t: number) => number} firstY  `y` is that of a tick's last step, and this of its first
+ * @property {(t: number) => number} firstY  of a tick's first step; `y` is that of its last
  * @property {(y: number) => number} moment
  * @property {number} from    the first visible tick
  * @property {number} until   the last one

@@ -77,5 +77,6 @@ export function stepList(steps, run, show) {
       <button aria-current=${isCurrent ? 'step' : 'false'} @click=${() => show(index)}>
         <b>${index + 1}</b><span>${text}</span></button></li>`;
   }
-  return html`<ol class="check-steps" aria-label=${t('check-counterexample')}>${steps.map(item)}</ol>`;
+  return html`<ol class="check-steps"
+    aria-label=${t('check-counterexample')}>${steps.map(item)}</ol>`;
 }
