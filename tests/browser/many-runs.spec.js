@@ -57,7 +57,7 @@ test('the sweep can be stopped, started again, and changed', async ({ page }) =>
   });
   await page.goto(`./${GENERALS}`);
   await expect(page.locator('.many-runs').getByRole('progressbar')).toBeVisible();
-  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await page.locator('.many-runs').getByRole('button', { name: 'Stop' }).click();
   await isIn(page, 'stopped');
   await page.evaluate(() => Reflect.set(window, 'isReleased', true));
   await page.getByRole('button', { name: 'Start again' }).click();

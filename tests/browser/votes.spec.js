@@ -41,7 +41,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
 test('a click in the diagram goes to a round and to a node', async ({ page }) => {
   await page.goto('./#v=2&alg=majority&n=25&t=5&values=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
-  await openView(page, 'votes');
+  await openView(page, 'diagram');
   const diagram = page.locator('svg.diagram');
   const row = await diagram.getByText('round 1', { exact: true }).boundingBox();
   const column = await diagram.getByText('24', { exact: true }).boundingBox();
