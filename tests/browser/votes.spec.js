@@ -49,7 +49,7 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await page.mouse.click(column.x + column.width / 2, row.y + row.height / 2);
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(page.getByRole('heading', { name: 'Node 24' })).toBeVisible();
+  await expect(page.locator('#panel option:checked')).toHaveText(/^Node 24/);
 });
 
 test('a node that crashes during the run is not counted as honest', async ({ page }) => {
