@@ -140,23 +140,6 @@ test.describe('on a touch screen', () => {
       );
     expect(small).toEqual([]);
   });
-
-  test('a touched camp says where its details are', async ({ page }) => {
-    await open(page, `./?touch#${FOUR}`);
-    const {
-      x = 0,
-      y = 0,
-      width = 0,
-      height = 0,
-    } = (await page.locator('#stage canvas').boundingBox()) ?? {};
-    await page.touchscreen.tap(x + width * 0.5, y + height * 0.8);
-    await expect(page.locator('#panel h2')).not.toBeInViewport();
-    await page.getByRole('button', { name: 'General 2: show details' }).tap();
-    await expect(page.locator('#panel h2')).toHaveText('General 2');
-    await expect(page.locator('#panel h2')).toBeInViewport();
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await expect(page.locator('[data-action=closer]')).toBeHidden();
-  });
 });
 
 test('while a run plays, its events are read aloud', async ({ page }) => {

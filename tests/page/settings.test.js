@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { has } from '../../www/i18n/index.js';
-import { settingsOf } from '../../www/store/algorithms.js';
+import { settingsOf } from '../../www/app/dialogs/settings.js';
 import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';

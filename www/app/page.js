@@ -2,7 +2,6 @@
 
 import { Client } from '../worker/client.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
-import * as selectionLink from './selection-link.js';
 import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
@@ -83,7 +82,6 @@ function mountParts(store, { commands, lessons, scheduler, documents, href, lang
   placeholder.mount(byId('placeholder'), store, { commands });
   notices.mount(byId('notices'), store, { commands });
   narration.mount(byId('narration'), store, { commands, announce });
-  selectionLink.mount(byId('selection-link'), store);
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
   check.mount(byId('find-failure'), store, commands);

@@ -156,9 +156,3 @@ export function formatShortPercent(share) {
   const near = rounded(100 * share, 0, [0, 100]);
   return t('language-percent', { value: Number.isInteger(near) ? near : near < 1 ? '<1' : '>99' });
 }
-
-/** @param {number} bytes */
-export function formatBytes(bytes) {
-  const [unit, size] = bytes < 1e4 ? ['B', 1] : bytes < 1e7 ? ['kB', 1e3] : ['MB', 1e6];
-  return `${formatNumber(Math.round(bytes / size))} ${unit}`;
-}

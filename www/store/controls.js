@@ -59,7 +59,14 @@ export const sizeControls = ({ n, faulty }, { most, least = 3, faultyMost = most
     label: t('control-nodes'),
     value: String(n),
     positions: wholeNumbers(least, most),
-    change: (nodes) => ({ n: nodes, ...(faulty.length >= +nodes && { t: String(+nodes - 1) }) }),
+    change: (nodes) => ({
+      n: nodes,
+      // The faulty nodes stay the same ones, if they still exist.
+      ...((faulty.length >= +nodes || faulty.some((id) => id >= +nodes)) && {
+        t: Math.min(faulty.length, +nodes - 1),
+        faulty: null,
+      }),
+    }),
   },
   {
     name: 't',
@@ -67,7 +74,7 @@ export const sizeControls = ({ n, faulty }, { most, least = 3, faultyMost = most
     label: t('control-faulty'),
     value: String(faulty.length),
     positions: wholeNumbers(0, faultyMost),
-    change: (count) => ({ t: count, n: Math.max(n, +count + 1) }),
+    change: (count) => ({ t: count, faulty: null, n: Math.max(n, +count + 1) }),
   },
 ];
 

@@ -143,18 +143,6 @@ export function withoutSize(text) {
   );
 }
 
-/** @param {string} key @returns {Changes} they remove what it overrides, and what overrides it */
-export const withoutRivals = (key) =>
-  Object.fromEntries(
-    PARAMS.flatMap(({ key: other, overriddenBy }) =>
-      overriddenBy === key
-        ? [[other, null]]
-        : other === key && overriddenBy
-          ? [[overriddenBy, null]]
-          : [],
-    ),
-  );
-
 /**
  * A lie is an entry of the schedule that names a message by its round or its path, and changes its
  * value or drops it.

@@ -6,7 +6,6 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { errorText, helpOf, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { settingsOf } from '../../store/algorithms.js';
 import { withoutStaleLabels } from '../../store/history.js';
 import { LINK_MAX } from '../../store/link.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -16,7 +15,7 @@ import { labelOf, optionName, options } from '../../ui/fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
 import { inputValue } from '../../ui/view.js';
 
-/** @import { InputError, Param, Preview, Valid } from '../../pkg/types.js' */
+/** @import { Description, InputError, Param, Preview, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -24,6 +23,31 @@ import { inputValue } from '../../ui/view.js';
 
 /** @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[],
  *   change: (changes: Changes) => void }} Form `given` is what the draft itself says */
+
+/** Whether All settings has a field for it. The algorithm, the program and the fault model of a
+ * check have places of their own. @param {Param} param @param {boolean} isProgram */
+function isOffered({ key, role, kind, prominent, algorithms, default: usual }, isProgram) {
+  if (role === 'model')
+    return prominent || (!isProgram && algorithms.length > 0 && usual.type === 'value');
+  if (role === 'label') return kind.type === 'text' || kind.type === 'labels';
+  if (kind.type === 'choice' && kind.values.length < 2) return false;
+  return key !== 'alg' && role !== 'text' && role !== 'code';
+}
+
+/** The settings of a scenario: those that have an effect with its other values, and those that it
+ * gives. @param {Description} description @param {Valid} valid
+ * @param {Record<string, string>} given @returns {Param[]} */
+export function settingsOf({ params }, { algorithm, values, has_program }, given) {
+  const own = params.filter(
+    ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
+  );
+  const has = (/** @type {string} */ key) => own.some((param) => param.key === key);
+  /** @param {Param} param */
+  const matters = ({ key, needs }) =>
+    key in given ||
+    needs.every(([other, choices]) => !has(other) || choices.includes(values[other]));
+  return own.filter((param) => isOffered(param, has_program) && matters(param));
+}
 
 /** The text to begin with. If the opened text is wrong, it is that one, so that each error stands
  * at its field. @param {State} state */

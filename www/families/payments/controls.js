@@ -47,7 +47,7 @@ const attackerControl = ({ faulty, values }) => ({
     leader: null,
     ...(strategy === 'none'
       ? { strategy: null, t: null, faulty: null, power: null }
-      : { strategy, ...(faulty.length === 0 && { t: '1', power: USUAL_POWER }) }),
+      : { strategy, ...(faulty.length === 0 && { t: 1, faulty: null, power: USUAL_POWER }) }),
   }),
 });
 

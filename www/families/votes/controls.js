@@ -39,7 +39,7 @@ const graphControl = ({ values }) => ({
 const strategyControl = (valid) => ({
   ...choiceControl(valid, 'strategy', ['same', 'random', 'equivocate', 'split', 'crash', 'silent']),
   label: t('control-strategy'),
-  change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: '1' }) }),
+  change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
 });
 
 /** @param {Valid} valid @returns {Control[]} */

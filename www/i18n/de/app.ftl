@@ -1,7 +1,6 @@
 header-frame-open-title = Diesen Lauf in einem eigenen Fenster öffnen
 header-frame-open = Ganze Seite öffnen
 header-more = Mehr
-header-selection = { $name }: Details zeigen
 header-theme = Farben
     .auto = wie das System
     .light = hell

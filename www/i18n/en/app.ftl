@@ -3,7 +3,6 @@
 header-frame-open-title = Open this run in its own window
 header-frame-open = Open whole page
 header-more = More
-header-selection = { $name }: show details
 header-theme = Colours
     .auto = as the system
     .light = light

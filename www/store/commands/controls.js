@@ -1,10 +1,10 @@
 // Applies the change of a control and shows its run. The core says what no longer fits the changed
 // scenario, and that is removed or moved. So a control never leads to an error or a warning.
 
-import { withParams } from '../../trace/scenario.js';
-import { changeSettings } from '../algorithms.js';
+import { withoutLies, withParams } from '../../trace/scenario.js';
 import { nextSeed } from '../controls.js';
 import { baseScenario } from '../fault-model.js';
+import { withoutStaleLabels } from '../history.js';
 
 /** @import { Preview, Valid } from '../../pkg/types.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
@@ -12,6 +12,8 @@ import { baseScenario } from '../fault-model.js';
 /** @import { Store } from '../store.js' */
 /** @import { OpenRun } from './open-run.js' */
 
+/** Lies that were chosen one by one fit only these settings. */
+const LIARS = ['n', 't', 'faulty', 'strategy'];
 /** So many seeds are tried for a random graph that is connected. Then it gets its usual density. */
 const SEEDS_MAX = 30;
 const REPAIRS_MAX = 2 * SEEDS_MAX;
@@ -45,11 +47,12 @@ export function createChangeControl(store, client, openRun) {
 
   /** @param {string} base @param {(valid: Valid) => Changes} changesOf */
   async function changed(base, changesOf) {
-    const { scenario, preview } = store.state();
+    const { scenario, preview, history } = store.state();
     const { valid } = preview && base === scenario ? preview : await client.parse(base, true);
     if (!valid) return base;
     const wanted = changesOf(valid);
-    let text = changeSettings(store.state(), valid.scenario, wanted);
+    const lies = LIARS.some((key) => key in wanted) ? withoutLies(valid.scenario) : {};
+    let text = withoutStaleLabels(history, withParams(valid.scenario, { ...lies, ...wanted }));
     for (let tries = 0; tries < REPAIRS_MAX; tries++) {
       const repair = repairOf(await client.parse(text, true), wanted, tries);
       if (!repair) break;
