@@ -34,13 +34,13 @@ const STATES = {
     await openView(page, 'spacetime');
   },
   'with who told whom': async (page) => {
-    await openView(page, 'tree');
+    await openView(page, 'details');
     await page.locator('.tree canvas[data-form]').waitFor();
   },
   'with a decision that is asked about, in the log': async (page) => {
     await page.locator('tr[data-node="2"] button').click();
     await page.locator('.why-ask').click();
-    await openView(page, 'log');
+    await openView(page, 'events');
     await page.locator('[role=slider]').click();
   },
   'with the files of Share': async (page) => {
@@ -50,19 +50,19 @@ const STATES = {
     await openShare(page, 'embed');
   },
   'in a frame with few controls': async (page) => {
-    await page.goto(`./embed.html?controls=basic&view=graph#${SEVEN}`);
+    await page.goto(`./embed.html?controls=basic&view=diagram#${SEVEN}`);
     await page.locator('#panel svg').first().waitFor();
   },
   'with many runs of a vote and their histogram': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await openView(page, 'votes');
-    await openView(page, 'inspector');
+    await openView(page, 'diagram');
+    await openView(page, 'details');
     await page.locator('[data-digest]').first().waitFor();
     await openView(page, 'many-runs');
     await page.locator('[data-sweep=done]').waitFor();
   },
   'with the log': async (page) => {
-    await openView(page, 'log');
+    await openView(page, 'events');
   },
   'with all settings': async (page) => {
     await page.keyboard.press('e');
@@ -135,23 +135,23 @@ const STATES = {
   },
   'with the diagram of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await openView(page, 'votes');
+    await openView(page, 'diagram');
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[role=slider]').click();
     await page.locator('svg.diagram').waitFor();
   },
   'at the end of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await openView(page, 'votes');
-    await openView(page, 'inspector');
+    await openView(page, 'diagram');
+    await openView(page, 'details');
     await page.locator('[data-digest]').first().waitFor();
     await page.keyboard.press('End');
     await page.getByText('End of the run').waitFor();
   },
   'with a node selected and its drawer open': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await openView(page, 'votes');
-    await openView(page, 'inspector');
+    await openView(page, 'diagram');
+    await openView(page, 'details');
     await page.locator('[data-digest]').first().waitFor();
     await page.keyboard.press('End');
     await page.locator('tr[data-node="2"] button').click();

@@ -140,7 +140,11 @@ test('with few controls the page fits its frame, and says what it cannot show', 
     const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement;
     return [scrollWidth - clientWidth, scrollHeight - clientHeight];
   };
-  for (const query of ['controls=none', 'controls=basic&view=graph', 'controls=basic&theme=red']) {
+  for (const query of [
+    'controls=none',
+    'controls=basic&view=diagram',
+    'controls=basic&theme=red',
+  ]) {
     await page.goto(`./embed.html?${query}#${FOUR}`);
     await page.locator('.stage-canvas:visible, #panel svg.graph').waitFor();
     await page.keyboard.press('e');

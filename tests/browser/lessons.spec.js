@@ -194,7 +194,7 @@ function layoutProblems() {
 test('in a frame of any size, the run and the text of a lesson do not overlap', async ({
   page,
 }) => {
-  for (const controls of ['basic', 'basic&view=log', 'none']) {
+  for (const controls of ['basic', 'basic&view=events', 'none']) {
     await page.goto(`./embed.html?controls=${controls}#lesson=three-generals`);
     await page.locator('[data-answer=a]').waitFor();
     for (const [width, height] of [

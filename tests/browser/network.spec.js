@@ -2,11 +2,9 @@
 // offline peer. There are no errors, and on a phone nothing is wider than the screen.
 
 import { expect, test } from './support/test.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { run } from '../page/support/core.js';
-import { layOut } from '../../www/views/stage/dots/layout.js';
+import { layOut } from '../../www/views/stage/frame.js';
 import { sceneAt } from '../page/support/stage.js';
+import { realIndex } from '../page/support/network-run.js';
 
 const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join(',');
 const CRASHES =
@@ -29,19 +27,10 @@ function troubles(page) {
   return found;
 }
 
-/** The run as the page has it. */
-function computed() {
-  const { report, buffer } = run(CRASHES);
-  const trace = decode(buffer);
-  const { network } = indexTrace(trace);
-  if (!network) throw new Error('no network');
-  return { report, trace, net: network };
-}
-
 // Seed row 39.
 test('a network plays, and an item and a node can be chosen', async ({ page }) => {
   const wrong = troubles(page);
-  const { report, trace, net } = computed();
+  const { report, net } = realIndex(CRASHES);
   const third = net.wave(net.list[2].id);
   const t = (third?.tick ?? 0) + 400_000;
   await page.goto(`./#${CRASHES}&at=${t}us`);
@@ -53,19 +42,13 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   await expect(page.locator('.narration-text')).toContainText(
     `26_3 has reached ${got} of 25 nodes`,
   );
-  await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 nodes`);
 
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-  const plan = layOut(
-    sceneAt({ trace, index: indexTrace(trace) }, { followedItem: net.list[2].id }),
-    { width, height },
-  );
+  const plan = layOut(sceneAt(realIndex(CRASHES)), { width, height }).layout;
   const holder = third?.order[0].node ?? 0;
   await canvas.click({ position: plan.nodes[holder] });
-  await expect(
-    page.getByRole('heading', { name: `Node ${holder + 1}`, exact: true }),
-  ).toBeVisible();
+  await expect(page.locator('.node-choice')).toHaveValue(String(holder));
   await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
   await page.keyboard.press('Escape');
 
@@ -78,20 +61,16 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
 // Seed row 30.
 test('an offline node is marked, and the end has its sentence', async ({ page }) => {
   const wrong = troubles(page);
-  const { trace, net } = computed();
-  const node = net.loyal.find((id) => net.offlinePeriods(id).length > 0) ?? 0;
-  const { from, to } = net.offlinePeriods(node)[0];
-  await page.goto(`./#${CRASHES}&at=${Math.round((from + to) / 2)}us`);
+  const { trace } = realIndex(CRASHES);
+  const row = trace.rows.kind.indexOf(trace.header.kinds.indexOf('offline'));
+  const node = trace.rows.node[row];
+  await page.goto(`./#${CRASHES}&at=${trace.rows.time[row]}us`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-  const plan = layOut(sceneAt({ trace, index: indexTrace(trace) }), {
-    width,
-    height,
-  });
+  const plan = layOut(sceneAt(realIndex(CRASHES)), { width, height }).layout;
   await canvas.click({ position: plan.nodes[node] });
-  await expect(page.locator('[data-online]')).toHaveAttribute('data-online', 'no');
-  await expect(page.locator('.timeline .down-chosen')).toHaveCount(net.offlinePeriods(node).length);
+  await expect(page.locator('.card .role')).toContainText('offline');
 
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect.poll(() => playhead(page)).toBe(trace.header.ticks);

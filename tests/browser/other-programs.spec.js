@@ -38,7 +38,7 @@ test('verdicts and sentences still change after the browser has translated them'
 
 for (const [name, address] of [
   ['details', '#v=2&alg=om&n=7&t=2&rule=flat'],
-  ['tables', '?view=table#v=2&alg=gossip&n=7&client=conflicting&payments=2'],
+  ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);
@@ -95,14 +95,14 @@ test('tabs and the timeline keep their place while the page changes', async ({ p
   await open(page, './#v=2&alg=om&n=7&t=2');
   const placeOf = (/** @type {string} */ selector) => page.locator(selector).boundingBox();
   const tab = await placeOf('#tab-diagram');
-  await openView(page, 'graph');
+  await openView(page, 'diagram');
   await expect(page.locator('#panel svg').first()).toBeVisible();
   expect(await placeOf('#tab-diagram')).toEqual(tab);
   const play = await placeOf('.tool-play');
   await page.locator('#stage canvas').focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await openView(page, 'inspector');
+  await openView(page, 'details');
   await page.locator('[data-fault=crash]').click();
   await expect(page.locator('[data-action=undo]')).toBeVisible();
   expect(await placeOf('.tool-play')).toEqual(play);

@@ -65,7 +65,6 @@ function troubles() {
           style.clipPath !== 'none';
       }
       // Figures that do not fit into their line are left out as a whole.
-      mayBeCut ||= parent.closest('.figures') !== null && area(box) === 0;
       const text = node.data.trim().slice(0, 40);
       if (!mayBeCut && (area(box) < 0.9 * area(whole) || whole.right > innerWidth + 1)) {
         found.push(`“${text}” is cut off`);

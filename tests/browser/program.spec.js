@@ -116,7 +116,7 @@ test('a program decides about a double spend, and the log shows what it prints',
   await expect(page).toHaveURL(/alg=program&n=7&inputs=[ab,]{13}.*py=def.*got/);
   await expect(page.locator('.cm-content')).toContainText("print('got'");
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await openView(page, 'log');
+  await openView(page, 'events');
   await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
 });
 

@@ -10,8 +10,6 @@ import { camps } from '../../www/families/generals/camps/skin.js';
 import { sceneAt } from '../page/support/stage.js';
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
-/** The height above the stage that the page keeps free on a wide screen. */
-const CORNER = { from: 840, height: 56 };
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -31,11 +29,7 @@ async function staged(page) {
   const index = indexTrace(trace);
   const box = await page.locator('#stage canvas').boundingBox();
   const { width = 0, height = 0 } = box ?? {};
-  const layout = camps.layOut(
-    sceneAt({ trace, index }),
-    { width, height },
-    width >= CORNER.from ? CORNER.height : 0,
-  );
+  const layout = camps.layOut(sceneAt({ trace, index }), { width, height });
   const spot = (/** @type {number} */ id, /** @type {number} */ t) => {
     const { from, to, departed, arrived } = trace.messages;
     const share = (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
@@ -49,12 +43,10 @@ async function staged(page) {
 async function selectedEverywhere(page, node) {
   await expect(page.locator(`#stage-node-${node}`)).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(1);
-  await openView(page, 'tree');
-  await expect(page.locator('.tree canvas')).toHaveAttribute('data-node', String(node));
-  await openView(page, 'graph');
+  await openView(page, 'diagram');
   await expect(page.locator(`.graph [data-node="${node}"]`)).toHaveCount(1);
-  await openView(page, 'inspector');
-  await expect(page.locator(`article[data-node="${node}"]`)).toBeVisible();
+  await openView(page, 'details');
+  await expect(page.locator(`.card > header[data-node="${node}"]`)).toBeVisible();
 }
 
 // Seed rows 9, 10.
@@ -73,7 +65,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   );
   const id = apart ?? riding[0];
   await page.locator('#stage canvas').click({ position: spot(id, t) });
-  await expect(page.locator(`article[data-message="${id}"]`)).toBeVisible();
+  await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
   const hops = [...index.path(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
   expect(await page.locator('.relay-path li').allTextContents()).toEqual(names);
@@ -88,7 +80,7 @@ test('the inspector shows what a general heard, said, and would decide now', asy
     const [retreat, attack] = index.heard(t, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
     await page.locator(`tr[data-node="${node}"] button`).click();
-    const card = page.locator(`article[data-node="${node}"]`);
+    const card = page.locator(`.card > header[data-node="${node}"]`);
     await expect(card.locator('.role')).toContainText(`has received ${attack + retreat} of 26`);
     await expect(card.locator('.vote-bar').last()).toHaveAttribute(
       'aria-label',
@@ -108,10 +100,10 @@ test('a selection in one view is the selection in all views', async ({ page }) =
   await page.keyboard.press('Escape');
   await page.locator('tr[data-node="5"] button').click();
   await selectedEverywhere(page, 5);
-  await openView(page, 'graph');
+  await openView(page, 'diagram');
   await page.locator('.graph [data-node="2"] text').first().click();
   await selectedEverywhere(page, 2);
-  await openView(page, 'tree');
+  await openView(page, 'details');
   await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('4');
   await selectedEverywhere(page, 4);
 });
@@ -119,7 +111,7 @@ test('a selection in one view is the selection in all views', async ({ page }) =
 test('what the pointer is on in one view is highlighted in the others', async ({ page }) => {
   await page.setViewportSize({ width: 1500, height: 900 });
   await open(page, `${SEVEN}&at=187ms`);
-  await openView(page, 'graph');
+  await openView(page, 'diagram');
   await page.locator('.graph [data-node]').first().waitFor();
   const { layout } = await staged(page);
   const graph = () =>

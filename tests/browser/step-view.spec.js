@@ -18,7 +18,6 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
   for (const [name, results] of Object.entries(failures)) {
     await expect(page.getByText('You have tried them all')).toBeHidden();
     await page.getByRole('button', { name }).press('Enter');
-    await expect(page.locator('#narration .kicker')).toHaveText(name);
     // On a slow machine the run may have played to its end already, and then the button is gone.
     const cells = page.getByRole('row', { name }).getByRole('cell');
     await expect(
@@ -40,12 +39,12 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
 test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
   const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
   await page.goto(`./#lesson-text=${pack(text)}.1`);
-  const inbox = page.getByRole('group', { name: 'Inbox' });
+  const inbox = page.locator('#step-view .inbox');
   await expect(inbox).toContainText('so it attacks');
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
   await expect(inbox).toContainText('Inbox of General 2');
   await page.locator('#timeline [role=slider]').press('Home');
-  await expect(inbox).toContainText('0 × attack, 0 × retreat');
+  await expect(inbox).not.toContainText('so it');
   await page.locator('[data-action=close-lesson]').click();
   await expect(inbox).toBeHidden();
 });
@@ -77,10 +76,10 @@ test('the remark appears after the answer, and follows the playhead', async ({ p
 });
 
 test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
-  const text = `# T\n\n## Log\n\n::run{scenario="v=2&alg=missing-line&n=4"}\n\n::show{view="log"}
+  const text = `# T\n\n## Log\n\n::run{scenario="v=2&alg=missing-line&n=4"}\n\n::show{view="events"}
 \n## Stage\n\n::show{parts="program"}`;
   await page.goto(`./#lesson-text=${pack(text)}.1`);
-  await expect(page.locator('#step-view .panel-log > *').first()).toBeVisible();
+  await expect(page.locator('#step-view .panel-events > *').first()).toBeVisible();
   await expect(page.locator('.stage-canvas')).toBeHidden();
   await expect(page.locator('.lesson-program')).toHaveCount(0);
   await page.locator('[data-action=lesson-next]').click();

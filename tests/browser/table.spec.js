@@ -4,12 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from './support/test.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-
-/** @import { Items } from '../../www/families/payments/payments.js' */
+import { readersOf } from '../../www/families/payments/readers.js';
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =
@@ -51,7 +49,7 @@ const summed = (page) =>
 function counted(text, t) {
   const trace = decode(run(text).buffer);
   const { rows, header } = trace;
-  const { item } = /** @type {Items} */ (indexTrace(trace).items);
+  const { item } = readersOf({ trace }).items;
   const falses = new Array(header.n - header.clients).fill(0);
   for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
     if (header.kinds[rows.kind[row]] !== 'store') continue;
@@ -63,7 +61,7 @@ function counted(text, t) {
 
 // Seed rows 40, 41.
 test('the table follows the moment, and its sums are those of the rows', async ({ page }) => {
-  await open(page, GOSSIP, 'table');
+  await open(page, GOSSIP, 'diagram');
   await expect.poll(() => summed(page)).toEqual(counted(GOSSIP, 0));
   for (const share of [0.45, 0.8]) {
     const t = await seek(page, share);
@@ -81,7 +79,7 @@ test('the table follows the moment, and its sums are those of the rows', async (
 test('a cell shows what a node holds, and a click on a node’s header selects it', async ({
   page,
 }) => {
-  await open(page, GOSSIP, 'table');
+  await open(page, GOSSIP, 'diagram');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('tr[data-peer="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
@@ -90,17 +88,17 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-peer="6"] th button').click();
   await expect(page.locator('tr[data-peer="6"] th button')).toHaveAttribute('aria-pressed', 'true');
-  await openView(page, 'inspector');
-  await expect(page.locator('.panel-inspector h2').first()).toContainText('7');
+  await openView(page, 'details');
+  await expect(page.locator('.node-choice')).toHaveValue('6');
 });
 
 // Seed row 42.
 test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
-  await open(page, GOSSIP, 'table');
+  await open(page, GOSSIP, 'diagram');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
-  const items = /** @type {Items} */ (indexTrace(trace).items);
+  const items = readersOf({ trace }).items;
   const stores = [2, 16].map((node) =>
     Array.from(
       items.arrivals(trace.header.ticks, node),
@@ -122,7 +120,7 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
 
 // Seed row 47.
 test('after a lottery each payment has its verdict', async ({ page }) => {
-  await open(page, LOTTERY, 'table');
+  await open(page, LOTTERY, 'diagram');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(3);
   await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
@@ -135,7 +133,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
   page,
 }) => {
   const experiment = 'v=2&alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting';
-  await open(page, experiment, 'table');
+  await open(page, experiment, 'diagram');
   const offer = page.getByRole('group', { name: /^Decide this payment/ });
   await expect(offer).toHaveCount(0);
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
@@ -160,7 +158,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, LOTTERY, 'table');
+  await open(page, LOTTERY, 'diagram');
   await seek(page, 0.9);
   const wide = () =>
     page.evaluate(

@@ -97,7 +97,7 @@ test('a choice is shown as it is after Undo and Redo', async ({ page }) => {
 
 test('the search text of the events stays while another run is computed', async ({ page }) => {
   await open(page, FOUR, 300);
-  await openView(page, 'log');
+  await openView(page, 'events');
   const wanted = page.getByRole('searchbox', { name: 'Find an event' });
   await page.locator('[data-action=another-run]').click();
   await wanted.pressSequentially('general 3', { delay: KEY_MS });

@@ -1,5 +1,5 @@
-// The views of a run: the reader asks why a general decided, in the inspector and in the log, and
-// sees what led to it; folds a tree; and changes the time scale.
+// The views of a run: the reader asks why a general decided, in Details and in Events, and
+// sees what led to it; watches a tree grow; and changes the time scale.
 
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
@@ -20,13 +20,13 @@ const playhead = async (page) =>
 
 test('the past of a decision is highlighted on request, until Escape', async ({ page }) => {
   await open(page);
-  await page.locator('tr[data-node="3"] button').click();
+  await page.locator('.node-choice').selectOption('3');
   const bar = page.locator('.why-bar');
   await expect(bar).toHaveCount(0);
-  await page.getByRole('button', { name: 'Why does General 3 decide Retreat?' }).click();
+  await page.getByRole('button', { name: 'Why does General 3 decide retreat?' }).click();
   await expect(bar).toContainText('51 of 156 messages led to this decision');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await openView(page, 'log');
+  await openView(page, 'events');
   await expect(bar).toBeVisible();
   await expect(page.locator('.event-aside').first()).toBeVisible();
   await page.keyboard.press('Escape');
@@ -34,14 +34,14 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
   await expect(page.locator('.event-aside')).toHaveCount(0);
   const rows = page.locator('.why-row');
   await rows.last().click();
-  await expect(bar).toContainText(/Why does General \d decide Retreat\?/);
+  await expect(bar).toContainText(/Why does General \d decide retreat\?/);
   await bar.getByRole('button').click();
   await expect(bar).toHaveCount(0);
 });
 
 test('the search in the log finds an event, and the playhead moves there', async ({ page }) => {
   await open(page);
-  await openView(page, 'log');
+  await openView(page, 'events');
   const field = page.getByRole('searchbox', { name: 'Find an event' });
   await field.fill('general 2 decides');
   await field.press('Enter');
@@ -55,23 +55,18 @@ test('the search in the log finds an event, and the playhead moves there', async
   await expect(page.locator('.log-find [role=status]')).toHaveText('Nothing found.');
 });
 
-test('the tree is that of the selected general, grows with time, and folds level by level', async ({
+test('Details begins with a general, whose tree grows with time and selects messages', async ({
   page,
 }) => {
   await open(page);
-  await page.locator('tr[data-node="4"] button').click();
-  await openView(page, 'tree');
-  const canvas = page.locator('.tree canvas');
-  await expect(canvas).toHaveAttribute('data-node', '4');
+  await expect(page.locator('.node-choice')).toHaveValue('1');
+  const reports = page.locator('svg.tree [data-message]');
+  await expect(page.locator('svg.tree')).toBeVisible();
+  await expect(reports).toHaveCount(0);
+  await page.locator('.node-choice').selectOption('2');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  const end = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
-  await expect(canvas).toHaveAttribute('data-t', String(end));
-  await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('2');
-  await expect(canvas).toHaveAttribute('data-node', '2');
-  await page.getByRole('button', { name: 'Back to the last level' }).click();
-  await expect(page.locator('.fold-name')).toHaveText('majorities up to round 2');
-  await canvas.press('ArrowDown');
-  await openView(page, 'inspector');
+  await expect(page.locator('.inbox-total')).toContainText('10 × attack, 16 × retreat');
+  await page.locator('svg.tree text', { hasText: 'C' }).last().click();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
 });
 
@@ -97,8 +92,8 @@ test('the space-time view has three time scales and zoom, and a click moves the 
   await canvas.click({ position: { x: width - 4, y: height * 0.5 } });
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await canvas.press('ArrowDown');
-  await openView(page, 'inspector');
-  await expect(page.locator('article[data-message]')).toBeVisible();
+  await openView(page, 'details');
+  await expect(page.locator('.card > header[data-message]')).toBeVisible();
 });
 
 test('five tabs fit into one row of a phone, also in German', async ({ page }) => {
@@ -117,14 +112,14 @@ test('five tabs fit into one row of a phone, also in German', async ({ page }) =
 });
 
 test('a link opens a view in its tab, and keys lead away from it and back', async ({ page }) => {
-  await page.goto(`./?view=spacetime&beside=tree#${SEVEN}`);
+  await page.goto(`./?view=spacetime#${SEVEN}`);
   await expect(page.locator('.spacetime canvas')).toBeVisible();
   await page.getByRole('tab', { name: 'Diagram', selected: true }).press('ArrowRight');
-  await expect(page.getByRole('tab', { name: 'Code', selected: true })).toBeFocused();
+  await expect(page.getByRole('tab', { name: 'Events', selected: true })).toBeFocused();
   await page.keyboard.press('2');
-  await expect(page.getByRole('button', { name: 'Space-time', pressed: true })).toBeVisible();
-  await page.goto(`./embed.html?controls=basic&view=tree#${SEVEN}`);
-  await expect(page.locator('.tree canvas[data-form]')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Execution graph', pressed: true })).toBeVisible();
+  await page.goto(`./embed.html?controls=basic&view=details#${SEVEN}`);
+  await expect(page.locator('svg.tree')).toBeVisible();
 });
 
 test('Share shows the digest of the run', async ({ page }) => {
@@ -137,7 +132,7 @@ test('Share shows the digest of the run', async ({ page }) => {
 test('a question and its bar are no wider than the narrowest page', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await open(page);
-  await page.locator('tr[data-node="3"] button').click();
+  await page.locator('.node-choice').selectOption('3');
   await page.locator('.why-ask').click();
   await expect(page.locator('.why-bar')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);

@@ -7,28 +7,20 @@ import { builtInName } from '../../www/i18n/core.js';
 import { suffixesOf } from '../../www/i18n/index.js';
 import * as steps from '../../www/views/algorithm/step.js';
 import { SOURCES } from '../../www/i18n/sources.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { describe, run as compute } from './support/core.js';
+import { describe } from './support/core.js';
 import { REFUSED, goldens } from './support/scenarios.js';
+import { load } from './support/store.js';
 
 const { algorithms } = describe();
 /** @param {import('../../www/trace/run.js').Run} run @param {number} t */
 const algorithmStepAt = (run, t) => steps.algorithmStepAt(run, t, algorithms);
-
-/** @param {string} text @returns {import('../../www/trace/run.js').Run} */
-function runOf(text) {
-  const { buffer, report } = compute(text);
-  const trace = decode(buffer);
-  return { trace, index: indexTrace(trace), report };
-}
 
 test('an order is step 1, relays are step 2, and decisions are the fold or the count', () => {
   for (const [rule, last] of [
     ['recursive', 'fold'],
     ['flat', 'count'],
   ]) {
-    const run = runOf(`v=2&alg=om&n=4&faulty=3&order=attack&rule=${rule}`);
+    const run = load(`v=2&alg=om&n=4&faulty=3&order=attack&rule=${rule}`);
     const { messages, rows } = run.trace;
     const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
     assert.equal(algorithmStepAt(run, 0)?.step, 'order');
@@ -39,11 +31,11 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
 });
 
 test('a vote tells, chooses and stops; random agreement goes through both phases', () => {
-  const vote = runOf('v=2&alg=majority&n=7&t=1&values=2');
+  const vote = load('v=2&alg=majority&n=7&t=1&values=2');
   const last = vote.trace.rows.time[vote.trace.rows.length - 1];
   assert.equal(algorithmStepAt(vote, 1)?.step, 'tell');
   assert.equal(algorithmStepAt(vote, last)?.step, 'stop');
-  const coins = runOf('v=2&alg=ben-or&n=11&t=2&strategy=split');
+  const coins = load('v=2&alg=ben-or&n=11&t=2&strategy=split');
   const { messages } = coins.trace;
   const second = messages.departed.findIndex((_, id) => messages.phase[id] === 2);
   assert.equal(algorithmStepAt(coins, 1)?.step, 'report');
@@ -55,7 +47,7 @@ test('each step of each page is lit in some shipped run, and no other', () => {
   const lit = new Set();
   for (const { scenario, digest } of goldens()) {
     if (digest === REFUSED) continue;
-    const run = runOf(scenario);
+    const run = load(scenario);
     const { time, length } = run.trace.rows;
     for (let row = 0; row < length; row += Math.max(1, Math.floor(length / 400))) {
       const at = algorithmStepAt(run, time[row]);

@@ -11,6 +11,8 @@ import { badges } from '../../www/views/verdicts.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
+import { milestonesOf } from '../../www/trace/milestones.js';
+import { readersOf, showsBlockTree } from '../../www/families/payments/readers.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
 const SELFISH =
@@ -34,7 +36,7 @@ const SIZES = [
 for (const [name, text] of Object.entries(RUNS)) {
   const run = load(text);
   const { ticks, n, clients } = run.trace.header;
-  const blocks = run.index.chain?.blocks ?? [];
+  const blocks = readersOf(run).chain?.blocks ?? [];
 
   test(`${name}: each block extends the tip at which its miner stood`, () => {
     const later = blocks.filter(({ tick }) => tick > 0);
@@ -81,7 +83,7 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
   assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
-  const mined = run.index.chain?.blocks ?? [];
+  const mined = readersOf(run).chain?.blocks ?? [];
   const found = mined.filter(({ miner }) => miner === 2).length;
   assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
 });
@@ -90,9 +92,9 @@ test('the ties are those of the states of Eyal and Sirer', () => {
   // Their model has no delay, so no two blocks are found at once.
   const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=0.01ms`);
   let [lead, isTie, won, all] = [0, false, 0, 0];
-  for (const { miner, parent } of run.index.chain?.blocks ?? []) {
+  for (const { miner, parent } of readersOf(run).chain?.blocks ?? []) {
     if (isTie) {
-      won += Number(run.index.chain?.blocks[parent].miner === 2);
+      won += Number(readersOf(run).chain?.blocks[parent].miner === 2);
       all += 1;
       isTie = false;
     } else if (miner === 2) lead += 1;
@@ -106,7 +108,7 @@ test('the ties are those of the states of Eyal and Sirer', () => {
 test('an honest miner that extends the attacker’s block in a tie is named', () => {
   const run = load(SELFISH);
   const { tip } = minersOf(run);
-  const { blocks = [] } = run.index.chain ?? {};
+  const { blocks = [] } = readersOf(run).chain ?? {};
   const texts = blocks.map(({ tick }) => {
     const [t, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
     const isSplit = all[0]?.height === all[1]?.height && all[0]?.miner !== all[1]?.miner;
@@ -128,7 +130,7 @@ test('many miners share a disc, and the selected one has its own', () => {
 
 test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
   const run = load(DOUBLE_SPEND);
-  const shipped = run.index.milestones().find(({ kind }) => kind === 'ship')?.t ?? 0;
+  const shipped = milestonesOf(run).find(({ kind }) => kind === 'ship')?.t ?? 0;
   const before = draw(sceneAt(run, { t: shipped - 50_000 }));
   assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
   assert.match(describeNode(before, 7), /has 40\s% of the hash power, mines on its secret block/);
@@ -152,14 +154,14 @@ test('a verdict says whether the merchant is paid, also for a payment without an
 
 test('the end names all violated properties, and gives the first reason', () => {
   const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
-  const { sentence } = narrationAt(run, run.trace.header.ticks);
+  const sentence = narrationAt(run, run.trace.header.ticks);
   assert.match(sentence, /^Violated: finality, no double spend\. Node \d has replaced a confirmed/);
 });
 
 test('a lottery is shown as its tree, unless the reader chooses the network', () => {
   const run = load(SELFISH);
   assert.deepEqual(
-    [{}, { layout: 'network' }].map((state) => sceneAt(run, state).isBlockTree),
+    [{}, { stage: { layout: 'network' } }].map((state) => showsBlockTree(sceneAt(run, state))),
     [true, false],
   );
 });

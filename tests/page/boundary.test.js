@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { answers, call, describe, parse, reportTree, run } from './support/core.js';
+import { call, describe, parse, reportTree, run } from './support/core.js';
 
 const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3&order=attack';
 const COSTLY = 'v=2&alg=om&n=30&m=10';
@@ -63,13 +63,12 @@ test('a second run gives the same report and the same buffer', () => {
 
 test('a question is answered for the node and the tick that it names', () => {
   const ticks = Math.round(run(SOUND).report.duration_ms * 1000);
-  assert.deepEqual([answers(ticks, 1).node, answers(ticks + 0.7, 1).t], [1, ticks]);
+  assert.deepEqual([reportTree(ticks, 1).node, reportTree(ticks + 0.7, 1).t], [1, ticks]);
 });
 
 test('a question that cannot be answered is refused with a code', () => {
   run(SOUND);
   for (const node of [4, 99, 2 ** 32 - 1]) {
-    assert.throws(() => answers(0, node), { code: 'E_CALL' });
     assert.throws(() => reportTree(0, node), { code: 'E_CALL' });
   }
 });

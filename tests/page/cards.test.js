@@ -96,8 +96,8 @@ test('a screen reader and the narration tell what a card shows', () => {
     /^Node 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
   );
   assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
-  assert.equal(narrationAt(RUN, 500_000).sentence, 'Node 0 is now PRIMARY.');
-  assert.equal(narrationAt(RUN, 620_000).sentence, 'Node 0 commits its log up to entry 1.');
+  assert.equal(narrationAt(RUN, 500_000), 'Node 0 is now PRIMARY.');
+  assert.equal(narrationAt(RUN, 620_000), 'Node 0 commits its log up to entry 1.');
 });
 
 test('five cards fit on each screen, and the actions cover none of them', () => {
@@ -301,7 +301,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
 
 test('the narration of a log names the leaders, and how many nodes they reach', () => {
   assert.equal(
-    narrationAt(runOf('raft-log', 1), 360_000).sentence,
+    narrationAt(runOf('raft-log', 1), 360_000),
     'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
       'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed.',
   );

@@ -4,23 +4,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { questionOf } from '../../www/ui/why.js';
+import { questionOf, whyButton } from '../../www/ui/why.js';
 import { plainText } from '../../www/ui/values.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { absent, decode } from '../../www/trace/decode.js';
+import { absent } from '../../www/trace/decode.js';
 import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
-import { run } from './support/core.js';
+import { load } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-
-/** @param {string} text @returns {Run} */
-function load(text) {
-  const { buffer, report } = run(text);
-  const trace = decode(buffer);
-  return { trace, index: indexTrace(trace), report };
-}
 
 /** @param {Uint8Array} flags @returns {number[]} */
 const set = (flags) => Array.from(flags, (on, i) => (on ? i : -1)).filter((i) => i >= 0);
@@ -122,17 +114,10 @@ test('for a node without a decision the question is why it holds its value now',
   assert.equal(decisionRow(known, 0, 0), null, 'what a node starts with has no past');
 });
 
-test('a question in a network is about all decisions', () => {
-  const question = (/** @type {string} */ text) => {
-    const known = load(text);
-    const row = decisionRow(known, 0, 0);
-    assert.ok(row !== null);
-    return plainText(questionOf(known, row));
-  };
-  assert.equal(
-    question('v=2&alg=lottery&n=8&client=conflicting&t=0&graph=complete&payments=1&blocks=20'),
-    'What leads to the decisions of node 0?',
-  );
+test('there is no question about a node that ends without a value', () => {
+  const known = load('v=2&alg=lottery&n=4&blocks=8');
+  const row = decisionRow(known, 0, 0) ?? assert.fail();
+  assert.equal(whyButton(/** @type {any} */ (null), known, row), null);
 });
 
 test('a question stays while something else is selected, and ends when nothing is', () => {

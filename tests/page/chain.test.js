@@ -8,6 +8,7 @@ import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
 import { encode, kind } from './support/trace-buffer.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @import { Chain } from '../../www/families/payments/chain.js' */
 /** @import { Ledger } from '../../www/families/payments/ledger.js' */
@@ -97,11 +98,12 @@ const FORK = {
 };
 
 function fork() {
-  const index = indexTrace(decode(encode(FORK)));
+  const trace = decode(encode(FORK));
+  const index = indexTrace(trace);
   return {
     index,
-    chain: /** @type {Chain} */ (index.chain),
-    ledger: /** @type {Ledger} */ (index.ledger),
+    chain: /** @type {Chain} */ (readersOf({ trace }).chain),
+    ledger: /** @type {Ledger} */ (readersOf({ trace }).ledger),
   };
 }
 
@@ -138,7 +140,7 @@ for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
     const { blocks, rows, header, payments } = trace;
-    const chain = /** @type {Chain} */ (indexTrace(trace).chain);
+    const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /** The ids from a block down to the first one. @param {number} id */
     const walk = (id) => {

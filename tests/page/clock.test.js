@@ -8,10 +8,10 @@ import { startPlayer } from '../../www/app/player.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
 import { run } from './support/core.js';
+import { runOf } from './support/store.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 
@@ -28,7 +28,7 @@ function playing() {
     { ...INITIAL_STATE, phase: 'ready', ticks: trace.header.ticks },
     (notify) => notify(),
   );
-  store.setRun({ trace, index: indexTrace(trace), report });
+  store.setRun(runOf(trace, report));
   startPlayer(
     store,
     createScheduler((callback) => frames.push(callback)),

@@ -5,15 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { recentMessage } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { itemName } from '../../www/ui/names.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
+import { itemName } from '../../www/families/payments/names.js';
 import { decode } from '../../www/trace/decode.js';
-import { tableModel } from '../../www/families/payments/table/model.js';
-import { answers, run as compute } from './support/core.js';
+import { DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
+import { reportTree, run as compute } from './support/core.js';
 import { load, narrationAt } from './support/store.js';
+import { readersOf } from '../../www/families/payments/readers.js';
+import { following } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Items } from '../../www/families/payments/payments.js' */
@@ -51,19 +52,21 @@ function dice(seed) {
 GENERALS.forEach((text, position) => {
   // Seed rows 10, 14.
   test(`what a general heard and would decide agrees with the core: ${text}`, () => {
-    const { trace, index } = load(text);
+    const known = load(text);
+    const { trace, index } = known;
     const roll = dice(position + 1);
     for (let i = 0; i < MOMENTS; i++) {
       const [t, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
-      const { flat, recursive, expected } = answers(t, node);
-      const [retreat, attack] = index.heard(t, node);
-      assert.deepEqual([attack, retreat], [flat.a, flat.r], `node ${node} at ${t}`);
-      assert.ok(attack + retreat <= expected);
+      const { levels } = reportTree(t, node);
+      const heard = levels.flatMap((level) => [...level.heard]);
+      const [retreat, attack] = ['r', 'a'].map(
+        (value) => heard.filter((one) => one === value).length,
+      );
+      assert.deepEqual(index.heard(t, node), [retreat, attack], `node ${node} at ${t}`);
       const decided = index.decision(t, node);
-      const rule = text.includes('rule=flat') ? flat : recursive;
-      if (decided !== null) assert.equal(trace.header.values[decided], rule.answer);
-      const known = { trace, index, report: /** @type {any} */ ({}) };
-      const row = rowToNarrate(known, t);
+      const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
+      if (decided !== null) assert.equal(trace.header.values[decided], answer);
+      const row = recentMessage(known, t);
       if (row === null) continue;
       const told = eventOf(known, row);
       assert.ok(told.tick <= t, `what is told at ${t} has happened`);
@@ -87,7 +90,7 @@ function heldByCore(text, t) {
 /** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
  * @param {Items} items */
 function compareTable(known, t, core, items) {
-  const model = tableModel(known, t, INITIAL_STATE.table);
+  const model = tableModel(known, t, DEFAULT_TABLE);
   model.heads.forEach(({ item, made }, column) => {
     if (!made) return;
     const inputs = core.get(itemName([], item)) ?? new Array(items.peers).fill(null);
@@ -100,7 +103,7 @@ function compareTable(known, t, core, items) {
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
     assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${t}`);
-    const { sentence } = narrationAt(known, t, { followedItem: item.id, ticks: Infinity });
+    const sentence = narrationAt(known, t, { ...following(item.id), ticks: Infinity });
     for (const letter of ['a', 'b']) {
       assert.equal(
         countIn(sentence.split('. ')[0], letter),
@@ -121,7 +124,7 @@ NETWORKS.forEach((text, position) => {
   // Seed rows 40, 41.
   test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
-    const items = /** @type {Items} */ (known.index.items);
+    const items = readersOf(known).items;
     const until = known.trace.header.ticks;
     const roll = dice(position + 11);
     let settled = 0;
@@ -151,7 +154,7 @@ VOTES.forEach((text, position) => {
       held.forEach((value, node) =>
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
-      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, t).sentence)?.[1];
+      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, t))?.[1];
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),

@@ -23,7 +23,7 @@ const NUMBERS = [1, 2, 3, 4, 7, 9, 13, 30, 100, 1000];
 test('every camp is inside the stage at any size and number', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS) {
-      for (const { x, y } of arrangeCamps(n, { width, height }).nodes) {
+      for (const { x, y } of arrangeCamps(n, { width, height }, 0).nodes) {
         assert.ok(x > 0 && x < width && y > 0 && y < height, `${n} in ${width} x ${height}`);
       }
     }
@@ -33,7 +33,7 @@ test('every camp is inside the stage at any size and number', () => {
 test('the commander is at the top, and neighbours do not touch', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS.slice(1)) {
-      const { nodes: camps, scale } = arrangeCamps(n, { width, height });
+      const { nodes: camps, scale } = arrangeCamps(n, { width, height }, 0);
       assert.ok(
         camps.every(({ y }) => y >= camps[0].y - 1e-6),
         `${n} in ${width} x ${height}`,
@@ -46,7 +46,7 @@ test('the commander is at the top, and neighbours do not touch', () => {
 });
 
 test('routes avoid the city, and messengers move along them at a constant speed', () => {
-  const { nodes: camps, city, route } = arrangeCamps(9, { width: 1100, height: 720 });
+  const { nodes: camps, city, route } = arrangeCamps(9, { width: 1100, height: 720 }, 0);
   const [wide, high] = [84 * city.scale, 45 * city.scale];
   for (const from of camps) {
     for (const to of camps.filter((camp) => camp !== from)) {
@@ -65,7 +65,7 @@ test('routes avoid the city, and messengers move along them at a constant speed'
 });
 
 test('each direction of a route has its own lane', () => {
-  const { route } = arrangeCamps(4, { width: 800, height: 600 });
+  const { route } = arrangeCamps(4, { width: 800, height: 600 }, 0);
   for (const [a, b] of [
     [0, 2],
     [1, 3],

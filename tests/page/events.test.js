@@ -5,21 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/events.js';
-import { run } from './support/core.js';
+import { load } from './support/store.js';
 
-/** @import { Run } from '../../www/trace/run.js' */
-
-/** @param {string} text @returns {Run} */
-function runOf(text) {
-  const { report, buffer } = run(text);
-  const trace = decode(buffer);
-  return { trace, index: indexTrace(trace), report };
-}
-
-const SEVEN = runOf('v=2&alg=om&n=7&t=2&rule=flat');
+const SEVEN = load('v=2&alg=om&n=7&t=2&rule=flat');
 const sentence = (/** @type {number} */ row) => plainText(eventText(SEVEN, row));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {

@@ -19,7 +19,7 @@ test('the error has a badge and is the last sentence, and no property holds', ()
     const shown = badges(store.run() ?? assert.fail(), store.state().t);
     assert.equal(shown.at(-1)?.name, 'error');
     assert.equal(shown.find(({ name }) => name === 'termination')?.verdict, 'open');
-    assert.match(narrationOf(store.state(), store.run(), null).sentence, /Node 0 stopped.*line 3/);
+    assert.match(narrationOf(store.state(), store.run(), null), /Node 0 stopped.*line 3/);
   }
 });
 
@@ -38,6 +38,6 @@ test('an error in a property is not called an error of the program', () => {
     'invariant_odd open',
     'property_error violated',
   ]);
-  const { sentence } = narrationOf(store.state(), store.run(), null);
+  const sentence = narrationOf(store.state(), store.run(), null);
   assert.match(sentence, /^At 0 ms, the property “odd” has an error\. .*line 4/);
 });

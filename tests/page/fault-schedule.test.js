@@ -12,10 +12,10 @@ import {
   setLies,
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './support/core.js';
+import { runOf } from './support/store.js';
 
 /** @typedef {import('../../www/store/fault-schedule.js').RunMoment} Now */
 
@@ -28,7 +28,7 @@ function at(text, t) {
   const { valid } = parse(text);
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
-  return { run: { trace, index: indexTrace(trace), report }, scenario: valid.scenario, valid, t };
+  return { run: runOf(trace, report), scenario: valid.scenario, valid, t };
 }
 
 /** The events up to a moment, without faults and row numbers. @param {Now} now */
@@ -130,7 +130,7 @@ test('a message is delayed by the given time, also repeatedly', () => {
 test('a crash and a cut work in a network, and a fork drops later faults', () => {
   const now = at(GOSSIP, 1200000);
   const crashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
-  assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
+  assert.equal(crashed.run.index.faults.offline(2000000, 2), true);
   const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
@@ -197,7 +197,7 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
   ).run;
   for (const t of [9, 10, 19, 20]) {
     const { crashed, isCut, cutLinks } = index.faults;
-    const now = [crashed(t, 2), index.network?.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
+    const now = [crashed(t, 2), index.faults.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
     assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
     assert.equal(isCut(t, 0, 1), false);
   }

@@ -6,12 +6,11 @@ import { noticesOfParameters, playInView, withoutFrameParameters } from '../../w
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { parse } from './support/core.js';
 
 /** @import { State } from '../../www/store/state.js' */
 
 /** @type {import('../../www/store/state.js').Action} */
-const READY = { type: 'ready', n: 4, faulty: [3], ticks: 900, at: 0 };
+const READY = { type: 'ready', n: 4, ticks: 900, at: 0 };
 
 /** @param {Partial<State>} state */
 const storeWith = (state) =>
@@ -58,8 +57,7 @@ test('a visible frame plays as soon as its run is there', () => {
 });
 
 /** The notices on a run of generals. @param {string} query */
-const noticesOf = (query) =>
-  noticesOfParameters(new URLSearchParams(query), { preview: parse('v=2&alg=om&n=4') });
+const noticesOf = (query) => noticesOfParameters(new URLSearchParams(query));
 
 test('a wrong value of a parameter is named, with the values that are allowed', () => {
   const right = 'controls=none&view=graph&theme=dark&lang=de-CH&autoplay=on&slide=hold';

@@ -6,15 +6,13 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { overlap } from '../../www/draw/text-layout.js';
-import { namesIn } from '../../www/ui/names.js';
-import { decode } from '../../www/trace/decode.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { layOutGraph, layOutLabels } from '../../www/families/generals/graph/layout.js';
 import { drawGraph, graphNames } from '../../www/families/generals/graph/view.js';
-import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
+import { load } from './support/store.js';
+import { sceneAt } from './support/stage.js';
 
-/** @import { GraphScene } from '../../www/families/generals/graph/view.js' */
+/** @import { Scene } from '../../www/views/stage/scene.js' */
 
 const FOUR_TWO = 'v=2&alg=om&n=4&m=2&faulty=2,3&order=attack';
 const SIZES = [
@@ -23,20 +21,13 @@ const SIZES = [
   [680, 600],
 ].map(([width, height]) => ({ width, height }));
 
-/** @param {string} text @returns {GraphScene} */
+/** @param {string} text @returns {Scene} */
 function sceneOf(text) {
-  const trace = decode(run(text).buffer);
-  return {
-    trace,
-    index: indexTrace(trace),
-    t: trace.header.ticks,
-    selection: null,
-    hover: null,
-    names: namesIn(trace.header),
-  };
+  const run = load(text);
+  return sceneAt(run, { t: run.trace.header.ticks });
 }
 
-/** @param {GraphScene} scene @param {{width: number, height: number}} size */
+/** @param {Scene} scene @param {{width: number, height: number}} size */
 function draw(scene, size) {
   const { pen, tree } = svgPen(size, LIGHT);
   drawGraph(pen, scene, layOutGraph(scene.trace, size));
@@ -46,8 +37,7 @@ function draw(scene, size) {
 // Seed row 22.
 test('(4,2) draws the notebook’s 15 arrows in 3 levels', () => {
   const scene = sceneOf(FOUR_TWO);
-  const { arcs, bundled } = layOutGraph(scene.trace, SIZES[0]);
-  assert.equal(bundled, false);
+  const { arcs } = layOutGraph(scene.trace, SIZES[0]);
   const levels = arcs.map(({ messages: [id] }) => scene.trace.messages.round[id]);
   assert.deepEqual(
     [1, 2, 3].map((one) => levels.filter((level) => level === one).length),
@@ -82,19 +72,17 @@ test('an arrow is faint before its message departs, and dashed red if the messag
   assert.match(end, /15 of 15 messages/);
 });
 
-test('many messages are drawn as bundles with counts, and the view says so', () => {
+test('seven generals have one arrow for each pair and round, with counts at the selected one', () => {
   const scene = { ...sceneOf('v=2&alg=om&n=7&m=2&faulty=5,6&order=attack') };
   const layout = layOutGraph(scene.trace, SIZES[2]);
-  assert.ok(layout.bundled);
-  assert.equal(layout.arcs.length, 6 + 6 * 5);
+  assert.equal(layout.arcs.length, 6 + 2 * 6 * 5);
   const carried = layout.arcs.reduce((sum, { messages }) => sum + messages.length, 0);
   assert.equal(carried, 156);
   const text = draw({ ...scene, selection: { kind: 'node', id: 5 } }, SIZES[2]);
-  assert.match(text, /Each arrow stands for all/);
-  assert.match(text, />A\d+ R\d+</);
+  assert.match(text, />3 R×4</);
   const calm = draw(scene, SIZES[2]);
   assert.match(calm, /Select a general/);
-  assert.doesNotMatch(calm, />A\d+ R\d+</);
+  assert.doesNotMatch(calm, />3 R×4</);
   assert.doesNotMatch(text, /NaN|undefined/);
 });
 
@@ -103,4 +91,11 @@ test('generals have their numbers, or given names such as the notebook’s', () 
   assert.deepEqual(graphNames(sceneOf(FOUR_TWO)), ['C', '1', '2', '3']);
   const notebook = sceneOf(scenarios().get('notebook-4-2') ?? '');
   assert.deepEqual(graphNames(notebook), ['C', 'L', 'T1', 'T2']);
+});
+
+test('a selected report is highlighted with the messages that it passes on', () => {
+  const scene = sceneOf(FOUR_TWO);
+  const id = scene.trace.messages.round.indexOf(3);
+  const text = draw({ ...scene, selection: { kind: 'message', id } }, SIZES[2]);
+  assert.equal(text.split(`stroke="${LIGHT.accent}"`).length - 1, 3);
 });

@@ -54,7 +54,7 @@ function page() {
     store.dispatch({
       type: 'ready',
       n: 4,
-      faulty: [],
+
       ticks: 100,
       messages: 9,
       at: parseTime(paramsOf(text).at) ?? 0,

@@ -8,6 +8,7 @@ import { decode, TraceError } from '../../www/trace/decode.js';
 import { VERSION } from '../../www/families/payments/payments.js';
 import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @import { Items } from '../../www/families/payments/payments.js' */
 
@@ -135,8 +136,9 @@ const SMALL = {
 
 /** @param {Parameters<typeof encode>[0]} one */
 function small(one = SMALL) {
-  const index = indexTrace(decode(encode(one)));
-  return { items: /** @type {Items} */ (index.items), index };
+  const trace = decode(encode(one));
+  const index = indexTrace(trace);
+  return { items: readersOf({ trace }).items, index };
 }
 
 // Seed rows 34, 36.
@@ -184,8 +186,8 @@ test('coverage, false versions and money follow from what nodes hold', () => {
 });
 
 test('a run without items gives no items, and a truncated buffer is refused', () => {
-  const plain = indexTrace(decode(encode({ rows: [], messages: [], hops: [] })));
-  assert.deepEqual([plain.items, plain.chain, plain.ledger], [null, null, null]);
+  const plain = readersOf({ trace: decode(encode({ rows: [], messages: [], hops: [] })) });
+  assert.deepEqual([plain.items.list, plain.chain, plain.ledger], [[], null, null]);
   const cut = { ...SMALL, carried: { ...SMALL.carried, contents: [{ item: 70, value: 0 }] } };
   assert.throws(() => decode(encode(cut)), TraceError);
 });
@@ -198,7 +200,7 @@ for (const text of [
   test(`the index agrees with the rows: ${text.slice(0, 60)} …`, () => {
     const trace = decode(run(text).buffer);
     const { header, rows } = trace;
-    const items = /** @type {Items} */ (indexTrace(trace).items);
+    const items = readersOf({ trace }).items;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
       const t = Math.floor(header.ticks * share);

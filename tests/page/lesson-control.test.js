@@ -87,7 +87,7 @@ test('a run that arrives after the reader’s answer is still played', async () 
 test('the step of a goal is done when the run that shows it has ended', async () => {
   const { store, control, go, reply } = openLesson((notify) => notify());
   go(3);
-  store.dispatch({ type: 'ready', ticks: 9, n: 4, faulty: [3], at: 0 });
+  store.dispatch({ type: 'ready', ticks: 9, n: 4, at: 0 });
   reply({ answer: 'yes', scenario: 'v=2&alg=om&n=4' });
   await control.change({ n: '4' });
   assert.equal(store.state().lesson?.phase, 'playing');
@@ -107,7 +107,7 @@ test('a late solution changes nothing after the lesson was closed', async () => 
 
 test('a reader who goes to the end before the answer came stays there', async () => {
   const { store, control, reply } = openLesson((notify) => notify());
-  store.dispatch({ type: 'ready', ticks: 9, n: 3, faulty: [2], at: 0 });
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
   store.dispatch({ type: 'seek', t: 9 });
   reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });

@@ -12,6 +12,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { ask, run } from './support/core.js';
 import { load } from './support/store.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @param {string} name */
 const textOf = (name, language = 'en') =>
@@ -109,8 +110,10 @@ function shownAfter(name, step) {
 }
 
 test('the remarks on the merchant state the luck and the odds of the runs', () => {
-  const { index, own } = shownAfter('longest-chain', 0);
-  const next = index.chain?.blocks.filter(({ tick }) => tick > 0 && tick <= (own[0].from ?? 0));
+  const { trace, own } = shownAfter('longest-chain', 0);
+  const next = readersOf({ trace }).chain?.blocks.filter(
+    ({ tick }) => tick > 0 && tick <= (own[0].from ?? 0),
+  );
   const found = next?.filter(({ miner }) => miner === 3).length;
   assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 18 of 100`));
   const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
@@ -128,7 +131,7 @@ test('the remarks on the merchant state the luck and the odds of the runs', () =
 });
 
 test('the selfish miner loses the tie that the remark speaks of', () => {
-  const { blocks = [] } = shownAfter('selfish-miner', 0).index.chain ?? {};
+  const { blocks = [] } = readersOf(shownAfter('selfish-miner', 0)).chain ?? {};
   const [own, honest] = blocks.filter(({ height }) => height === 9);
   assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
 });

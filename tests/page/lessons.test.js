@@ -399,7 +399,7 @@ test('every frame and every button that the guide for lecturers names is there',
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
     const { searchParams, hash } = new URL(address, 'https://example.org');
-    assert.deepEqual(noticesOfParameters(searchParams, INITIAL_STATE), []);
+    assert.deepEqual(noticesOfParameters(searchParams), []);
     const place = lessonIn(hash.slice(1));
     if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);

@@ -3,19 +3,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fullName, titleOf } from '../../www/ui/names.js';
+import { fullName } from '../../www/ui/names.js';
 import { plainText } from '../../www/ui/values.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
-import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { recentMessage } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
+import { narrationOf } from '../../www/views/narration/view.js';
 import { windowOf } from '../../www/views/events.js';
 import { parse, run as compute } from './support/core.js';
 import { REFUSED, goldens } from './support/scenarios.js';
+import { runOf } from './support/store.js';
+import { milestonesOf } from '../../www/trace/milestones.js';
 
 /** @typedef {import('../../www/store/state.js').State} State */
 
@@ -23,15 +24,13 @@ import { REFUSED, goldens } from './support/scenarios.js';
 function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
-  const run = { trace, index: indexTrace(trace), report };
-  const { n, faulty, ticks } = trace.header;
+  const run = runOf(trace, report);
+  const { ticks } = trace.header;
   /** @type {State} */
   const state = {
     ...INITIAL_STATE,
     phase: 'ready',
     preview: parse(text),
-    n,
-    faulty,
     ticks,
     scenario: text,
   };
@@ -41,32 +40,18 @@ function open(text) {
 /** @param {string} text @returns {string} */
 function endOf(text) {
   const { run, state } = open(text);
-  return plainText(narrationOf({ ...state, t: state.ticks }, run, null).sentence);
+  return plainText(narrationOf({ ...state, t: state.ticks }, run, null));
 }
 
 // Seed row 18.
 test('each kind of end has its own sentence', () => {
   assert.match(
     endOf('v=2&alg=om&n=7&t=2&rule=flat'),
-    /loyal commander ordered attack, but .* to retreat\. With OM\(2\) the decision would be a/,
+    /commander ordered attack, but .* retreat\.$/,
   );
-  assert.match(
-    endOf('v=2&alg=om&n=4&t=1'),
-    /as the commander ordered\. General 1 heard attack twice and retreat once\.$/,
-  );
-  assert.match(
-    endOf('v=2&alg=om&n=3&t=1'),
-    /General 1 heard attack once and retreat once\. A tie means retreat\.$/,
-  );
-  assert.match(
-    endOf('v=2&alg=om&n=4&m=0&faulty=0&strategy=split'),
-    /General 1 heard only retreat\. General 2 heard only attack\.$/,
-  );
+  assert.match(endOf('v=2&alg=om&n=4&t=1'), /decide to attack, as the commander ordered\.$/);
   assert.match(endOf('v=2&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
-  assert.match(
-    endOf('v=2&alg=om&n=7&faulty=0&m=2&strategy=split'),
-    /The commander is faulty\. If every .* they would disagree/,
-  );
+  assert.match(endOf('v=2&alg=om&n=7&faulty=0&m=2&strategy=split'), /The commander is faulty\.$/);
   const seeds = Array.from(
     { length: 20 },
     (_, seed) => `v=2&alg=om&n=6&t=2&strategy=equivocate&seed=${seed}`,
@@ -80,45 +65,35 @@ test('each kind of end has its own sentence', () => {
   assert.match(endOf('v=2&alg=om&n=2&t=2'), /No loyal general/);
 });
 
-test('after a run the page suggests what to try next', () => {
-  /** @param {string} text */
-  const next = (text) => nextStepOf(parse(text).valid, compute(text).report.verdict)?.step;
-  assert.equal(next('v=2&alg=om&n=3&t=1'), 'general');
-  assert.equal(next('v=2&alg=om&n=4&t=1'), 'traitor');
-  assert.equal(next('v=2&alg=om&n=7&t=2&rule=flat'), 'rule');
-  assert.equal(next('v=2&alg=om&n=7&m=0&faulty=0,6&strategy=split'), 'relay');
-});
-
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1');
-  assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
+  assert.equal(narrationOf(state, run, 'Look here.'), 'Look here.');
   for (const t of new Set(run.trace.rows.time)) {
-    const { kicker, sentence } = narrationOf({ ...state, t }, run, null);
-    assert.ok(kicker && /[.”]$/.test(plainText(sentence)), `${t}: ${sentence}`);
+    const sentence = narrationOf({ ...state, t }, run, null);
+    assert.ok(/[.”]$/.test(plainText(sentence)), `${t}: ${sentence}`);
     assert.doesNotMatch(sentence, /undefined|null|NaN/);
   }
 });
 
 test('when a traitor has just sent a lie, the sentence is about the lie', () => {
   const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
-  const lie = run.index.milestones().find(({ kind }) => kind === 'first-lie');
-  const told = eventOf(run, rowToNarrate(run, lie?.t ?? -1) ?? assert.fail());
-  assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', lie?.node]);
+  const lie = milestonesOf(run).find(({ kind }) => kind === 'first-lie');
+  const told = eventOf(run, recentMessage(run, lie?.t ?? -1) ?? assert.fail());
+  assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', 5]);
 });
 
 test('while the run plays, each sentence stays long enough to be read', () => {
   const { run, state } = open('v=2&alg=om&n=7&t=2');
   const second = 1000 * playbackSpeedAt(run.trace, 0);
-  const [one, other] = [9.1, 10.3].map(
-    (seconds) =>
-      narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null).sentence,
+  const [one, other] = [9.1, 10.3].map((seconds) =>
+    narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null),
   );
   assert.equal(one, other);
 });
 
 test('a violation shows from the first wrong decision on', () => {
   const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
-  const wrong = run.index.milestones().find(({ kind }) => kind === 'first-wrong-decision');
+  const wrong = milestonesOf(run).find(({ kind }) => kind === 'first-wrong-decision');
   assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').verdict, 'violated');
   assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').verdict, 'violated');
 });
@@ -189,24 +164,23 @@ test('the log shows its first and its last row, however many there are', () => {
 test('every sentence about a general uses its given name', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1&names=,Bob');
   const texts = Array.from(run.trace.rows.time, (t) =>
-    plainText(narrationOf({ ...state, t }, run, null).sentence),
+    plainText(narrationOf({ ...state, t }, run, null)),
   ).join(' ');
   assert.match(texts, /the commander/i);
   assert.match(texts, /General Bob/);
   assert.doesNotMatch(texts, /General 1/);
-  assert.equal(fullName({ ...state, names: ['', 'Bob'] }, 1), 'General Bob');
+  assert.equal(fullName(state, 1), 'General Bob');
 });
 
-test('the title and the introduction count a node that will crash', () => {
+test('the introduction counts a node that will crash', () => {
   const { run, state } = open('v=2&alg=majority&n=4&t=0&schedule=crash-2-at-0.009ms');
-  assert.match(titleOf(state), /4 nodes, 1 faulty$/);
-  assert.match(narrationOf(state, run, null).sentence, /^4 nodes, 1 of them faulty/);
+  assert.match(narrationOf(state, run, null), /^4 nodes, 1 of them faulty/);
 });
 
 test('a run without rounds is narrated by the kinds of its messages', () => {
   const { run, state } = open('v=2&alg=paxos&n=3');
   const { header, messages } = run.trace;
   const id = messages.kind.findLastIndex((kind) => header.message_kinds[kind].name === 'prepare');
-  const { sentence } = narrationOf({ ...state, t: messages.arrived[id] }, run, null);
+  const sentence = narrationOf({ ...state, t: messages.arrived[id] }, run, null);
   assert.ok(sentence.includes('“prepare”'), sentence);
 });

@@ -3,18 +3,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { endingOf } from '../../www/views/narration/ending.js';
+import { endingOf } from '../../www/views/narration/narrate.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { itemResults } from '../../www/families/payments/table/item-results.js';
-import { countItems, heldAt } from '../../www/families/payments/counts.js';
+import { countItems, shareHeld } from '../../www/families/payments/counts.js';
 import { has } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
 import { describe, parse } from './support/core.js';
 import { narrationAt } from './support/store.js';
-import { ITEM, realIndex, smallIndex } from './support/network-run.js';
+import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -23,10 +23,7 @@ const IDEAL = 'v=2&alg=gossip&n=9&payments=3';
 const LOTTERY = 'v=2&alg=lottery&n=6&client=conflicting&block_time=200ms&payments=2&blocks=40';
 
 /** @returns {Run} the small network, with a report that nobody asks */
-function small() {
-  const { trace, index } = smallIndex();
-  return { trace, index, report: realIndex(IDEAL).report };
-}
+const small = () => ({ ...smallIndex(), report: realIndex(IDEAL).report });
 
 /** The verdicts of the badges, by name. @param {Run} run @param {number} t */
 const rowAt = (run, t) =>
@@ -38,14 +35,14 @@ test('before the first message the page says what to look for, and no sentence i
     const { ticks } = run.trace.header;
     /** @type {import('../../www/store/state.js').State} */
     const state = { ...INITIAL_STATE, phase: 'ready', preview: parse(text), ticks };
-    assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
-    assert.match(plainText(narrationOf(state, run, null).sentence), /[Ww]atch w/);
+    assert.equal(narrationOf(state, run, 'Look here.'), 'Look here.');
+    assert.match(plainText(narrationOf(state, run, null)), /[Ww]atch w/);
     for (let i = 1; i <= 60; i++) {
       for (const followedItem of [null, run.net.list[1].id]) {
         const t = Math.floor((ticks * i) / 60);
-        const { kicker, sentence } = narrationOf({ ...state, t, followedItem }, run, null);
-        assert.ok(kicker && /[.”]$/.test(plainText(sentence)), `${text} ${t}: ${sentence}`);
-        assert.doesNotMatch(kicker + plainText(sentence), /undefined|null|NaN|[{}]/);
+        const sentence = narrationOf({ ...state, t, ...following(followedItem) }, run, null);
+        assert.ok(/[.”]$/.test(plainText(sentence)), `${text} ${t}: ${sentence}`);
+        assert.doesNotMatch(plainText(sentence), /undefined|null|NaN|[{}]/);
       }
     }
   }
@@ -53,23 +50,22 @@ test('before the first message the page says what to look for, and no sentence i
 
 test('for a followed item the page says who has it, or that it does not exist yet', () => {
   const run = small();
+  assert.match(narrationAt(run, 3000, { ...following(ITEM) }), /2 of 4 nodes: A ×1 · B ×1\.$/);
   assert.match(
-    narrationAt(run, 3000, { followedItem: ITEM }).sentence,
-    /2 of 4 nodes: A ×1 · B ×1\.$/,
-  );
-  assert.match(
-    plainText(narrationAt(run, 4500, { followedItem: ITEM }).sentence),
+    plainText(narrationAt(run, 4500, { ...following(ITEM) })),
     /^Payment 4_1 has reached 3 of 4 nodes: A ×1 · B ×2\.$/,
   );
-  assert.match(narrationAt(run, 900, { followedItem: ITEM }).sentence, /has not made payment/);
-  assert.match(narrationAt(run, 3500, { followedItem: null }).kicker, /1 offline/);
+  assert.match(narrationAt(run, 900, { ...following(ITEM) }), /has not made payment/);
 });
 
 test('the sentence about the end has the numbers of the run', () => {
   const crashes = realIndex(CRASHES);
-  const { cells, all } = heldAt(crashes, crashes.trace.header.ticks);
+  const cells = crashes.net.list.reduce(
+    (sum, { id }) => sum + (crashes.net.wave(id)?.order.length ?? 0),
+    0,
+  );
+  const all = 25 * crashes.net.list.length;
   const unanimous = countItems(crashes, crashes.trace.header.ticks, 'convergence');
-  assert.equal(all, 25 * crashes.net.list.length);
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
@@ -86,7 +82,9 @@ test('the sentence about the end of a lottery agrees with the table', () => {
 
 test('coverage never falls, and delivery is violated only at the end', () => {
   const run = realIndex(CRASHES);
-  const shares = [1_500_000, 2_500_000, 5_200_000].map((t) => heldAt(run, t).cells);
+  const shares = [1_500_000, 2_500_000, 5_200_000].map(
+    (t) => shareHeld(run, t) * run.net.madeBy(t),
+  );
   assert.deepEqual(
     [2_500_000, Infinity].map((t) => rowAt(run, t).delivery),
     ['open', 'violated'],
@@ -98,12 +96,12 @@ test('coverage never falls, and delivery is violated only at the end', () => {
 });
 
 test('events that only long runs have also have sentences', () => {
-  const { trace, index } = smallIndex();
+  const run = small();
+  const { trace } = run;
   const row = Array.from(trace.rows.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
-  const { report } = realIndex(IDEAL);
   const textAs = (/** @type {string} */ kind) => {
     const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
-    return eventText({ trace: { ...trace, header }, index, report }, row);
+    return eventText({ ...run, trace: { ...trace, header } }, row);
   };
   for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'cut']) {
     const text = plainText(textAs(kind));
@@ -129,10 +127,10 @@ test('every type and every outcome of a message has a sentence', () => {
     'block_request',
     ...trace.header.message_kinds.map(({ name }) => name),
   ]) {
-    assert.ok(has(`inspector-type-${type}`) && has(`event-message.${type}`), type);
+    assert.ok(has(`details-type-${type}`) && has(`payments-event-message.${type}`), type);
   }
   for (const outcome of describe().outcomes) {
-    assert.ok(has(`inspector-outcome.${outcome}`), outcome);
+    assert.ok(has(`details-outcome.${outcome}`), outcome);
   }
 });
 

@@ -4,11 +4,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ITEM, realIndex, smallIndex } from './support/network-run.js';
+import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
 import { hitTest } from '../../www/views/stage/frame.js';
-import { contentOf } from '../../www/views/stage/dots/nodes.js';
+import { contentOf } from '../../www/families/payments/network/nodes.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from './support/stage.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
@@ -21,7 +22,7 @@ test('every message of any type is drawn once while it is in transit', () => {
       const expected = Array.from(departed, (_, id) => id).filter(
         (id) => departed[id] <= t && t < arrived[id],
       );
-      const { drawn, text } = draw(sceneAt(run, { t, followedItem: item }));
+      const { drawn, text } = draw(sceneAt(run, { t, ...following(item) }));
       assert.deepEqual(
         [...drawn].sort((a, b) => a - b),
         expected,
@@ -42,7 +43,7 @@ test('in a small frame the network is drawn, and the parts below it are left out
   const run = realIndex(GOSSIP);
   const item = run.net.list[3].id;
   const t = run.trace.header.ticks / 2;
-  const scene = sceneAt(run, { t, followedItem: item });
+  const scene = sceneAt(run, { t, ...following(item) });
   for (const width of [1, 200, 320, 720]) {
     for (const height of [1, 60, 120, 190, 240, 320]) {
       const where = `${width} x ${height}`;
@@ -89,18 +90,20 @@ test('a node shows its version of the followed item, or the number of items it h
   const held = (/** @type {object} */ more) =>
     [0, 1, 2, 3].map((id) => contentOf(sceneAt(run, more), id));
   assert.deepEqual(
-    held({ t: 3000, followedItem: ITEM }).map(({ value }) => value),
-    ['a', 'b', undefined, undefined],
+    held({ t: 3000, ...following(ITEM) }).map(({ value }) => value),
+    ['a', 'b', null, null],
   );
-  assert.deepEqual(held({ t: 3000 })[1], { parts: [['b', 1]] });
-  assert.deepEqual(held({ t: 500 })[1], { parts: [] });
+  assert.deepEqual(held({ t: 3000 })[1], { value: 'b' }, 'the only payment is followed');
+  const three = realIndex('v=2&alg=gossip&n=4&payments=3');
+  const parts = [0, three.trace.header.ticks].map((t) => contentOf(sceneAt(three, { t }), 1).parts);
+  assert.deepEqual(parts, [[], [['a', 3]]]);
 });
 
 test('the tally counts the versions of the followed item, and the nodes without one', () => {
   const run = smallIndex();
   const counts = (/** @type {number} */ t) =>
     Array.from(
-      draw(sceneAt(run, { t, followedItem: ITEM })).text.matchAll(
+      draw(sceneAt(run, { t, ...following(ITEM) })).text.matchAll(
         /data-tally="([^"]*)" data-count="(\d+)"/g,
       ),
       ([, name, count]) => `${name} ${count}`,
@@ -131,7 +134,7 @@ test('an item has a flag; pings and items that are not followed are drawn faintl
   const run = realIndex(GOSSIP);
   const [first, , , , later] = run.net.list;
   const hasFlags = (/** @type {number} */ followedItem) =>
-    draw(sceneAt(run, { t: first.tick + 1, followedItem })).messages.some(
+    draw(sceneAt(run, { t: first.tick + 1, ...following(followedItem) })).messages.some(
       ({ content }) => content === 'value',
     );
   assert.deepEqual([first.id, later.id].map(hasFlags), [true, false]);
@@ -142,14 +145,14 @@ test('in a lottery every node shows how high its chain is', () => {
     'v=2&alg=lottery&n=6&client=conflicting&block_time=60ms&payments=2&blocks=12',
   );
   const t = run.trace.header.ticks;
-  const { chain } = run.index;
+  const { chain } = readersOf(run);
   for (const id of run.net.loyal) {
     const content = contentOf(sceneAt(run, { t }), id);
     assert.ok(content && 'height' in content);
     assert.equal(content.height, chain?.heightOf(chain.head(t, id)));
   }
   assert.match(
-    draw(sceneAt(run, { t: Math.floor(t / 2), layout: 'network' })).text,
+    draw(sceneAt(run, { t: Math.floor(t / 2), ...following(null) })).text,
     /last block of \d+ chains/,
   );
 });
@@ -164,7 +167,7 @@ test('thousands of nodes are drawn as a field, and their messages in transit are
 test('once a payment is confirmed, a node shows the version in its chain', () => {
   const run = realIndex('v=2&alg=lottery&n=9&graph=ring&client=conflicting');
   const { ticks } = run.trace.header;
-  const state = { layout: 'network', followedItem: run.net.list[0].id };
+  const state = { ...following(run.net.list[0].id) };
   const shown = (/** @type {number} */ t) =>
     new Set(run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, t }), id))))
       .size;

@@ -15,16 +15,12 @@ import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0.2';
 
 test('a node is offline from its crash until it returns, and at the end if it never does', () => {
-  const { net } = smallIndex();
+  const { faults } = smallIndex().index;
   assert.deepEqual(
-    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((t) => net.offline(t, 3)),
+    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((t) => faults.offline(t, 3)),
     [false, true, true, false, false, true, true],
   );
-  assert.deepEqual(net.offlinePeriods(3), [
-    { from: 3500, to: 6000 },
-    { from: 8000, to: Infinity },
-  ]);
-  assert.deepEqual(net.offlinePeriods(0), []);
+  assert.equal(faults.offline(9999, 0), false);
 });
 
 test('listening has a direction and an end', () => {
@@ -33,8 +29,6 @@ test('listening has a direction and an end', () => {
     [99, 100, 5600].map((t) => net.links.ways(t, 1, 2)),
     [0, 2, 1],
   );
-  assert.deepEqual(net.links.listens(5600, 2), [1]);
-  assert.deepEqual(net.links.listens(5600, 1), []);
 });
 
 test('a message is in transit until it arrives, then in the inbox until it is handled', () => {

@@ -87,7 +87,7 @@ test('the recorded values of built-in voters are those of the rows', () => {
       const node = trace.changes.node[at];
       assert.equal(
         stateAt(trace, t, node)?.fields.get('value'),
-        valueName(trace.header, index.valueHeld(t, node)),
+        valueName(trace.header, index.votes.held(t, node)),
       );
     }
   }

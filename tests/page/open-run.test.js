@@ -76,7 +76,7 @@ test('of two scenarios that are opened at once the second is shown', async () =>
   const { store, openRun } = page();
   const both = [openRun(TEXT), openRun('v=2&alg=om&n=5')];
   assert.deepEqual(await Promise.all(both), [false, true]);
-  assert.deepEqual([store.state().phase, store.state().n], ['ready', 5]);
+  assert.deepEqual([store.state().phase, store.run()?.trace.header.n], ['ready', 5]);
 });
 
 test('no run closes a dialog that the reader has opened', async () => {

@@ -43,7 +43,9 @@ for (const [name, text] of scenarios()) {
 
 test('in the lottery no flag covers a node or another flag while the payments spread', () => {
   for (const share of [0.055, 0.06, 0.065, 0.07, 0.08]) {
-    const store = storeAt(scenarios().get('blockchain') ?? '', share, { layout: 'network' });
+    const store = storeAt(scenarios().get('blockchain') ?? '', share, {
+      stage: { layout: 'network' },
+    });
     const drawn = picture(store, { width: 920, height: 640 });
     assert.ok(drawn);
     const found = troublesOf(drawn).filter((one) => one.includes('the flag'));

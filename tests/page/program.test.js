@@ -9,7 +9,7 @@ import { errorText } from '../../www/i18n/core.js';
 import { LIBRARY } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
-import { endingOf } from '../../www/views/narration/ending.js';
+import { endingOf } from '../../www/views/narration/narrate.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
 import { uncalledFunctions } from '../../www/views/editor/view.js';
 import { stepFrom } from '../../www/views/narration/step.js';
@@ -106,7 +106,7 @@ test('a commander need not decide, and the others hold no value before they do',
   const store = storeAt(`v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
   const run = /** @type {Run} */ (store.run());
   const heldAfter = (/** @type {number} */ round) =>
-    [0, 1, 2].map((node) => run.index.votes?.heldAfter(round, node));
+    [0, 1, 2].map((node) => run.index.votes.heldAfter(round, node));
   assert.deepEqual(
     [heldAfter(1), heldAfter(2)],
     [

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { plainText } from '../../www/ui/values.js';
-import { endingOf } from '../../www/views/narration/ending.js';
+import { endingOf } from '../../www/views/narration/narrate.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import * as stage from '../../www/views/stage/view.js';
@@ -14,6 +14,7 @@ import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
 import { storeAt } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @import { Generals, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
@@ -99,7 +100,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 test('the course’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
   const trace = traceOf(scenarios().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
-  const { list } = /** @type {Items} */ (indexTrace(trace).items);
+  const { list } = readersOf({ trace }).items;
   assert.deepEqual(
     list.map(({ tick }) => tick),
     Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i),
@@ -249,7 +250,7 @@ test('a decided node has a badge on the stage, and the run ends when all have de
             child.attributes.stroke === LIGHT.paper,
         ),
     );
-    const decided = index.votes?.loyal.filter(
+    const decided = index.votes.loyal.filter(
       (node) => index.decision(store.state().t, node) !== null,
     );
     assert.deepEqual(

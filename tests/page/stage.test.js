@@ -136,7 +136,7 @@ test('once a general has decided by OM(2), its blocks are the votes of that deci
   const store = storeAt('v=2&alg=om&n=7&faulty=0&m=2&strategy=split', 1);
   // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
   assert.deepEqual(store.run()?.index.heard(store.state().t, 1), [11, 15]);
-  assert.deepEqual(store.run()?.report.votes?.[1], [3, 3]);
+  assert.deepEqual(/** @type {any} */ (store.run()).report.votes[1], [3, 3]);
   const { pen, tree } = svgPen(SIZE, LIGHT);
   picture(store, SIZE)?.draw(pen);
   const text = serialize(tree);

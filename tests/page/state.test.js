@@ -12,10 +12,7 @@ import { createStore } from '../../www/store/store.js';
 /** @typedef {import('../../www/store/state.js').State} State */
 
 const READY = /** @type {State} */ (
-  reduce(
-    { ...INITIAL_STATE, phase: 'running' },
-    { type: 'ready', ticks: 100, n: 4, faulty: [3], at: 0 },
-  )
+  reduce({ ...INITIAL_STATE, phase: 'running' }, { type: 'ready', ticks: 100, n: 4, at: 0 })
 );
 
 /** @param {State} state @param {Action[]} actions */
@@ -62,17 +59,17 @@ test('nothing plays unless there is a run', () => {
 });
 
 test('a link that names a moment opens there, without the large Play button', () => {
-  const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, faulty: [], at: 40 });
-  assert.deepEqual([state.t, state.notStarted, state.playing], [40, false, false]);
+  const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, at: 40 });
+  assert.deepEqual([state.t, state.playing], [40, false]);
 });
 
 test('a run that was requested with Play plays as soon as it arrives', () => {
   const state = after(
     INITIAL_STATE,
     { type: 'open', text: 'x', from: 'settings', play: true },
-    { type: 'ready', ticks: 9, n: 3, faulty: [], at: 0 },
+    { type: 'ready', ticks: 9, n: 3, at: 0 },
   );
-  assert.deepEqual([state.playing, state.notStarted], [true, false]);
+  assert.equal(state.playing, true);
 });
 
 test('listeners are called once a frame, with the first state and the last', () => {

@@ -12,12 +12,11 @@ import { withSettings } from '../../www/lessons/tasks.js';
 import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
-import { sourcesOf } from '../../www/families/generals/sources.js';
 import { UNSURE } from '../../www/trace/votes.js';
-import { inboxTable } from '../../www/families/generals/inbox.js';
+import { resultLine } from '../../www/families/generals/inbox.js';
 import { arrowsOf } from '../../www/families/generals/camps/arrows.js';
-import { knownTable } from '../../www/families/generals/worlds/votes.js';
-import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
+import { hasSameInbox } from '../../www/families/generals/worlds/parts.js';
+import { violationIn } from '../../www/views/worlds.js';
 import { ask, parse, reportTree } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, narrationAt } from './support/store.js';
@@ -60,12 +59,12 @@ test('two inboxes are the same only for a loyal general, and once they are compl
   assert.ok(!hasSameInbox(one, load(RULES.scenario.replace('flip', 'honest')), 1, ticks));
 });
 
-/** The words in the inbox of General 1. @param {string} scenario */
+/** The votes of General 1 about each other general, and its result. @param {string} scenario */
 function inboxOf(scenario, share = 1) {
   const run = load(withoutMoment(scenario).plain);
-  const { ticks, settings } = run.trace.header;
-  const tree = reportTree(Math.round(share * ticks), 1);
-  return wordsOf(inboxTable({ state: INITIAL_STATE, run, tree, isFlat: settings.rule === 'flat' }));
+  const tick = Math.round(share * run.trace.header.ticks);
+  const { attack, retreat } = reportTree(tick, 1).levels[1];
+  return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 1));
 }
 
 /** @param {unknown} template */
@@ -76,7 +75,7 @@ const wordsOf = (template) =>
 
 test('the inbox has the counts that the lessons name, and no result before it is known', () => {
   const six = inboxOf(SIX.scenario);
-  assert.equal(six.match(/tie 2 : 2/g)?.length, 2);
+  assert.equal(six.match(/2 : 2/g)?.length, 2);
   assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
   assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
   const seven = inboxOf(SEVEN.scenario);
@@ -85,38 +84,6 @@ test('the inbox has the counts that the lessons name, and no result before it is
   const [flat, , ten] = stepsOf('count-sources');
   assert.match(inboxOf(flat.scenario), /10 × attack, 16 × retreat/);
   assert.match(inboxOf(ten.scenario), /86 × attack, 315 × retreat/);
-});
-
-test('after three rounds of passing on, the inbox opens a true answer that is outvoted', () => {
-  assert.match(
-    inboxOf(`${OM}&n=6&t=2&m=3`),
-    /loyal General 3 say about General 2\?.* 2→3→1 Aattack2→3→4 , traitor→1 Rretreat, a lie2→3→5 , traitor→1 Rretreat, a lie1 : 2/,
-  );
-  assert.doesNotMatch(inboxOf(`${OM}&n=8&t=2&m=3`), /marked cell/);
-});
-
-test('the votes about each general are those of the report tree of the core', () => {
-  for (const m of [1, 2]) {
-    for (const rest of [
-      'strategy=split',
-      'strategy=silent',
-      'strategy=random',
-      'strategy=random&tie=first',
-    ]) {
-      const run = load(`${OM}&n=6&faulty=0,3&m=${m}&${rest}`);
-      const { ticks } = run.trace.header;
-      const [order, direct] = reportTree(ticks, 1).levels;
-      const votes = sourcesOf(run, 1, ticks).map(({ vote }) => vote);
-      assert.equal(votes.join(''), (order.heard + direct.answer).replaceAll('s', 'r'), rest);
-    }
-  }
-});
-
-test('the inbox tells lies from their copies', () => {
-  // Each of two traitors lies about three loyal generals and itself, and four others pass that on.
-  const words = inboxOf(SEVEN.scenario);
-  const counts = [/, a lie/g, /, the copy of a lie/g].map((note) => words.match(note)?.length);
-  assert.deepEqual(counts, [8, 8]);
 });
 
 test('what the remarks say of other runs is true', () => {
@@ -179,36 +146,20 @@ test('the arrows follow the report of the general whose row is marked', () => {
   );
 });
 
-test('only if they pass messages on twice do two generals know all that a traitor said', () => {
-  const { scenario, show } = stepsOf('three-m-plus-one')[5];
-  const known = show.worlds.map((world) => {
-    const run = load(worldScenario(scenario, world));
-    const table = knownTable(sceneAt(run, { t: run.trace.header.ticks }), [3, 1], 6);
-    return wordsOf(table)
-      .split('knows')
-      .slice(1)
-      .map((row) => row.match(/[AR→]/g)?.join(''));
-  });
-  assert.deepEqual(known, [
-    ['R→R', 'A→A'],
-    ['ARRAA→A', 'ARRAA→A'],
-  ]);
-});
-
 test('a node proposes a value exactly if it has counted as many as the lessons name', () => {
   const NEEDED = { 'n=7&t=2&variant=crash&strategy=crash': 4, 'n=11&t=2&strategy=split': 7 };
   for (const [settings, needed] of Object.entries(NEEDED)) {
     for (let seed = 1; seed <= 5; seed++) {
       const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
       const { header, messages, rows } = trace;
-      for (const node of index.votes?.loyal ?? []) {
+      for (const node of index.votes.loyal ?? []) {
         const heard = Array.from(index.arrivals(Infinity, node), (row) => rows.message[row])
           .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
           .map((id) => messages.value[id]);
         // The trace does not record the message of a node to itself, which comes first.
         const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
         const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
-        assert.equal(index.votes?.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
+        assert.equal(index.votes.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
       }
     }
   }
@@ -285,7 +236,7 @@ test('a step hides ids unless it names them', () => {
 test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
   const run = load(`${OM}&n=3&t=1`);
   const words = (/** @type {object} */ state) => {
-    const { text } = draw({ ...sceneAt(run, state), isThumbnail: true });
+    const { text } = draw(sceneAt(run, state));
     // A text with a halo is drawn twice.
     return text
       .replace(/<text[^>]* stroke=[^<]*/g, '')
@@ -294,13 +245,16 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
       .join(' ');
   };
   const t = run.trace.header.ticks;
-  assert.equal(words({ t }), 'A R attack attack attack attacks retreat retreats');
+  assert.equal(
+    words({ t }),
+    'A A R R attack attack attack attack attacks retreat retreat retreats',
+  );
 });
 
 test('if the receipts stop early, the narration says that both generals retreat', () => {
   const run = load('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-2');
   assert.match(
-    narrationAt(run, run.trace.header.ticks).sentence,
+    narrationAt(run, run.trace.header.ticks),
     /^The loyal generals decide to retreat\.$/,
   );
 });
@@ -322,14 +276,14 @@ const read = (...lines) =>
 
 test('what a step shows holds until the next run', async () => {
   const { lesson } = await read(
-    '::show{view="tree"}',
+    '::show{view="diagram"}',
     '## B',
     '## C',
     `::run{scenario="${OM}&n=5"}`,
   );
   assert.deepEqual(
     lesson?.steps.map(({ show }) => show.view),
-    ['tree', 'tree', 'stage'],
+    ['diagram', 'diagram', 'stage'],
   );
 });
 
@@ -360,7 +314,6 @@ test('mistakes in what a step shows are named', async () => {
   /** @type {[string, RegExp][]} */
   const wrong = [
     ['::show{view="film"}', /“film”. Allowed: stage, /],
-    ['::show{view="table"}', /does not have the view “table”/],
     ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
     ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
     ['::show{parts="ids all"}', /“all”. Allowed: ids, /],

@@ -15,7 +15,7 @@ import { storeAt } from './support/store.js';
 const at = (store, t) => ({ ...store, state: () => ({ ...store.state(), t }) });
 
 /** @param {Store} store */
-const toldBy = (store) => narrationOf(store.state(), store.run(), null).sentence;
+const toldBy = (store) => narrationOf(store.state(), store.run(), null);
 
 for (const text of [
   'v=2&alg=ben-or&n=6&t=1',

@@ -3,22 +3,22 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reduce } from '../../www/store/reducer.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
 import { itemResults } from '../../www/families/payments/table/item-results.js';
 import {
   COLUMNS_MAX,
   compareStores,
+  DEFAULT_TABLE,
   storeOf,
   tableModel,
 } from '../../www/families/payments/table/model.js';
 import { verdictSentence } from '../../www/families/payments/table/view.js';
 import { parse, run as compute } from './support/core.js';
+import { runOf } from './support/store.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
-/** @import { TableSettings } from '../../www/store/state.js' */
+/** @import { TableSettings } from '../../www/families/payments/table/model.js' */
 /** @import { Items } from '../../www/families/payments/payments.js' */
 
 const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
@@ -29,12 +29,12 @@ const LOTTERY = 'v=2&alg=lottery&n=11&client=conflicting&payments=5';
 function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
-  const run = { trace, index: indexTrace(trace), report };
-  return { ...run, run, items: /** @type {Items} */ (run.index.items) };
+  const run = runOf(trace, report);
+  return { ...run, run, items: readersOf(run).items };
 }
 
 /** @param {Partial<TableSettings>} [change] @returns {TableSettings} */
-const settings = (change) => ({ ...INITIAL_STATE.table, ...change });
+const settings = (change) => ({ ...DEFAULT_TABLE, ...change });
 
 // Seed rows 40, 41.
 test('at every moment cells and sums agree with the rows', () => {
@@ -169,18 +169,6 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   assert.equal(later.heads[0].item.position, COLUMNS_MAX);
   assert.equal(first.nones, later.nones);
   assert.equal(first.cells, 5 * items.list.length);
-});
-
-test('a new run shows its table from the start, in the chosen form', () => {
-  const chosen = reduce(INITIAL_STATE, { type: 'table', change: { show: 'balances', column: 60 } });
-  const preview = parse(BASE);
-  const { table } = reduce(chosen, {
-    type: 'parsed',
-    preview,
-    scenario: BASE,
-    notices: [],
-  });
-  assert.deepEqual([table.show, table.column], ['balances', 0]);
 });
 
 // Seed row 44.

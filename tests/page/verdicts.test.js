@@ -6,9 +6,9 @@ import { test } from 'node:test';
 import { suffixesOf } from '../../www/i18n/index.js';
 import { programIn } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
-import { endingOf } from '../../www/views/narration/ending.js';
+import { endingOf } from '../../www/views/narration/narrate.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { badges, boundText, verdicts } from '../../www/views/verdicts.js';
+import { badges, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
@@ -60,7 +60,9 @@ test('IC1 and IC2 are shown at each moment as the decisions so far give them', (
       const otherwise = values.length === 2 ? 'held' : 'open';
       assert.deepEqual(shown(t), {
         agreement: new Set(values).size > 1 ? 'violated' : otherwise,
-        validity: values.some((value) => value !== trace.header.order) ? 'violated' : otherwise,
+        validity: values.some((value) => trace.header.values[value] !== 'a')
+          ? 'violated'
+          : otherwise,
         termination: otherwise,
       });
       seen.add(shown(t).agreement);
@@ -189,25 +191,22 @@ test('a mere limit leaves termination open, and a deadline after the last event 
   assert.match(late.ending, /^Violated: termination\. .* 0, 1\. The run ends at its deadline/);
 });
 
-test('among generals the heading names the first round that still has a message to come', () => {
+test('among generals the timeline names the first round that still has a message to come', () => {
   const {
     moments,
-    narration,
     trace: { messages },
     index,
   } = open('v=2&alg=om&n=7&t=2');
   for (const t of moments.slice(1, -1)) {
     const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= t));
-    assert.match(narration(t).kicker, new RegExp(`^Round ${round} of 3`), `at ${t}`);
     const { from, to } = index.roundBands()[round - 1];
     assert.ok(from <= t && t <= to);
   }
 });
 
-test('in a vote the heading and the timeline name the round of the slowest node', () => {
+test('in a vote the timeline names the round of the slowest node', () => {
   const {
     moments,
-    narration,
     trace: { messages },
     index,
     report,
@@ -224,7 +223,6 @@ test('in a vote the heading and the timeline name the round of the slowest node'
         ),
       ),
     );
-    assert.match(narration(t).kicker, new RegExp(`^Round ${round} of`), `at ${t}`);
     assert.equal(index.roundBands().find(({ to }) => t < to)?.round, round);
   }
 });
@@ -234,11 +232,4 @@ test('Raft has terms, so the page names no round', () => {
   const { moments, narration, index } = open(program(source, 'n=5'));
   for (const t of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(t)), /round/i);
   assert.deepEqual(index.roundBands(), []);
-});
-
-test('the bound is written with the sign that holds', () => {
-  const bound = (/** @type {string} */ size) => boundText(parse(`v=2&alg=om&t=2&${size}`).valid, 2);
-  assert.equal(bound('n=7&m=2'), 'n = 7 ≥ 3·2 + 1');
-  assert.equal(bound('n=6&m=2'), 'n = 6 < 3·2 + 1');
-  assert.equal(bound('n=7&m=1'), 'n = 7 ≥ 3·1 + 1, but 2 traitors > m = 1');
 });

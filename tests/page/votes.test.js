@@ -4,16 +4,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode } from '../../www/trace/decode.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
 import { badges } from '../../www/views/verdicts.js';
-import { endingOf } from '../../www/views/narration/ending.js';
+import { endingOf } from '../../www/views/narration/narrate.js';
 import { layOutDiagram } from '../../www/families/votes/diagram.js';
 import { nodeInTable, roundInTable } from '../../www/families/votes/table.js';
 import { run as compute } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt } from './support/store.js';
+import { load, narrationAt, runOf } from './support/store.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
@@ -29,11 +28,8 @@ const RUNS = [
 
 /** @param {string} text */
 function open(text) {
-  const { buffer, report } = compute(text);
-  const trace = decode(buffer);
-  const index = indexTrace(trace);
-  const votes = /** @type {VoteHistory} */ (index.votes);
-  return { trace, index, report, votes, run: { trace, index, report } };
+  const run = load(text);
+  return { ...run, votes: run.index.votes, run };
 }
 
 /** @param {ReturnType<typeof open>} run @returns {number[]} some moments, the first and the last */
@@ -70,9 +66,9 @@ for (const text of RUNS) {
   test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
     const run = open(text);
     for (const t of moments(run)) {
-      const { kicker, sentence } = narrationAt(run.run, Math.max(t, 1));
+      const sentence = narrationAt(run.run, Math.max(t, 1));
       assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
-      assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
+      assert.doesNotMatch(sentence, /undefined|null|NaN/);
     }
     const ending = plainText(endingOf(run.run));
     const { convergence, agreement = 'held', termination } = run.report.verdict;
@@ -118,7 +114,7 @@ test('a cell of the diagram names its node and its round, also among many nodes'
     const [first, last] = [0, table.rows - 1].map((row) => top + (row + 0.5) * cell.height);
     assert.equal(roundInTable(sceneAt(run, { t: 0 }), table, first), 0);
     const end = sceneAt(run, { t: run.trace.header.ticks });
-    assert.equal(roundInTable(end, table, last), run.index.votes?.rounds);
+    assert.equal(roundInTable(end, table, last), run.index.votes.rounds);
   }
 });
 
@@ -135,24 +131,9 @@ test('a proposal of no value has its own name', () => {
   assert.equal(valueName({ values: ['a', 'b'] }, null), null);
 });
 
-test('the heading of Ben-Or’s algorithm never goes back in time', () => {
-  const { run } = open('v=2&alg=ben-or&n=6&t=1&strategy=split&seed=3');
-  const { ticks } = run.trace.header;
-  const places = Array.from({ length: 400 }, (_, i) => {
-    const { kicker } = narrationAt(run, Math.max(1, Math.floor((ticks * i) / 400)));
-    const [, round, phase = '1'] = /^Round (\d+) of \d+(?: · phase (\d))?/.exec(kicker) ?? [];
-    return 2 * Number(round) + Number(phase);
-  });
-  assert.ok(new Set(places).size > 3);
-  assert.deepEqual(
-    places,
-    [...places].sort((one, other) => one - other),
-  );
-});
-
 test('the badges follow the first line of an algorithm of the library', () => {
   const { buffer, report } = compute('v=2&alg=reliable-broadcast&n=4&inputs=a,b,a,b');
   const trace = decode(buffer);
-  const [, validity] = badges({ trace, index: indexTrace(trace), report }, Infinity);
+  const [, validity] = badges(runOf(trace, report), Infinity);
   assert.match(validity.help, /^If node 0 is correct, .* Here this is true\.$/);
 });

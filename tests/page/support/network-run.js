@@ -3,12 +3,11 @@
  * item twice; A goes to peer 0, B to peer 1; peer 2 has B from 1, and peer 3 is offline meanwhile.
  */
 import { decode } from '../../../www/trace/decode.js';
-import { indexTrace } from '../../../www/trace/trace-index.js';
-import { run } from './core.js';
+import { readersOf } from '../../../www/families/payments/readers.js';
+import { load, runOf } from './store.js';
 import { encode, kind, outcome, messageType } from './trace-buffer.js';
 
-/** @import { Index } from '../../../www/trace/trace-index.js' */
-/** @import { Network } from '../../../www/families/payments/network.js' */
+/** @import { Run } from '../../../www/trace/run.js' */
 
 const ITEM = 4 * 65536 + 1;
 export { ITEM };
@@ -98,8 +97,7 @@ export function smallNetwork() {
         n: 5,
         clients: 1,
         algorithm: 'gossip',
-        commander: null,
-        order: null,
+        family: 'payments',
         ticks: 10_000,
         values: ['a', 'b'],
         edges: [
@@ -139,24 +137,19 @@ export function smallNetwork() {
       },
     }),
   );
-  return { trace, index: indexTrace(trace) };
+  return runOf(trace);
 }
 
-export function smallIndex() {
-  const { trace, index } = smallNetwork();
-  return { trace, index, net: networkOf(index) };
+/** @param {Run} run */
+function withNetwork(run) {
+  const { network, items } = readersOf(run);
+  return { ...run, net: { ...items, ...network } };
 }
+
+export const smallIndex = () => withNetwork(smallNetwork());
 
 /** @param {string} text */
-export function realIndex(text) {
-  const { buffer, report } = run(text);
-  const trace = decode(buffer);
-  const index = indexTrace(trace);
-  return { trace, index, report, net: networkOf(index) };
-}
+export const realIndex = (text) => withNetwork(load(text));
 
-/** @param {Index} index @returns {Network} which is there */
-function networkOf({ network }) {
-  if (!network) throw new Error('the run has no network');
-  return network;
-}
+/** @param {number | null} id of a payment @returns a part of a state */
+export const following = (id) => ({ stage: { layout: 'network', follow: id?.toString() } });

@@ -7,9 +7,9 @@ import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import * as stage from '../../../www/views/stage/view.js';
-import { drawTree } from '../../../www/families/generals/tree.js';
-import { layOutTree } from '../../../www/families/generals/tree/layout.js';
-import * as tree from '../../../www/families/generals/tree/view.js';
+import { treePicture } from '../../../www/families/generals/tree.js';
+import { sceneOf } from '../../../www/views/stage/scene.js';
+import { reportTree } from './core.js';
 import * as votes from '../../../www/families/votes/diagram.js';
 import { scenarios } from './scenarios.js';
 import { storeAt } from './store.js';
@@ -37,10 +37,9 @@ function spacetimePicture(store, size) {
 }
 
 /** @type {Draw} */
-function treePicture(store, size) {
-  const scene = tree.sceneOf(store, /** @type {Run} */ (store.run()));
-  const layout = scene && layOutTree(scene.reportTree, size);
-  return layout && { size: layout.size, draw: (pen) => drawTree(pen, scene, layout) };
+function treeOfGeneral(store, size) {
+  const scene = sceneOf(/** @type {Run} */ (store.run()), store.state());
+  return treePicture(scene, reportTree(scene.t, 1), size, []);
 }
 
 /** One moment for each way of drawing that tests of the texts do not cover.
@@ -74,7 +73,7 @@ export const KEPT = [
     view: stage.picture,
     size: [1000, 660],
     share: 0.42,
-    change: { layout: 'network' },
+    change: { stage: { layout: 'network' } },
   },
   {
     name: 'graph-notebook',
@@ -100,10 +99,9 @@ export const KEPT = [
   {
     name: 'tree',
     scenario: 'seven-two',
-    view: treePicture,
+    view: treeOfGeneral,
     size: [1000, 620],
     share: 1,
-    change: { viewSettings: { folded: 1 } },
   },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },

@@ -5,11 +5,9 @@
 import assert from 'node:assert/strict';
 import { eventText } from '../../../www/ui/events.js';
 import { plainText } from '../../../www/ui/values.js';
-import { indexTrace } from '../../../www/trace/trace-index.js';
-import { decode } from '../../../www/trace/decode.js';
-import { run as compute } from './core.js';
 import { REFUSED, goldens } from './scenarios.js';
 import { LONG } from './long.js';
+import { load } from './store.js';
 
 const FAULTS = [
   'v=2&alg=om&n=5&t=2&strategy=silent',
@@ -49,9 +47,8 @@ export function tellEverything() {
   const kinds = new Set();
   let count = 0;
   for (const text of [...texts, ...FAULTS]) {
-    const { buffer, report } = compute(text);
-    const trace = decode(buffer);
-    const run = { trace, index: indexTrace(trace), report };
+    const run = load(text);
+    const { trace } = run;
     const told = new Set();
     for (let row = 0; row < trace.rows.length; row += 1) {
       const kind = trace.rows.kind[row];
