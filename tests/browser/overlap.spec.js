@@ -64,7 +64,6 @@ function troubles() {
           /auto|scroll/.test(style.overflow) ||
           style.clipPath !== 'none';
       }
-      // Figures that do not fit into their line are left out as a whole.
       const text = node.data.trim().slice(0, 40);
       if (!mayBeCut && (area(box) < 0.9 * area(whole) || whole.right > innerWidth + 1)) {
         found.push(`“${text}” is cut off`);

@@ -1,5 +1,5 @@
 // All views share the playhead, the selection and the hovered thing. Also: a click on a messenger
-// shows its message, the inspector shows a general, and a whole visit works by keyboard alone.
+// shows its message, Details shows a general, and a whole visit works by keyboard alone.
 
 import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
@@ -72,21 +72,17 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
 });
 
 // Seed rows 10, 21.
-test('the inspector shows what a general heard, said, and would decide now', async ({ page }) => {
+test('Details shows what a general has heard so far', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   const { index } = await staged(page);
   const t = await playhead(page);
   for (const node of [1, 4, 6]) {
     const [retreat, attack] = index.heard(t, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
-    await page.locator(`tr[data-node="${node}"] button`).click();
+    await page.locator('.node-choice').selectOption(`${node}`);
     const card = page.locator(`.card > header[data-node="${node}"]`);
     await expect(card.locator('.role')).toContainText(`has received ${attack + retreat} of 26`);
-    await expect(card.locator('.vote-bar').last()).toHaveAttribute(
-      'aria-label',
-      new RegExp(`${attack} / ${retreat}$`),
-    );
-    await expect(card.locator('.events li').first()).toBeVisible();
+    await expect(page.locator('.card .events li').first()).toBeVisible();
     await page.keyboard.press('Escape');
   }
 });
@@ -98,14 +94,11 @@ test('a selection in one view is the selection in all views', async ({ page }) =
   await page.locator('#stage canvas').click({ position: { x, y: y - 8 } });
   await selectedEverywhere(page, 3);
   await page.keyboard.press('Escape');
-  await page.locator('tr[data-node="5"] button').click();
+  await page.locator('.node-choice').selectOption('5');
   await selectedEverywhere(page, 5);
   await openView(page, 'diagram');
   await page.locator('.graph [data-node="2"] text').first().click();
   await selectedEverywhere(page, 2);
-  await openView(page, 'details');
-  await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('4');
-  await selectedEverywhere(page, 4);
 });
 
 test('what the pointer is on in one view is highlighted in the others', async ({ page }) => {
