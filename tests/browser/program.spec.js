@@ -90,7 +90,7 @@ test('the table of logs shows the newest entries, and the names of the nodes', a
   const py = `def start(me):\n    me.log, me.committed = [(1, i) for i in range(40)], 39`;
   await page.goto(`./?view=diagram#v=2&alg=program&n=3&py=${encodeURIComponent(py)}`);
   const row = page.locator('.replicated-logs tbody tr').first();
-  await expect(row.getByRole('cell').last()).toHaveText(/39\s+1\s+uncommitted/);
+  await expect(row.getByRole('cell').last()).toHaveText(/39\s+1\s+not committed/);
   await expect(row.getByRole('cell').last()).toBeInViewport();
   await expect(row.getByRole('rowheader')).toBeInViewport();
 });

@@ -154,7 +154,7 @@ export function createEditor(el, { label, run, typed, lint }) {
     marked,
     EditorView.lineWrapping,
     EditorState.tabSize.of(4),
-    EditorView.contentAttributes.of({ 'aria-label': label }),
+    EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // The page opens a dropped file. CodeMirror would also insert it into this document.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
     EditorView.updateListener.of(({ docChanged, state }) => {
