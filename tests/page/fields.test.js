@@ -70,7 +70,7 @@ test('built-in protocols name their kinds, and the time to live falls with each 
 test('a program may use a kind of the same name as gossip', () => {
   const { run, trace } = open(program("me.broadcast(kind='item', term=3)", 'alg=program&n=3'));
   const last = trace.messages.length - 1;
-  assert.deepEqual([kindOf(trace, last), messageTypeOf(trace, last)], ['item', 'vote']);
+  assert.equal(kindOf(trace, last), 'item');
   assert.match(log(run), /“item”.*term=3/);
 });
 

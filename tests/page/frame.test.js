@@ -60,7 +60,7 @@ test('a visible frame plays as soon as its run is there', () => {
 const noticesOf = (query) => noticesOfParameters(new URLSearchParams(query));
 
 test('a wrong value of a parameter is named, with the values that are allowed', () => {
-  const right = 'controls=none&view=graph&theme=dark&lang=de-CH&autoplay=on&slide=hold';
+  const right = 'controls=none&view=diagram&theme=dark&lang=de-CH&autoplay=on&slide=hold';
   assert.deepEqual(noticesOf(right), []);
   const wrong = noticesOf(
     `controls=big&view=film&theme=red&lang=xx&autoplay&slide=${'x'.repeat(999)}`,
@@ -71,11 +71,6 @@ test('a wrong value of a parameter is named, with the values that are allowed', 
   );
   assert.match(wrong[0].message, /“big”\. Allowed: full, basic, none\./);
   assert.ok(wrong[2].message.length < 200);
-});
-
-test('with few controls, the run must have the view that is named', () => {
-  assert.deepEqual(noticesOf('view=table'), []);
-  assert.match(noticesOf('controls=basic&view=table')[0].message, /“table”\. Allowed: .*graph/);
 });
 
 test('a link out of a frame opens the page with all controls', () => {

@@ -48,7 +48,7 @@ test('a value without its own wording has its German name', () => {
 });
 
 test('nouns agree with their numbers, which have points and commas', () => {
-  assert.equal(t('verdict-messages', { count: 0, all: 1 }), '0 von 1 Nachricht');
-  assert.equal(t('verdict-messages', { count: 0, all: 2080 }), '0 von 2.080 Nachrichten');
+  assert.equal(t('details-all-messages', { all: 1 }), '1 Nachricht');
+  assert.equal(t('details-all-messages', { all: 2080 }), '2.080 Nachrichten');
   assert.equal(formatPercent(1 / 3), '33,3\u00a0%');
 });

@@ -57,7 +57,7 @@ test('in a small frame the network is drawn, and the parts below it are left out
   );
   const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
   assert.deepEqual(shown('data-tally'), [false, true, true, true]);
-  assert.deepEqual(shown('how many payments it has'), [false, false, true, true]);
+  assert.deepEqual(shown('>client<'), [false, false, true, true]);
 });
 
 test('a node and a message are found where they are drawn', () => {

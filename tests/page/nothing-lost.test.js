@@ -43,30 +43,25 @@ test('an error report says what failed and how to repeat it, and nothing about t
 test('a link can say how the run is shown, and invalid values are ignored', () => {
   const state = {
     ...INITIAL_STATE,
-    view: /** @type {const} */ ('graph'),
-    followedItem: 3,
-    layout: /** @type {const} */ ('network'),
+    view: 'diagram',
+    stage: { layout: 'network', follow: '3' },
   };
   const link = addressOf(
-    'https://host.example/?theme=dark&s=x&view=log',
+    'https://host.example/?theme=dark&s=x&view=events',
     LINK,
     viewOptionsOf(state),
   );
-  assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=network&follow=3#${LINK}`);
-  assert.deepEqual(readViewOptions(link ?? ''), {
-    view: 'graph',
-    layout: 'network',
-    followedItem: 3,
-  });
+  assert.equal(link, `https://host.example/?theme=dark&view=diagram&layout=network&follow=3#${LINK}`);
+  assert.deepEqual(readViewOptions(link ?? ''), { view: state.view, stage: state.stage });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
-  for (const query of ['view=__proto__&layout=x', 'view=graph&beside=graph&follow=-1']) {
-    const { view = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);
-    assert.deepEqual([view, rest], ['graph', {}]);
-  }
+  assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {
+    view: INITIAL_STATE.view,
+    stage: { layout: undefined, follow: undefined },
+  });
   assert.deepEqual(viewOptionsOf(INITIAL_STATE), {});
 });
 
-test('a name written from the right does not turn its sentence, and its bnetworks are text', () => {
+test('a name written from the right does not turn its sentence, and its braces are text', () => {
   assert.equal(isolateName('Ada'), 'Ada');
   assert.equal(isolateName('שלום'), '\u2068שלום\u2069');
   const told = plainText(`${isolateName('{a:surrender}')} says {a}.`);

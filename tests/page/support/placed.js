@@ -87,7 +87,7 @@ function partsOf(picture) {
       return pen;
     },
     group({ x = 0, y = 0, scale = 1, data }, body) {
-      const [before, flew] = [now, flies];
+      const [before, flew, outer] = [now, flies, radius];
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
@@ -101,6 +101,8 @@ function partsOf(picture) {
         });
       }
       [now, flies] = [before, flew];
+      // A mark around a disc does not make the disc larger.
+      if (data?.node === undefined && outer) radius = outer;
     },
     cached(key, box, body) {
       if (key.startsWith('rider')) add('messenger', 'a messenger', box);

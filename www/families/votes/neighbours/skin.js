@@ -48,7 +48,7 @@ export const neighbours = {
       bubble && name.box && overlap(name.box, bubble.box) ? { ...name, box: null } : name,
     );
     dots.drawNodes(pen, { ...frame, layout: { ...frame.layout, names } });
-    if (focus) drawSenders(pen, frame, focus);
+    if (focus) drawSenders(pen, frame, focus, bubble?.box);
   },
   drawMessage(pen, frame, message, box) {
     const { focus, bubble } = explanationOf(frame);
@@ -216,8 +216,8 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
 
 /** Marks the peer, and the neighbours that have changed since they sent. If the reader has selected
  * the peer, all others are pale.
- * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
-function drawSenders(pen, frame, { node, turn: { heard } }) {
+ * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus @param {Box} [bubble] */
+function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
   const { nodes, r } = frame.layout;
   const { from, value } = frame.trace.messages;
   if (frame.selection?.kind === 'node') {
@@ -231,7 +231,8 @@ function drawSenders(pen, frame, { node, turn: { heard } }) {
     if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.t, from[id]) === value[id])
       continue;
     const was = valueStyle(nameOf(frame, value[id])).letter;
-    if (!frame.index.isLie(id)) pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
+    const isCovered = bubble && overlap(bubble, boxAround({ x, y: y + r + 10 }, 22, 8));
+    if (!frame.index.isLie(id) && !isCovered) pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
   }
 }
 
