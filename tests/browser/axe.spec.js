@@ -161,12 +161,16 @@ const STATES = {
     await page.goto('./#v=2&alg=om&n=30&m=10');
     await page.locator('[data-action=repair]').click();
   },
-  'in the editor, with an error, prints and the search': async (page) => {
+  'in the editor, with a counterexample': async (page) => {
+    await page.goto('./?view=code#v=2&alg=missing-line&n=4');
+    await page.locator('[data-action=check]').click();
+    await expect(page.locator('.check-steps')).toBeVisible();
+  },
+  'in the editor, with an error and prints': async (page) => {
     const py = encodeURIComponent(
       'def start(me):\n    print(me.id)\n    me.x = 1 // (me.id - 2)\n',
     );
     await page.goto(`./?view=code#v=2&alg=program&n=4&py=${py}`);
-    await page.locator('[data-action=search-program]').click();
     await page.locator('[data-action=error-moment]').click();
     await expect(page.locator('.program-variables')).toBeVisible();
   },
