@@ -1,6 +1,7 @@
 // The rules for scripts: ESLint's recommended ones, the order of the page's folders, and that data
 // never becomes HTML. A comment cannot switch a rule off.
 
+import { readdirSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
@@ -23,6 +24,8 @@ const FOLDERS = [
   'app',
 ];
 
+const FAMILIES = readdirSync(new URL('www/families', import.meta.url));
+
 const ZONES = [
   ...FOLDERS.map((folder, index) => ({
     target: `www/${folder}`,
@@ -30,8 +33,19 @@ const ZONES = [
     except: ['style', ...FOLDERS.slice(0, index + 1)],
     message: `${folder}/ may import only: ${FOLDERS.slice(0, index).join(', ')}.`,
   })),
+  ...FAMILIES.map((family) => ({
+    target: `www/families/${family}`,
+    from: 'www/families',
+    except: [family],
+    message: 'Families do not import each other. What two of them need belongs in views/ or ui/.',
+  })),
   {
-    target: ['www/ui', 'www/views'],
+    target: ['www/main.js', 'www/app/!(families).js', 'www/app/*/**'],
+    from: 'www/families',
+    message: 'Only app/families.js imports a family. Use state.family.',
+  },
+  {
+    target: ['www/ui', 'www/views', 'www/families'],
     from: ['www/worker', 'www/pkg'],
     message: 'Views never call the worker. They read the store and dispatch actions.',
   },

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
-import { banner, tents } from '../../www/draw/figures.js';
+import { banner, tents } from '../../www/families/generals/camps/figures.js';
 import { arrangeCamps } from '../../www/families/generals/camps/layout.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';

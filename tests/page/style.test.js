@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-const FOLDER = new URL('../../www/style/', import.meta.url);
+const FOLDER = new URL('../../www/', import.meta.url);
 const PHYSICAL = [
   /(?:^|[\s;{])(?:margin|padding|border|inset)-(?:left|right|top|bottom)[\w-]*\s*:/,
   /(?:^|[\s;{])(?:left|right|top|bottom|width|height|(?:min|max)-(?:width|height))\s*:/,
@@ -12,7 +12,9 @@ const PHYSICAL = [
 ];
 
 test('every style sheet uses logical properties', () => {
-  const sheets = readdirSync(FOLDER).filter((name) => name.endsWith('.css'));
+  const sheets = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.css'),
+  );
   assert.ok(sheets.length > 8, 'the style sheets are somewhere else');
   const found = sheets.flatMap((name) =>
     readFileSync(new URL(name, FOLDER), 'utf8')

@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
@@ -177,3 +176,73 @@ tree-hidden =
         [one] Die letzte Runde wird gezählt, aber nicht gezeichnet.
        *[other] Die letzten { $count } Runden werden gezählt, aber nicht gezeichnet.
     }
+
+node-general = General { $name }
+node-commander = der Befehlshaber
+
+graph-caption =
+    .labelled = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde und Wert.
+    .unlabelled =
+        { $sent } von { $all } Nachrichten gesendet. Wähle einen General, um seine Pfeile zu beschriften.
+graph-commander = B
+graph-title = Ausführungsgraph: ein Pfeil für jedes Paar von Generälen und jede Runde
+tree-title = Der Baum der Nachrichten.
+tree-legend =
+    Eine Fahne ist eine Nachricht. Jeder Kreis ist die Mehrheit seiner Fahne und der Kreise rechts
+    von ihm.
+    .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
+
+ending-generals =
+    { $validity ->
+        [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber befohlen
+            hat.
+        [vacuous] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+            fehlerhaft.
+       *[other] Die loyalen Generäle entscheiden sich für { $value }.
+    }
+    .nobody = Kein loyaler General ist übrig, der entscheidet.
+stage-city = die feindliche Stadt
+stage-receipt =
+    { $number ->
+        [0] Befehl
+       *[other] Quittung { $number }
+    }
+    .lost = { $name }: verloren
+stage-army =
+    .a = greift an
+    .r = zieht ab
+stage-commander = Befehlshaber
+stage-ways = Pfeile: was General { $name } sagt und wie es weitergegeben wird
+stage-mixed = mehrere Nachrichten, mit beiden Befehlen
+    .short = mehrere Nachrichten
+stage-queued = wartet auf den Boten
+stage-returning = reitet zurück
+stage-bricks = 1 Block = { stage-messages }
+    .each = Blöcke: gehörte Nachrichten
+    .deep = Blöcke: Nachrichten, dann Stimmen
+
+worlds-lie = Lüge
+worlds-two-orders = ungleiche Befehle
+worlds-no-rule = Ein Verräter folgt keiner Regel.
+worlds-acts-as = als { $role }
+worlds-same = derselbe Posteingang
+    .why =
+        { $count ->
+            [one] { CAPITALIZE($node) } kann
+           *[other] Sie können
+        } Welt { $one } und Welt { $other } nicht unterscheiden.
+    .must =
+        In Welt { $one } ist { $order ->
+            [a] Angriff
+           *[r] Rückzug
+        } Pflicht, also auch in Welt { $other }.
+    .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
+inbox-of = Posteingang von { $node }
+inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
+inbox-so = also
+    .a = Angriff
+    .r = Rückzug
+    .tie = Gleichstand,
+
+event-claim = { $node } sagte { $value }
+    .nested = { $node } sagte: { CAPITALIZE($claim) }

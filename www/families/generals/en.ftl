@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-generals = How many generals tolerate how many traitors?
@@ -172,3 +171,81 @@ tree-hidden =
         [one] The last round is counted, but not drawn.
        *[other] The last { $count } rounds are counted, but not drawn.
     }
+
+## Names
+
+node-general = General { $name }
+node-commander = the commander
+
+## The execution graph and the tree
+
+graph-caption =
+    .labelled = { $sent } of { $all } messages sent. Each label shows the round and the value.
+    .unlabelled = { $sent } of { $all } messages sent. Select a general to see the labels of its arrows.
+graph-commander = C
+graph-title = Execution graph: one arrow for each pair of generals and each round
+tree-title = The tree of messages.
+tree-legend = A flag is a message. Each circle is the majority of its flag and the circles to its right.
+    .flat = Each circle is a message, with the number of its sender. Each is one vote.
+
+## The stage
+
+ending-generals =
+    { $validity ->
+        [held] The loyal generals decide to { $value }, as the commander ordered.
+        [vacuous] The loyal generals decide to { $value }. The commander is faulty.
+       *[other] The loyal generals decide to { $value }.
+    }
+    .nobody = No loyal general is left to decide.
+stage-city = the enemy city
+stage-receipt =
+    { $number ->
+        [0] order
+       *[other] receipt { $number }
+    }
+    .lost = { $name }: lost
+stage-army =
+    .a = attacks
+    .r = retreats
+stage-commander = Commander
+stage-ways = Arrows: what General { $name } says, and how it is passed on
+stage-mixed = several messages, with both orders
+    .short = several messages
+stage-queued = waits for the messenger
+stage-returning = rides back
+stage-bricks = 1 block = { stage-messages }
+    .each = blocks: messages heard
+    .deep = blocks: messages heard, then votes
+
+## Worlds and the inbox
+
+worlds-lie = a lie
+worlds-two-orders = two different orders
+worlds-no-rule = A traitor follows no rule.
+worlds-acts-as = as { $role }
+worlds-same = the same inbox
+    .why =
+        { $count ->
+            [one] { CAPITALIZE($node) }
+           *[other] These generals
+        } cannot tell worlds { $one } and { $other } apart.
+    .must =
+        { $count ->
+            [one] It
+           *[other] They
+        } must { $order ->
+            [a] attack
+           *[r] retreat
+        } in world { $one }, and so in world { $other }.
+    .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
+inbox-of = Inbox of { $node }
+inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
+inbox-so = so it
+    .a = attacks
+    .r = retreats
+    .tie = a tie,
+
+## Narration and events
+
+event-claim = { $node } said { $value }
+    .nested = { $node } said that { $claim }

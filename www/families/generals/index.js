@@ -2,15 +2,15 @@
 
 import { describeValues } from '../../views/stage/frame.js';
 import { camps } from './camps/skin.js';
+import { controls } from './controls.js';
 import { details } from './details.js';
 import * as graph from './graph/view.js';
+import { manyRuns } from './many-runs.js';
 import { event, narration } from './narrate.js';
 import { orderHeld } from './orders.js';
 import * as reports from './reports.js';
 import { world } from './worlds/parts.js';
-
-import { controls } from './controls.js';
-import { manyRuns } from './many-runs.js';
+import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
 export default {

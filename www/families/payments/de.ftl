@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-gossip = Wie lange dauert es, bis der letzte Knoten es gehört hat?
@@ -158,3 +157,320 @@ stage-count =
            *[other] letzter Block von { $count } Ketten
         }
     .head = Block { $height }: { stage-peers }
+
+table-title = Welcher Knoten hat welche Version?
+table-show-legend = Was die Tabelle zeigt
+table-show =
+    .versions = Versionen
+    .balances = Guthaben
+    .stores = Zwei Knoten
+table-stage-legend = Vor oder nach der Entscheidung
+table-stage =
+    .before = Zuerst erhalten
+    .after = Nach der Entscheidung
+table-legend =
+    .versions =
+        Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
+        Leer: Er hat die Zahlung nicht.
+    .balances =
+        Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
+        stimmen.
+    .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
+table-after = Die Version, für die sich jeder Knoten entschieden hat.
+table-caption = Knoten und Zahlungen: { $what }
+table-peer = Knoten
+table-falses = Falsch
+table-record = Version des Clients
+table-balance = Guthaben
+table-sum-false = Falsch
+table-sum-none = Keine
+table-share = Keine, in Prozent
+table-true = Wahr
+table-false = Falsch
+table-tampered = Falsch, gefälscht
+table-empty = Keine
+table-empty-key = noch keine
+table-faulty = fehlerhaft
+table-overdraft-mark = überzogen
+table-totals =
+    Von { $cells } Feldern { $falses ->
+        [one] ist
+       *[other] sind
+    } { $falses } falsch und { $nones } leer.
+table-page = { $what } { $from } bis { $to } von { $all }
+table-items = Zahlungen
+table-peers = Knoten
+table-earlier = Vorige
+table-later = Nächste
+table-item = Zahlung { $name }, gemacht bei { $time }
+table-version =
+    Version { $version } zahlt { $diff }, neues Guthaben { $balance }{ $hasHash ->
+        [true] , Hash { $hash }
+       *[false] { "" }
+    }{ $recorded ->
+        [true] , die Version des Clients.
+       *[false] .
+    }
+table-overdrawn = Überzogen.
+table-one-version = Es gibt nur eine Version.
+table-cell-holds =
+    { $who } hat Version { $version } der Zahlung { $item } { $hasSender ->
+        [true] von { $sender } bei { $since } bekommen.
+       *[false] bei { $since } bekommen.
+    } Das war { $delay }, nachdem der Client sie gemacht hatte.
+table-cell-none = { $who } hat die Zahlung { $item } noch nicht.
+table-cell-settled =
+    { $who } hat sich bei { $since } für Version { $version } der Zahlung { $item } entschieden.
+table-node = Knoten { $name }
+table-left = Erster Knoten
+table-right = Zweiter Knoten
+table-store-of = Knoten { $name }
+table-other-version = Version
+table-missing = fehlt
+table-elsewhere = Platz { $rank }
+table-same = gleich
+table-marks = Anderer Knoten
+table-version-head = Version
+table-since = Seit
+table-stores-sum =
+    Beide Knoten haben { $both } { $both ->
+        [one] Zahlung
+       *[other] Zahlungen
+    }: { $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge. Nur einer von
+    beiden hat { $missing } { $missing ->
+        [one] Zahlung
+       *[other] Zahlungen
+    }.
+table-balances =
+    Für Knoten { $one } hat der Client noch { $left }, für Knoten { $other } { $same ->
+        [true] ebenso viel.
+       *[false] noch { $right }.
+    }
+table-empty-stores = Beide Knoten haben noch keine Zahlungen.
+table-verdicts = Die Entscheidung über jede Zahlung
+table-verdict-columns =
+    .item = Zahlung
+    .before = Zuerst erhalten
+    .verdict = Entscheidung
+table-verdict-sum =
+    Die Knoten sind sich bei { $agreed } von { $all } { $all ->
+        [one] Zahlung
+       *[other] Zahlungen
+    } einig, bei { $good } davon in der Version des Clients.{ $open ->
+        [0] { "" }
+       *[other] { " " }Über { $open } ist noch nicht entschieden.
+    }
+table-agreed =
+    Alle { $count } haben sich für Version { $version } entschieden, { $recorded ->
+        [true] die Version des Clients
+       *[false] nicht für die Version des Clients
+    }{ $heldBy ->
+        [nobody] . Kein Knoten hatte diese Version vorher.
+        [few] . Weniger Knoten hatten diese Version vorher.
+       *[most] .
+    }
+table-split = Keine Übereinstimmung: { $counts }.
+table-open =
+    { $left } { $left ->
+        [one] Knoten hat
+       *[other] Knoten haben
+    } sich noch nicht entschieden.
+table-end-open =
+    Keine Übereinstimmung: { $left } { $left ->
+        [one] Knoten hat
+       *[other] Knoten haben
+    } sich nicht entschieden.
+table-no-version = keine
+
+blocks-title = Block { $height }
+blocks-genesis = Genesis
+blocks-stale = verwaist
+blocks-premined = im Voraus
+blocks-by = Miner { $name }
+blocks-more = +{ $count }
+blocks-pays = zahlt an
+    .merchant = Händler
+    .attacker = Angreifer
+blocks-next = neuer Block
+    .chance = Chance
+    .power = Leistung
+blocks-team =
+    .honest =
+        { $count ->
+            [one] Ehrlicher Miner
+           *[other] Ehrliche Miner
+        }
+    .attacker = Angreifer
+    .any = Miner
+blocks-miner =
+    hat { $share } der Rechenleistung, schürft auf { $secret ->
+        [true] seinem geheimen Block { $height }
+       *[false] Block { $height }
+    }
+blocks-tree = Blockbaum
+    .note = Jeder Miner verlängert die längste Kette, die er kennt.
+blocks-public = Öffentliche Kette
+    .note = Alle sehen sie. Die längste Kette zählt.
+blocks-secret = Geheime Kette
+    .note = Nur der Angreifer sieht die gestrichelten Blöcke.
+    .waits = Wird veröffentlicht, wenn sie nach der Lieferung die längere ist.
+blocks-attacker = Die Blöcke des Angreifers
+    .note = Er schürft heimlich und veröffentlicht später.
+blocks-split = Netz geteilt: Die Knoten { $peers } hören die anderen nicht
+    .over = Die Knoten { $peers } waren getrennt und sind wieder verbunden
+blocks-race =
+    .equal = Gleich lang
+    .ahead = Vorsprung: { $count }
+    .behind = Rückstand: { $count }
+blocks-followers =
+    { $count ->
+        [one] Gleichstand. Miner { $name } hörte den Block des Angreifers zuerst.
+       *[other] Gleichstand. { $count } ehrliche Miner hörten den Block des Angreifers zuerst.
+    }
+blocks-twice = Dasselbe Geld, zweimal ausgegeben
+    .note = Die längere Kette entscheidet, wer es hat.
+blocks-confirmations =
+    { $ship ->
+        [one] 1 Bestätigung
+       *[other] { $ship } Bestätigungen
+    }
+blocks-merchant-waits = Der Händler wartet
+    .note = auf { blocks-confirmations }, hat { $depth }
+blocks-merchant-shipped = Der Händler hat geliefert
+    .note = nach { blocks-confirmations }
+blocks-merchant-lost = Zahlung rückgängig: Der Händler verliert
+    .note = Er lieferte nach { blocks-confirmations }.
+blocks-tally = Blöcke in der längsten Kette: { $all }
+    .found = Mit Leistung und Glück fand der Angreifer { $count } von { $all } ({ $share })
+    .attacker = In der längsten öffentlichen Kette hat er { $count } von { $all } ({ $share })
+blocks-lost = Verwaiste Blöcke, die nicht mehr zählen: { $count }
+    .attacker = Verwaist: { $own } seiner Blöcke, { $others } der anderen.
+    .ties = Gleichstände: { $won } von { $all } gewonnen.
+    .gain = Also wächst sein Anteil.
+    .loss = Also sinkt sein Anteil.
+blocks-power = seine Rechenleistung: { $share }
+
+details-hops =
+    { $hop ->
+        [one] 1 Hop
+       *[other] { $hop } Hops
+    }
+details-type-hello = Ein Hello: öffnet eine Verbindung
+details-type-ping = Ein Ping: Bist du online?
+details-type-pong = Ein Pong: die Antwort auf einen Ping
+details-type-bye = Eine Abmeldung: beendet eine Verbindung
+details-type-item = Eine Zahlung
+details-type-known = Eine Liste der Zahlungen, die der Absender hat
+details-type-news = Eine Liste von Zahlungen, die der Empfänger nicht hat
+details-type-request = Eine Anfrage nach Zahlungen
+details-type-response = Eine Antwort mit Zahlungen
+details-type-block = Ein Block
+details-type-block_request = Eine Anfrage nach einem Block
+
+ending-network =
+    .gossip =
+        { $count ->
+            [0] Es gab keine Zahlungen.
+           *[other]
+                Die ehrlichen Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
+                { $agreed } von { event-payments } einig.
+        }
+    .final =
+        { $final } von { event-payments } { $final ->
+            [one] ist
+           *[other] sind
+        } für alle endgültig.
+stage-merchant = Händler
+    .loss = verliert { $amount }
+stage-client = Client
+stage-final = endgültig
+stage-undelivered = verloren, ignoriert oder verpasst
+    .short = verloren, verpasst
+stage-rejected = abgelehnt
+stage-payment = Zahlung { $letter }
+    .forged = gefälschte Zahlung
+    .signature = Signatur für { $letter }
+stage-partition = Netz geteilt
+stage-request = verbindet sich oder fragt
+stage-block = Block
+stage-behind = andere Kette als die meisten
+stage-pie = wie viele Zahlungen er hat
+stage-height = Länge seiner Kette
+stage-complete = alle Knoten sind mit allen verbunden
+stage-peers =
+    { $count ->
+        [one] { $count } Knoten
+       *[other] { $count } Knoten
+    }
+stage-layout = Blöcke oder Netz
+stage-layout-blocks = Blöcke
+    .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
+stage-layout-network = Netz
+    .title = Die Knoten und ihre Nachrichten
+stage-follow = Zeigen
+    .all = alle Zahlungen
+
+narration-decide = Entscheide diese Zahlung ({ $payment }):
+    .om = OM
+    .majority = Mehrheit
+    .neighbours = Nachbarn
+    .ben-or = Ben-Or
+    .program = Dein Programm
+narration-intro =
+    .lottery =
+        { narration-participants } Der Zufall entscheidet, welcher Knoten den nächsten Block schürft.
+        Bekommen alle Knoten dieselbe Kette?
+    .gossip =
+        { narration-participants } { $clients ->
+            [0] Kein Client macht
+            [one] 1 Client macht
+           *[other] { $clients } Clients machen
+        } { $conflict ->
+            [true] Zahlungen in zwei Versionen, { $a } und { $b }.
+           *[false] Zahlungen.
+        } Welche Version bekommt jeder Knoten?
+narration-item =
+    { $count ->
+        [0] Zahlung { $item } hat noch keinen Knoten erreicht.
+       *[other] Zahlung { $item } hat { $count } von { narration-peers } erreicht: { $counts }.
+    }
+    .decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
+    .future = Der Client hat Zahlung { $item } noch nicht gemacht.
+    .none =
+        { $links ->
+            [0] Es gibt noch keine Zahlungen.
+           *[other] Die Knoten verbinden sich miteinander. Es gibt noch keine Zahlungen.
+        }
+narration-blocks =
+    { $height ->
+        [one] 1 Block
+       *[other] { $height } Blöcken
+    }
+narration-chains =
+    { $all ->
+        [true] Alle { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
+       *[false]
+            { $same ->
+                [1] Jeder der { $peers } ehrlichen Knoten hat eine andere Kette.
+               *[other]
+                    { $same } von { $peers } ehrlichen Knoten haben dieselbe Kette mit
+                    { narration-blocks }. Die anderen haben eine andere.
+            }
+    }
+event-version =
+    { $letter ->
+        [u] keine Version
+        [t] eine gefälschte Version ({ $value })
+       *[other] Version { $value }
+    } { $item ->
+        [none] einer Zahlung
+       *[other] der Zahlung { $item }
+    }
+event-block = Block { $height } (Miner: { $miner })
+    .own = Block { $height }
+    .unknown = einen Block
+event-payments =
+    { $count ->
+        [one] 1 Zahlung
+       *[other] { $count } Zahlungen
+    }

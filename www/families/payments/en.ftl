@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-gossip = How long does it take until the last node has heard?
@@ -154,3 +153,346 @@ stage-count =
            *[other] last block of { $count } chains
         }
     .head = block { $height }: { stage-peers }
+
+## The table of payments
+
+table-title = Which node has which version?
+table-show-legend = What the table shows
+table-show =
+    .versions = Versions
+    .balances = Balances
+    .stores = Two nodes
+table-stage-legend = Before or after the decision
+table-stage =
+    .before = Received first
+    .after = After the decision
+table-legend =
+    .versions =
+        True: the node has the same version as the client. False: it has another version. Empty: it
+        does not have the payment.
+    .balances =
+        How much money the client has left after each payment, if the versions of this node are
+        true.
+    .stores = The payments of two nodes in the order in which they arrived.
+table-after = The version that each node decided.
+table-caption = Nodes and payments: { $what }
+table-peer = Node
+table-falses = False
+table-record = Client’s version
+table-balance = Balance
+table-sum-false = False
+table-sum-none = None
+table-share = None, in percent
+table-true = True
+table-false = False
+table-tampered = False, forged
+table-empty = None
+table-empty-key = none yet
+table-faulty = faulty
+table-overdraft-mark = overdraft
+table-totals =
+    Of { $cells } cells, { $falses } { $falses ->
+        [one] is
+       *[other] are
+    } False and { $nones } { $nones ->
+        [one] is
+       *[other] are
+    } empty.
+table-page = { $what } { $from } to { $to } of { $all }
+table-items = Payments
+table-peers = Nodes
+table-earlier = Previous
+table-later = Next
+table-item = Payment { $name }, made at { $time }
+table-version =
+    Version { $version } pays { $diff }, new balance { $balance }{ $hasHash ->
+        [true] , hash { $hash }
+       *[false] { "" }
+    }{ $recorded ->
+        [true] , the client’s version.
+       *[false] .
+    }
+table-overdrawn = An overdraft.
+table-one-version = There is only one version.
+table-cell-holds =
+    { $who } received version { $version } of payment { $item } { $hasSender ->
+        [true] from { $sender } at { $since }.
+       *[false] at { $since }.
+    } That was { $delay } after the client made it.
+table-cell-none = { $who } does not have payment { $item } yet.
+table-cell-settled = { $who } decided version { $version } of payment { $item } at { $since }.
+table-node = Node { $name }
+table-left = First node
+table-right = Second node
+table-store-of = Node { $name }
+table-other-version = version
+table-missing = missing
+table-elsewhere = place { $rank }
+table-same = same
+table-marks = Other node
+table-version-head = Version
+table-since = Since
+table-stores-sum =
+    Both nodes have { $both } { $both ->
+        [one] payment
+       *[other] payments
+    }: { $versions } in different versions, { $places } in a different order. Only one of them has
+    { $missing } { $missing ->
+        [one] payment
+       *[other] payments
+    }.
+table-balances =
+    For node { $one } the client has { $left } left, for node { $other } { $same ->
+        [true] the same.
+       *[false] { $right }.
+    }
+table-empty-stores = Both nodes have no payments yet.
+table-verdicts = The decision about each payment
+table-verdict-columns =
+    .item = Payment
+    .before = Received first
+    .verdict = Decision
+table-verdict-sum =
+    The nodes agree on { $agreed } of { $all } { $all ->
+        [one] payment
+       *[other] payments
+    }, { $good } of them in the client’s version.{ $open ->
+        [0] { "" }
+       *[other] { " " }{ $open } { $open ->
+            [one] is
+           *[other] are
+        } not decided yet.
+    }
+table-agreed =
+    All { $count } decided version { $version }, { $recorded ->
+        [true] the client’s version
+       *[false] not the client’s version
+    }{ $heldBy ->
+        [nobody] . No node had this version before.
+        [few] . Fewer nodes had this version before.
+       *[most] .
+    }
+table-split = No agreement: { $counts }.
+table-open =
+    { $left } { $left ->
+        [one] node
+       *[other] nodes
+    } { $left ->
+        [one] has
+       *[other] have
+    } not decided yet.
+table-end-open =
+    No agreement: { $left } { $left ->
+        [one] node
+       *[other] nodes
+    } did not decide.
+table-no-version = none
+
+## The block tree. Texts inside a block have room for about ten letters.
+
+blocks-title = Block { $height }
+blocks-genesis = genesis
+blocks-stale = stale
+blocks-premined = head start
+blocks-by = miner { $name }
+blocks-more = +{ $count }
+blocks-pays = pays the
+    .merchant = merchant
+    .attacker = attacker
+blocks-next = next block
+    .chance = chance
+    .power = of power
+blocks-team =
+    .honest =
+        { $count ->
+            [one] Honest miner
+           *[other] Honest miners
+        }
+    .attacker =
+        { $count ->
+            [one] Attacker
+           *[other] Attackers
+        }
+    .any =
+        { $count ->
+            [one] Miner
+           *[other] Miners
+        }
+blocks-miner =
+    has { $share } of the hash power, mines on { $secret ->
+        [true] its secret block { $height }
+       *[false] block { $height }
+    }
+blocks-tree = Block tree
+    .note = Each miner extends the longest chain that it knows.
+blocks-public = Public chain
+    .note = Everyone sees it. The longest chain counts.
+blocks-secret = Secret chain
+    .note = Only the attacker sees the dashed blocks.
+    .waits = Published if it is the longer one after the merchant has shipped.
+blocks-attacker = The attacker’s blocks
+    .note = It mines in secret, and publishes later.
+blocks-split = Network split: nodes { $peers } do not hear the others
+    .over = Nodes { $peers } were cut off, and are connected again
+blocks-race =
+    .equal = Equal length
+    .ahead = Attacker leads by { $count }
+    .behind = Attacker trails by { $count }
+blocks-followers =
+    { $count ->
+        [one] A tie. Miner { $name } heard the attacker’s block first, and extends it.
+       *[other] A tie. { $count } honest miners heard the attacker’s block first, and extend it.
+    }
+blocks-twice = The same coin, spent twice
+    .note = The longer chain decides who has it.
+blocks-confirmations =
+    { $ship ->
+        [one] 1 confirmation
+       *[other] { $ship } confirmations
+    }
+blocks-merchant-waits = The merchant waits
+    .note = for { blocks-confirmations }, has { $depth }
+blocks-merchant-shipped = The merchant has shipped
+    .note = after { blocks-confirmations }
+blocks-merchant-lost = Payment reversed: the merchant loses
+    .note = It shipped after { blocks-confirmations }.
+blocks-tally = Blocks in the longest chain: { $all }
+    .found = By power and luck, the attacker found { $count } of { $all } blocks ({ $share })
+    .attacker = In the longest public chain, it has { $count } of { $all } ({ $share })
+blocks-lost = Stale blocks, which no longer count: { $count }
+    .attacker = Stale: { $own } of its blocks, { $others } of the others’.
+    .ties = Ties: it won { $won } of { $all }.
+    .gain = So its share grows.
+    .loss = So its share shrinks.
+blocks-power = its hash power: { $share }
+
+## Details
+
+details-hops =
+    { $hop ->
+        [one] 1 hop
+       *[other] { $hop } hops
+    }
+details-type-hello = A hello: it opens a connection
+details-type-ping = A ping: are you online?
+details-type-pong = A pong: the answer to a ping
+details-type-bye = A goodbye: it ends a connection
+details-type-item = A payment
+details-type-known = A list of the payments that the sender has
+details-type-news = A list of payments that the receiver does not have
+details-type-request = A request for payments
+details-type-response = An answer with payments
+details-type-block = A block
+details-type-block_request = A request for a block
+
+## The stage
+
+ending-network =
+    .gossip =
+        { $count ->
+            [0] There were no payments.
+           *[other]
+                The honest nodes received { $share } of the payments. They agreed on { $agreed } of
+                { event-payments }.
+        }
+    .final =
+        { $final } of { event-payments } { $final ->
+            [one] is
+           *[other] are
+        } final for all of them.
+stage-merchant = merchant
+    .loss = loses { $amount }
+stage-client = client
+stage-final = final
+stage-undelivered = lost, ignored or missed
+    .short = lost, missed
+stage-rejected = rejected
+stage-payment = payment { $letter }
+    .forged = forged payment
+    .signature = signature for { $letter }
+stage-partition = network split
+stage-request = connects or asks
+stage-block = block
+stage-behind = another chain than most
+stage-pie = how many payments it has
+stage-height = length of its chain
+stage-complete = all nodes are connected to all
+stage-peers =
+    { $count ->
+        [one] { $count } node
+       *[other] { $count } nodes
+    }
+stage-layout = Blocks or network
+stage-layout-blocks = Blocks
+    .title = The block tree: which chain is the longest, and who mines where?
+stage-layout-network = Network
+    .title = The nodes and their messages
+stage-follow = Show
+    .all = all payments
+
+## Narration and events
+
+narration-decide = Decide this payment ({ $payment }):
+    .om = OM
+    .majority = Majority
+    .neighbours = Neighbours
+    .ben-or = Ben-Or
+    .program = Your program
+narration-intro =
+    .lottery =
+        { narration-participants } Chance decides which node mines the next block. Watch whether all
+        nodes get the same chain.
+    .gossip =
+        { narration-participants } { $clients ->
+            [0] No client makes
+            [one] 1 client makes
+           *[other] { $clients } clients make
+        } { $conflict ->
+            [true] payments in two versions, { $a } and { $b }.
+           *[false] payments.
+        } Watch which version each node gets.
+narration-item =
+    { $count ->
+        [0] Payment { $item } has reached no node yet.
+       *[other] Payment { $item } has reached { $count } of { narration-peers }: { $counts }.
+    }
+    .decided = The honest nodes have decided: { $counts }.
+    .future = The client has not made payment { $item } yet.
+    .none =
+        { $links ->
+            [0] There are no payments yet.
+           *[other] The nodes connect to each other. There are no payments yet.
+        }
+narration-blocks =
+    { $height ->
+        [one] 1 block
+       *[other] { $height } blocks
+    }
+narration-chains =
+    { $all ->
+        [true] All { $peers } honest nodes have the same chain of { narration-blocks }.
+       *[false]
+            { $same ->
+                [1] Each of the { $peers } honest nodes has a different chain.
+               *[other]
+                    { $same } of { $peers } honest nodes have the same chain of { narration-blocks }.
+                    The others have another one.
+            }
+    }
+event-version =
+    { $letter ->
+        [u] no version
+        [t] a forged version ({ $value })
+       *[other] version { $value }
+    } of { $item ->
+        [none] a payment
+       *[other] payment { $item }
+    }
+event-block = block { $height } of { $miner }
+    .own = block { $height }
+    .unknown = a block
+event-payments =
+    { $count ->
+        [one] 1 payment
+       *[other] { $count } payments
+    }

@@ -2,16 +2,16 @@
 
 import { t } from '../../i18n/index.js';
 import { describeMiner, blocks } from './blocks/skin.js';
+import { controls } from './controls.js';
 import { details } from './details.js';
+import { manyRuns } from './many-runs.js';
 import { event, narration } from './narrate.js';
 import { contentOf } from './network/nodes.js';
 import { network } from './network/skin.js';
 import { milestones, readersOf, showsBlockTree } from './readers.js';
 import * as table from './table/view.js';
 import * as toolbar from './toolbar.js';
-
-import { controls } from './controls.js';
-import { manyRuns } from './many-runs.js';
+import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
 export default {

@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-programs = Wie viele Knoten halten wie viele fehlerhafte aus?
@@ -10,3 +9,65 @@ programs-view-diagram = Logs
 logs = Die Logs der Knoten
     .index = Index
     .key = Ein gefüllter Eintrag ist festgeschrieben.
+
+stage-card =
+    .holds = hält { $value }
+    .decided = entschieden: { $value }
+stage-event =
+    .request = Anfrage { $command }
+    .fire_early = Timeout
+    .restart = neu gestartet
+stage-command =
+    .open = Client, { $command }: offen
+    .committed = Client, { $command }: festgeschrieben
+    .lost = Client, { $command }: verloren
+stage-quorum = { $counted }, braucht { $quorum }
+    .earlier = { $counted }, aber { $epoch }
+stage-quorums =
+    .other = beliebige { $count }
+    .shared = in beiden
+    .liar = lügt evtl.
+    .honest = ehrlich
+stage-proof = mit Beweis für { $value }
+stage-invitation = Wähle einen Knoten, um einzugreifen.
+stage-group = Partition: { $count } von { $n }
+    .named = Partition: { $nodes }
+stage-reaches =
+    { $count ->
+        [0] isoliert
+       *[other] in einer Partition mit { $nodes }
+    }
+stage-log =
+    { $count ->
+        [0] leeres Log
+       *[other] Log: { $entries }, { $committed } von { $count } festgeschrieben
+    }
+    .title = Log
+    .entry = Eintrag: { $epoch }, Befehl
+    .committed = festgeschrieben
+    .uncommitted = offen
+stage-timer = Restzeit
+    .named = Restzeit bis { $name }
+stage-no-answers = keine
+stage-lost-or-withheld = verloren oder verschwiegen
+
+narration-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
+narration-leader =
+    { CAPITALIZE($node) } führt{ $epoch ->
+        [none] {""}
+       *[other] {" "}in { $epoch }
+    }{ $reach ->
+        [majority] {" "}und erreicht { $count } von { $n } Knoten.
+        [minority] , erreicht aber nur { $count } von { $n } Knoten.
+       *[all] {"."}
+    }
+narration-log =
+    { $count ->
+        [0] Kein Eintrag des Logs ist festgeschrieben.
+        [one] Ein Eintrag des Logs ist festgeschrieben.
+       *[other] { $count } Einträge des Logs sind festgeschrieben.
+    }
+narration-state =
+    .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
+    .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
+    .replace = { CAPITALIZE($node) } ersetzt Eintrag { $index } seines Logs.

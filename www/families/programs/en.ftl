@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-programs = How many nodes tolerate how many faulty ones?
@@ -10,3 +9,69 @@ programs-view-diagram = Logs
 logs = The logs of the nodes
     .index = Index
     .key = A filled entry is committed.
+
+## The cards
+
+stage-card =
+    .holds = holds { $value }
+    .decided = decided { $value }
+stage-event =
+    .request = request { $command }
+    .fire_early = timed out
+    .restart = restarted
+stage-command =
+    .open = client’s { $command }: not committed
+    .committed = client’s { $command }: committed
+    .lost = client’s { $command }: lost
+stage-quorum = { $counted }, needs { $quorum }
+    .earlier = { $counted }, but { $epoch }
+stage-quorums =
+    .other = any other { $count }
+    .shared = in both
+    .liar = may lie
+    .honest = honest
+stage-proof = with proof of { $value }
+stage-invitation = Select a node to act on it.
+stage-group = partition: { $count } of { $n }
+    .named = partition: { $nodes }
+stage-reaches =
+    { $count ->
+        [0] isolated
+       *[other] in a partition with { $nodes }
+    }
+stage-log =
+    { $count ->
+        [0] empty log
+       *[other] log: { $entries }, { $committed } of { $count } committed
+    }
+    .title = log
+    .entry = entry: { $epoch }, command
+    .committed = committed
+    .uncommitted = not committed
+stage-timer = time left
+    .named = time left until { $name }
+stage-no-answers = none
+stage-lost-or-withheld = lost or withheld
+
+## Narration and events
+
+narration-sender = Node 0 is the commander and starts with { $value }. Watch whether the others agree.
+narration-leader =
+    { CAPITALIZE($node) } leads{ $epoch ->
+        [none] {""}
+       *[other] {" "}{ $epoch }
+    }{ $reach ->
+        [majority] {" "}and reaches { $count } of { $n } nodes.
+        [minority] , but reaches only { $count } of { $n } nodes.
+       *[all] {"."}
+    }
+narration-log =
+    { $count ->
+        [0] No entry of the log is committed.
+        [one] One entry of the log is committed.
+       *[other] { $count } entries of the log are committed.
+    }
+narration-state =
+    .role = { CAPITALIZE($node) } is now { $role }.
+    .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
+    .replace = { CAPITALIZE($node) } replaces entry { $index } of its log.

@@ -1,7 +1,5 @@
 // Algorithms in Python: the library's and the reader's.
 
-import { controls } from './controls.js';
-import { manyRuns } from './many-runs.js';
 import { t } from '../../i18n/index.js';
 import { messageRound, valueFacts } from '../../views/details/values.js';
 import { dots } from '../../views/stage/dots/skin.js';
@@ -10,8 +8,11 @@ import { formatOf } from './cards/content.js';
 import { layOut } from './cards/layout.js';
 import { isReplicatedLog } from './cards/logs.js';
 import { cards, describeCard } from './cards/skin.js';
+import { controls } from './controls.js';
 import * as logTable from './log-table.js';
+import { manyRuns } from './many-runs.js';
 import { narration } from './narrate.js';
+import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
 export default {

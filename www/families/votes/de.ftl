@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
@@ -42,3 +41,47 @@ details-vote =
         Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
         Wert halten.
     .heard = Zuletzt gehört
+
+neighbours-hears = Runde { $round }: Knoten { $name } hört
+neighbours-nothing = nichts
+neighbours-was = war { $was }
+neighbours-keeps = bleibt bei { $is }
+neighbours-changes = wechselt von { $was } zu { $is }
+neighbours-tie =
+    .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt
+    .own = Gleichstand: Der Knoten behält seinen Wert
+    .random = Gleichstand: Der Zufall entscheidet
+    .lowest = Gleichstand: Der erste Buchstabe gewinnt
+neighbours-too-few = kein Wert hat genug Stimmen
+neighbours-peer = Knoten
+neighbours-start = Anfang
+neighbours-round = Runde { $round }
+neighbours-agreement = Einigung
+    .note = Alle ehrlichen Knoten haben einen Wert.
+neighbours-fixed-point = Fixpunkt
+    .note = Uneinig, und nichts ändert sich mehr.
+neighbours-cycle = Zyklus der Periode 2
+    .note = Zwei Runden wiederholen sich ewig.
+neighbours-select = Wähle einen Knoten, um Wert oder Kanten zu ändern.
+neighbours-input = Knoten { $name } beginnt mit
+neighbours-edge = Kante ändern
+    .other = Kante von { $name } zu welchem Knoten? Klicke ihn an, oder nimm Pfeile und Enter.
+    .cancel = Abbrechen
+
+narration-broadcast =
+    { $complete ->
+        [true] Jeder Knoten sagt allen anderen seinen Wert.
+       *[false] Jeder Knoten sagt seinen Nachbarn seinen Wert.
+    }
+narration-proposals = Jeder Knoten schlägt einen Wert vor, den er oft genug gehört hat: { $counts }.
+    .empty =
+        { $count ->
+            [one] 1 Knoten schlägt nichts vor ({ $value }).
+           *[other] { $count } Knoten schlagen nichts vor ({ $value }).
+        }
+narration-turn =
+    { CAPITALIZE($node) } hat { $counts } gehört. { $changed ->
+        [true] Er wechselt von { $before } zu { $value }.
+       *[false] Er behält Wert { $value }.
+    }
+    .faulty = { CAPITALIZE($node) } ist fehlerhaft. Er kann seinen Nachbarn Beliebiges sagen.

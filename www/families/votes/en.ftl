@@ -1,4 +1,3 @@
-
 ## Many runs.
 
 runs-question-votes = How many rounds do the nodes need to agree?
@@ -41,3 +40,51 @@ details-vote =
     .faulty =
         This node is faulty, so its value does not count. An honest node would hold this value.
     .heard = Heard last
+
+## What a node hears, the table of nodes by rounds, and the buttons over the stage
+
+neighbours-hears = In round { $round }, node { $name } hears
+neighbours-nothing = nothing
+neighbours-was = was { $was }
+neighbours-keeps = keeps { $is }
+neighbours-changes = changes from { $was } to { $is }
+neighbours-tie =
+    .first = a tie: the neighbour with the lowest number wins
+    .own = a tie: the node keeps its value
+    .random = a tie: chance decides
+    .lowest = a tie: the first letter wins
+neighbours-too-few = no value has enough votes
+neighbours-peer = node
+neighbours-start = start
+neighbours-round = round { $round }
+neighbours-agreement = Agreement
+    .note = All honest nodes hold one value.
+neighbours-fixed-point = Fixed point
+    .note = They disagree, and nobody changes.
+neighbours-cycle = Cycle of period 2
+    .note = Two rounds repeat for ever.
+neighbours-select = Select a node to change its value or its edges.
+neighbours-input = Node { $name } starts with
+neighbours-edge = Change an edge
+    .other = Add or remove an edge from { $name }: click a node, or use arrows and Enter.
+    .cancel = Cancel
+
+## Narration and events
+
+narration-broadcast =
+    { $complete ->
+        [true] Every node tells all others its value.
+       *[false] Every node tells its neighbours its value.
+    }
+narration-proposals = Every node proposes a value that it heard often enough: { $counts }.
+    .empty =
+        { $count ->
+            [one] 1 node proposes nothing ({ $value }).
+           *[other] { $count } nodes propose nothing ({ $value }).
+        }
+narration-turn =
+    { CAPITALIZE($node) } heard { $counts }. { $changed ->
+        [true] It changes from { $before } to { $value }.
+       *[false] It keeps value { $value }.
+    }
+    .faulty = { CAPITALIZE($node) } is faulty. It may tell its neighbours anything.

@@ -2,14 +2,14 @@
 
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
+import { controls } from './controls.js';
 import { details } from './details.js';
 import * as diagram from './diagram.js';
+import { manyRuns } from './many-runs.js';
 import { event, narration } from './narrate.js';
 import { describeTurn, hasRoundTable, neighbours } from './neighbours/skin.js';
 import * as tools from './neighbours/tools.js';
-
-import { controls } from './controls.js';
-import { manyRuns } from './many-runs.js';
+import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
 export default {

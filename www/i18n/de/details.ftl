@@ -62,23 +62,3 @@ details-outcome =
     .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
     .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
     .pending = Sie war noch unterwegs, als der Lauf endete.
-
-
-
-
-details-hops =
-    { $hop ->
-        [one] 1 Hop
-       *[other] { $hop } Hops
-    }
-details-type-hello = Ein Hello: öffnet eine Verbindung
-details-type-ping = Ein Ping: Bist du online?
-details-type-pong = Ein Pong: die Antwort auf einen Ping
-details-type-bye = Eine Abmeldung: beendet eine Verbindung
-details-type-item = Eine Zahlung
-details-type-known = Eine Liste der Zahlungen, die der Absender hat
-details-type-news = Eine Liste von Zahlungen, die der Empfänger nicht hat
-details-type-request = Eine Anfrage nach Zahlungen
-details-type-response = Eine Antwort mit Zahlungen
-details-type-block = Ein Block
-details-type-block_request = Eine Anfrage nach einem Block

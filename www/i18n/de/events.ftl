@@ -72,25 +72,6 @@ event-content =
         [u] „{ $kind }“
        *[other] „{ $kind }“ { $value }
     }
-event-claim = { $node } sagte { $value }
-    .nested = { $node } sagte: { CAPITALIZE($claim) }
-event-version =
-    { $letter ->
-        [u] keine Version
-        [t] eine gefälschte Version ({ $value })
-       *[other] Version { $value }
-    } { $item ->
-        [none] einer Zahlung
-       *[other] der Zahlung { $item }
-    }
-event-block = Block { $height } (Miner: { $miner })
-    .own = Block { $height }
-    .unknown = einen Block
-event-payments =
-    { $count ->
-        [one] 1 Zahlung
-       *[other] { $count } Zahlungen
-    }
 
 events-find = Ereignis suchen
     .next = Nächster Treffer

@@ -49,4 +49,3 @@ lesson-pause = Pause
 ## The task “Be the traitor”.
 
 lesson-lies-count = Deine Lügen: { $lies }.
-

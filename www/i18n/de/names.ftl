@@ -1,5 +1,3 @@
-node-general = General { $name }
-node-commander = der Befehlshaber
 node-name = Knoten { $name }
 node-client = Client { $name }
 # INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ.

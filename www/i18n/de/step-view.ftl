@@ -20,29 +20,6 @@ worlds-verdict =
         [held] gilt.
        *[other] verletzt.
     }
-worlds-lie = Lüge
-worlds-two-orders = ungleiche Befehle
-worlds-no-rule = Ein Verräter folgt keiner Regel.
-worlds-acts-as = als { $role }
-worlds-same = derselbe Posteingang
-    .why =
-        { $count ->
-            [one] { CAPITALIZE($node) } kann
-           *[other] Sie können
-        } Welt { $one } und Welt { $other } nicht unterscheiden.
-    .must =
-        In Welt { $one } ist { $order ->
-            [a] Angriff
-           *[r] Rückzug
-        } Pflicht, also auch in Welt { $other }.
-    .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
-
-inbox-of = Posteingang von { $node }
-inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
-inbox-so = also
-    .a = Angriff
-    .r = Rückzug
-    .tie = Gleichstand,
 
 ## Fehler im Text einer Lektion.
 

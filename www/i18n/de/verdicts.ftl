@@ -15,7 +15,6 @@ verdict-failure =
     .error = Fehler im Programm
     .property_error = Fehler in einer Eigenschaft
 
-
 property-generals-agreement = Alle loyalen Generäle entscheiden gleich.
 property-generals-validity = Die loyalen Generäle gehorchen einem loyalen Befehlshaber.
     .vacuous = Hier gibt es keinen loyalen Befehlshaber oder keine Entscheidung.
@@ -55,4 +54,3 @@ property-python =
         [always] Die Funktion { $name } ist in jedem Moment wahr.
        *[eventually] Die Funktion { $name } ist am Ende wahr.
     }
-

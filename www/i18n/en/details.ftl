@@ -68,31 +68,3 @@ details-outcome =
     .missed = { CAPITALIZE($to) } was offline and missed it.
     .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
     .pending = It was still on its way when the run ended.
-
-## Generals.
-
-
-## A run of generals that is too large to simulate.
-
-
-## Votes.
-
-
-## Gossip and blockchains.
-
-details-hops =
-    { $hop ->
-        [one] 1 hop
-       *[other] { $hop } hops
-    }
-details-type-hello = A hello: it opens a connection
-details-type-ping = A ping: are you online?
-details-type-pong = A pong: the answer to a ping
-details-type-bye = A goodbye: it ends a connection
-details-type-item = A payment
-details-type-known = A list of the payments that the sender has
-details-type-news = A list of payments that the receiver does not have
-details-type-request = A request for payments
-details-type-response = An answer with payments
-details-type-block = A block
-details-type-block_request = A request for a block

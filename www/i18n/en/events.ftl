@@ -72,25 +72,6 @@ event-content =
         [u] “{ $kind }”
        *[other] “{ $kind }” { $value }
     }
-event-claim = { $node } said { $value }
-    .nested = { $node } said that { $claim }
-event-version =
-    { $letter ->
-        [u] no version
-        [t] a forged version ({ $value })
-       *[other] version { $value }
-    } of { $item ->
-        [none] a payment
-       *[other] payment { $item }
-    }
-event-block = block { $height } of { $miner }
-    .own = block { $height }
-    .unknown = a block
-event-payments =
-    { $count ->
-        [one] 1 payment
-       *[other] { $count } payments
-    }
 
 ## The view with all events.
 

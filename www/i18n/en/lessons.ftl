@@ -48,4 +48,3 @@ lesson-pause = Pause
 ## The task “Be the traitor”.
 
 lesson-lies-count = Your lies: { $lies }.
-

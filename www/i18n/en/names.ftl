@@ -1,7 +1,5 @@
 ## Nodes. $name is a number or the name that the scenario gives.
 
-node-general = General { $name }
-node-commander = the commander
 node-name = node { $name }
 node-client = client { $name }
 # What INFLECT($node, "form") gives in any sentence. A language with cases selects on $form, whose

@@ -17,32 +17,6 @@ worlds-verdict =
         [held] holds.
        *[other] is violated.
     }
-worlds-lie = a lie
-worlds-two-orders = two different orders
-worlds-no-rule = A traitor follows no rule.
-worlds-acts-as = as { $role }
-worlds-same = the same inbox
-    .why =
-        { $count ->
-            [one] { CAPITALIZE($node) }
-           *[other] These generals
-        } cannot tell worlds { $one } and { $other } apart.
-    .must =
-        { $count ->
-            [one] It
-           *[other] They
-        } must { $order ->
-            [a] attack
-           *[r] retreat
-        } in world { $one }, and so in world { $other }.
-    .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
-
-inbox-of = Inbox of { $node }
-inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
-inbox-so = so it
-    .a = attacks
-    .r = retreats
-    .tie = a tie,
 
 ## Mistakes in the text of a lesson.
 

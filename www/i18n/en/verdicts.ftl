@@ -17,7 +17,6 @@ verdict-failure =
     .error = Error in the program
     .property_error = Error in a property
 
-
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 
 property-generals-agreement = All loyal generals decide the same.
@@ -53,6 +52,3 @@ property-python =
         [always] The function { $name } is true at every moment.
        *[eventually] The function { $name } is true in the end.
     }
-
-## The figures beside the verdicts.
-

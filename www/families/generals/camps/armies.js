@@ -1,6 +1,6 @@
 // The armies of the loyal generals after the last decision: they march to the city, or away from it.
 
-import { army } from '../../../draw/figures.js';
+import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';

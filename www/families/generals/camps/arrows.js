@@ -1,7 +1,7 @@
 // The arrows that stay when the riders have arrived: who told whom what. One arrow stands for all
 // messages from one general to another, and its tag says their values.
 
-import { capsule, cross } from '../../../draw/figures.js';
+import { roundedRect, cross } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -107,7 +107,7 @@ const tagBox = (at, words, size) =>
 
 /** @param {Pen} pen @param {Point} at @param {Word[]} words @param {number} size */
 export function drawTag(pen, at, words, size) {
-  capsule(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
+  roundedRect(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
   const left = at.x - widthOf(words, size) / 2;
   words.forEach((word, i) => {
     const x = left + widthOf(words.slice(0, i + 1), size) - widthOf([word], size) / 2;

@@ -1,6 +1,7 @@
 // The skin of the generals: nodes are camps around a city, and messages are riders with flags.
 
-import { banner, city, crown, flag, glyph, mask, rider, tents } from '../../../draw/figures.js';
+import { crown, flag, glyph, mask } from '../../../draw/figures.js';
+import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';

@@ -1,7 +1,8 @@
 // Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
 // three may be a group of generals: their tents begin on a ring, and move together as the run plays.
 
-import { banner, crown, flag, glyph, mask, rider, tents } from '../../../draw/figures.js';
+import { crown, flag, glyph, mask } from '../../../draw/figures.js';
+import { banner, rider, tents } from '../camps/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';

@@ -1,7 +1,7 @@
 // The words around the block tree: what its lanes are, how far the merchant's payment is confirmed,
 // who leads the race, and whose blocks count.
 
-import { shop } from '../../../draw/figures.js';
+import { shop } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';

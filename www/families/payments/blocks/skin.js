@@ -1,7 +1,8 @@
 // The stage of a lottery: the tree of blocks, with the miners at the blocks that they extend. It
 // draws no messages; the network does.
 
-import { glyph, mask, pickaxe, roundedRect, shop } from '../../../draw/figures.js';
+import { glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { pickaxe, shop } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';

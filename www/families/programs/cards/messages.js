@@ -190,7 +190,7 @@ export function drawArrows(pen, frame) {
 /** @param {Pen} pen */
 export function drawLoss(pen) {
   pen.ellipse(0, 0, LOSS).paint('plate.t');
-  cross(pen, 3).paint('map-sign-light');
+  cross(pen, 3).paint('sign-light');
 }
 
 /** The marks of the messages that were just lost, or that a crashed node has just missed. They keep

@@ -1,0 +1,164 @@
+// The figures of the camps: tents, banner, messenger, army and city. Each is drawn at scale 1 with
+// its feet at the origin; a group moves it to its position.
+
+import { flag } from '../../../draw/figures.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+
+/** The outline of a tent, its opening, and its shaded half. */
+const TENT = 'M -25 0 Q -8 -14 0 -42 Q 8 -14 25 0 Z';
+const TENT_SHADE = 'M 0 -42 Q 8 -14 25 0 L 9 0 Q 6 -22 0 -42 Z';
+const TENT_OPENING = 'M -6.5 0 Q -1.5 -10 0 -24 Q 1.5 -10 6.5 0 Z';
+const HORSE =
+  'M -21 -27 C -16 -32 -8 -31 -1 -29.5 C 6 -29 11 -32 15 -36 C 19 -41 23 -46 29 -48.5 ' +
+  'L 30 -53 L 33 -48.5 C 36 -46 39 -42 42 -38.5 C 43 -36.5 42 -34 39.5 -34 C 36.5 -34 34 -36.5 ' +
+  '31.5 -37.5 C 29 -36 27.5 -32 26.5 -28 C 26 -25 25 -23 24 -21 C 29 -21.5 35 -19.5 38 -15.5 ' +
+  'L 43.5 -14.5 L 45 -10.5 L 40 -11 L 35 -12.5 C 31 -15.5 26 -16 21 -15.5 L 27 -9 L 24.5 -1 ' +
+  'L 20.5 0 L 21.5 -8 L 13.5 -14 C 6 -12.5 -3 -12.5 -9 -15 C -11 -11 -16 -9 -20 -8 L -26.5 0 ' +
+  'L -30.5 0 L -26 -9.5 C -22.5 -12 -21 -14 -20.5 -17 C -23 -14.5 -27 -13.5 -31 -13 L -39 -6.5 ' +
+  'L -42.5 -8 L -35 -16.5 C -30 -18 -26.5 -20 -25 -24 C -31 -27 -36 -24 -42 -17 ' +
+  'C -41 -26 -33 -33 -21 -27 Z';
+const MAN =
+  'M -6 -28 C -8 -36 -6 -44 -1 -49 C 3 -51 7 -49 8 -45 L 14 -38 L 13 -35.5 L 6 -40 ' +
+  'C 6 -35 7 -31 9 -27 L 7 -17 L 3.5 -17 L 3 -26 Z ' +
+  'M -3 -47 C -10 -44 -15 -38 -22 -37 C -17 -34 -10 -33 -5 -36 Z';
+const SOLDIER =
+  'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
+
+/** @param {Pen} pen @param {'tents' | 'tent'} form */
+export function tents(pen, form) {
+  pen.ellipse(0, 3, form === 'tents' ? 50 : 30, 9).paint('ground');
+  if (form === 'tents') {
+    pen.group({ x: -26, y: 1, scale: 0.66 }, () => tent(pen));
+    pen.group({ x: 26, y: 1, scale: 0.66, flip: true }, () => tent(pen));
+  }
+  pen.group({ y: 4 }, () => tent(pen));
+}
+
+/** @param {Pen} pen */
+function tent(pen) {
+  pen.move(-25, 0).line(-31, 2).move(25, 0).line(31, 2).paint('rope');
+  pen.shape(TENT).paint('canvas');
+  pen.shape(TENT_SHADE).paint('shade');
+  pen.shape(TENT).paint('tent-edge');
+  pen.shape(TENT_OPENING).paint('opening');
+  pen.move(0, -42).line(-2, -47).move(0, -42).line(2, -47).paint('rope');
+}
+
+/** @param {Pen} pen @param {string | null} value  the value that the flag shows, if there is one */
+export function banner(pen, value) {
+  pen.move(0, -38).line(0, -82).paint('pole');
+  if (value !== null) pen.group({ x: 0.8, y: -82 }, () => flag(pen, value));
+  else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
+}
+
+/**
+ * A messenger riding to the right.
+ * @param {Pen} pen
+ * @param {string} style
+ */
+export function rider(pen, style) {
+  pen.shape(HORSE).shape(MAN).ellipse(4, -54.5, 5.2).paint(style);
+}
+
+/** Four soldiers who march to the right. @param {Pen} pen @param {string} value their colour */
+export function army(pen, value) {
+  for (const x of [-18, -6, 6, 18]) {
+    pen.group({ x }, () => {
+      pen.move(3, -8).line(8, -33).paint('spear');
+      pen.shape(SOLDIER).ellipse(0.6, -23, 3.3).paint(`army.${value}`);
+    });
+  }
+}
+
+const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';
+const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
+
+/** The walled city, with its gate at the origin. @param {Pen} pen @param {string} name */
+export function city(pen, name) {
+  pen.ellipse(0, 2, 104, 13).paint('ground');
+  tower(pen, -34, -30, 22, 40);
+  tower(pen, 34, -30, 22, 36);
+  roof(pen, -54, -30, 16, 22);
+  roof(pen, 55, -30, 15, 20);
+  pen.rect(-16, -52, 32, 26).paint('wall');
+  pen.shape(DOME).paint('wall');
+  pen
+    .move(-9, -46)
+    .line(-9, -36)
+    .move(0, -46)
+    .line(0, -36)
+    .move(9, -46)
+    .line(9, -36)
+    .paint('wall-line');
+  pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
+  wall(pen);
+  tower(pen, -80, 0, 26, 52);
+  tower(pen, 80, 0, 26, 52);
+  pen.shape(GATE).paint('gate');
+  pen.text(name, 0, 20, 'city');
+}
+
+/** @param {Pen} pen */
+function wall(pen) {
+  pen.rect(-68, -30, 136, 30).paint('wall');
+  battlements(pen, -64, -30, 13, 10.6);
+  pen
+    .move(-62, -20)
+    .line(-20, -20)
+    .move(20, -20)
+    .line(62, -20)
+    .move(-56, -10)
+    .line(-24, -10)
+    .move(24, -10)
+    .line(56, -10)
+    .paint('wall-faint');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} x
+ * @param {number} foot
+ * @param {number} width
+ * @param {number} height
+ */
+function tower(pen, x, foot, width, height) {
+  pen.rect(x - width / 2, foot - height, width, height).paint('wall');
+  const teeth = 3;
+  const step = width / (teeth - 0.5);
+  battlements(pen, x - width / 2, foot - height, teeth, step);
+  pen
+    .move(x, foot - height + 11)
+    .line(x, foot - height + 19)
+    .paint('wall-line');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} x
+ * @param {number} y
+ * @param {number} teeth
+ * @param {number} step
+ */
+function battlements(pen, x, y, teeth, step) {
+  for (let i = 0; i < teeth; i++) pen.rect(x + i * step, y - 6, step / 2, 6);
+  pen.paint('wall');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} x
+ * @param {number} foot
+ * @param {number} width
+ * @param {number} height
+ */
+function roof(pen, x, foot, width, height) {
+  const half = width / 2;
+  pen
+    .rect(x - half, foot - height * 0.55, width, height * 0.55)
+    .move(x - half - 3, foot - height * 0.55)
+    .line(x, foot - height)
+    .line(x + half + 3, foot - height * 0.55)
+    .close()
+    .paint('wall');
+}

@@ -1,0 +1,66 @@
+// The styles that only the pictures of this family have.
+
+import { addStyles } from '../../draw/styles.js';
+
+addStyles({
+  // ground
+  'ring-inner': { stroke: 'line', width: 1, dash: [1, 5] },
+  // camp
+  canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
+  shade: { fill: 'sunken' },
+  'tent-edge': { stroke: 'ink', width: 1.5 },
+  furled: { stroke: 'ink-2', width: 2.6 },
+  opening: { fill: 'ink', opacity: 0.82 },
+  rope: { stroke: 'ink-2', width: 0.8 },
+  'count-end': { fill: 'ink-2', size: 11, anchor: 'end', halo: 'paper' },
+  'count-start': { fill: 'ink-2', size: 11, anchor: 'start', halo: 'paper' },
+  'count-strong-end': { fill: 'ink', size: 11, weight: 700, anchor: 'end', halo: 'paper' },
+  'count-strong-start': { fill: 'ink', size: 11, weight: 700, anchor: 'start', halo: 'paper' },
+  brick: { fill: 'value' },
+  shelf: { stroke: 'line-2', width: 1 },
+  army: { fill: 'value', stroke: 'paper', width: 0.8 },
+  spear: { stroke: 'ink', width: 1.1 },
+  march: { fill: 'value', opacity: 0.2 },
+  trail: { stroke: 'value', width: 1.8 },
+  tag: { fill: 'surface', stroke: 'value', width: 1.3 },
+  'tag-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle' },
+  'tag-lost': { fill: 'violated', size: 13, weight: 700, anchor: 'middle' },
+  'army-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle', halo: 'paper' },
+  'name-traitor': { fill: 'violated', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
+  'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
+  'group-ring': { stroke: 'accent', width: 1.6 },
+  // city
+  'wall-faint': { stroke: 'line-2', width: 1, dash: [7, 4] },
+  'wall-line': { stroke: 'ink-2', width: 1 },
+  city: { fill: 'ink-2', size: 12, face: 'serif', italic: true, anchor: 'middle' },
+  // routes and riders
+  'rider-rim': { stroke: 'paper', width: 9 },
+  'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
+  'rider-home': { fill: 'ink-2', opacity: 0.38 },
+  'rider-ghost': { stroke: 'violated', width: 1.6, dash: [2, 2.4] },
+  lance: { stroke: 'ink', width: 1.5 },
+  // legend and captions
+  'legend-value': { fill: 'value', size: 12, weight: 700, anchor: 'start', halo: 'paper' },
+  // who told whom
+  branch: { stroke: 'ink-2', width: 1.2 },
+  'branch-empty': { stroke: 'line-2', width: 1, dash: [2, 3] },
+  'empty-disc': { fill: 'surface', stroke: 'line-2', width: 1.2, dash: [2, 3] },
+  sure: { fill: 'value', stroke: 'surface', width: 1 },
+  unsure: { fill: 'surface', stroke: 'value', width: 1.8 },
+  twig: { fill: 'ink', size: 12, weight: 600, anchor: 'middle', halo: 'surface' },
+  'twig-start': { fill: 'ink', size: 12, weight: 600, anchor: 'start', halo: 'surface' },
+  // execution graph
+  arc: { stroke: 'ink-2', width: 1.4 },
+  'arc-head': { fill: 'ink-2' },
+  'arc-lie': { stroke: 'violated', width: 1.8, dash: [6, 4] },
+  'arc-lie-head': { fill: 'violated' },
+  'arc-strong': { stroke: 'accent', width: 2.4 },
+  'arc-strong-head': { fill: 'accent' },
+  'arc-faint': { stroke: 'line-2', width: 1 },
+  'arc-faint-head': { fill: 'line-2' },
+  'arc-hit': { stroke: 'none', width: 14 },
+  'label-ground': { fill: 'surface', opacity: 0.9 },
+  'arc-label': { fill: 'value', size: 12, weight: 700, anchor: 'middle' },
+  'arc-label-faint': { fill: 'ink-2', size: 12, opacity: 0.6, anchor: 'middle' },
+  'arc-count': { fill: 'ink-2', size: 12, weight: 600, anchor: 'middle' },
+});

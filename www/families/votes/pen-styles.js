@@ -1,0 +1,14 @@
+// The styles that only the pictures of this family have.
+
+import { addStyles } from '../../draw/styles.js';
+
+addStyles({
+  // the votes over time
+  'axis-end': { fill: 'ink-2', size: 11, anchor: 'end' },
+  'axis-end-strong': { fill: 'ink', size: 11, weight: 700, anchor: 'end' },
+  'cell-text-faulty': { fill: 'ink-2', size: 11, anchor: 'middle' },
+  'cell-faulty': { stroke: 'ink-2', width: 1 },
+  'share-text': { fill: 'value', size: 12, weight: 700, anchor: 'start' },
+  // what a peer hears from its neighbours
+  veil: { fill: 'paper', opacity: 0.6 },
+});

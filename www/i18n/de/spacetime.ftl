@@ -1,0 +1,36 @@
+## Space-time.
+
+spacetime-title =
+    Raum-Zeit: eine Linie je Knoten, ein Pfeil je Nachricht, die Zeit von oben nach unten
+spacetime-by = Zeit zeigen in
+spacetime-scale =
+    .events = Ereignissen
+    .rounds = Runden
+    .time = Millisekunden
+spacetime-zoom-in = Vergrößern
+spacetime-zoom-out = Verkleinern
+spacetime-whole = Der ganze Lauf
+spacetime-keys = Auf und ab führen von Nachricht zu Nachricht. Plus und Minus ändern die Größe.
+spacetime-each =
+    { $seen } von { $all } { $all ->
+        [one] Nachricht
+       *[other] Nachrichten
+    } gezeigt
+spacetime-too-many =
+    Etwa { $seen } { $seen ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }, zu viele zum Zeichnen. Vergrößere, um Pfeile zu sehen.
+spacetime-lanes =
+    Etwa { $seen } { $seen ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }, nicht gezeichnet: Es sind zu viele Knoten.
+spacetime-failures =
+    .lost = verloren
+    .cut = zu spät
+    .refused = ignoriert
+    .missed = verpasst, Empfänger offline
+    .rejected = nicht gültig
+spacetime-lie = müsste { $held } sagen, sagt { $value }
+spacetime-round = Runde { $round }

@@ -1,0 +1,36 @@
+## Space-time.
+
+spacetime-title =
+    Space-time: one line for each node, one arrow for each message, time from top to bottom
+spacetime-by = Show time in
+spacetime-scale =
+    .events = events
+    .rounds = rounds
+    .time = milliseconds
+spacetime-zoom-in = Zoom in
+spacetime-zoom-out = Zoom out
+spacetime-whole = The whole run
+spacetime-keys = Up and down go from message to message. Plus and minus change the size.
+spacetime-each =
+    { $seen } of { $all } { $all ->
+        [one] message
+       *[other] messages
+    } shown
+spacetime-too-many =
+    About { $seen } { $seen ->
+        [one] message
+       *[other] messages
+    }, too many to draw. Zoom in to see arrows.
+spacetime-lanes =
+    About { $seen } { $seen ->
+        [one] message
+       *[other] messages
+    }, not drawn: there are too many nodes.
+spacetime-failures =
+    .lost = lost
+    .cut = too late
+    .refused = ignored
+    .missed = missed, its receiver is offline
+    .rejected = not valid
+spacetime-lie = should say { $held }, says { $value }
+spacetime-round = round { $round }
