@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
 import { banner, tents } from '../../www/families/generals/camps/figures.js';
 import { arrangeCamps } from '../../www/families/generals/camps/layout.js';
+import '../../www/families/generals/pen-styles.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { styleOf } from '../../www/draw/styles.js';
