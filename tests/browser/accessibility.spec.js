@@ -11,8 +11,6 @@ const FOUR = 'v=2&alg=om&n=4&faulty=3&order=attack';
 async function open(page, address) {
   await page.goto(address);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
-  // The keyboard shortcuts start last, after the area for dropped files.
-  await expect.poll(() => page.evaluate(() => document.body.dataset.mounted)).toBe('');
 }
 
 /** @param {Page} page */

@@ -17,6 +17,17 @@ const GOSSIP =
 
 /** @typedef {import('@playwright/test').Page} Page */
 
+/** Loads the page anew, so that no earlier run can pass for this one.
+ * @param {Page} page @param {string} text */
+async function open(page, text) {
+  await page.goto('about:blank');
+  await page.goto(`./#${text}`);
+  await page.locator('[data-digest]').first().waitFor();
+}
+
+/** @param {Page} page @param {number} node */
+const choose = (page, node) => page.locator('.node-choice').selectOption(`${node}`);
+
 /** What a reader does to reach each state. @type {Record<string, (page: Page) => Promise<void>>} */
 const STATES = {
   'at the start': async () => {},
@@ -25,7 +36,7 @@ const STATES = {
   },
   'at the end, a general selected': async (page) => {
     await page.keyboard.press('End');
-    await page.locator('tr[data-node="2"] button').click();
+    await choose(page, 2);
   },
   'with the execution graph': async (page) => {
     await page.keyboard.press('2');
@@ -33,12 +44,13 @@ const STATES = {
   'with the space-time view': async (page) => {
     await openView(page, 'spacetime');
   },
-  'with who told whom': async (page) => {
-    await openView(page, 'details');
-    await page.locator('.tree canvas[data-form]').waitFor();
+  'with the tree of a general': async (page) => {
+    await page.keyboard.press('End');
+    await page.locator('svg.tree [data-message]').first().waitFor();
   },
-  'with a decision that is asked about, in the log': async (page) => {
-    await page.locator('tr[data-node="2"] button').click();
+  'with a decision that is asked about, in Events': async (page) => {
+    await page.keyboard.press('End');
+    await choose(page, 2);
     await page.locator('.why-ask').click();
     await openView(page, 'events');
     await page.locator('[role=slider]').click();
@@ -54,14 +66,11 @@ const STATES = {
     await page.locator('#panel svg').first().waitFor();
   },
   'with many runs of a vote and their histogram': async (page) => {
-    await page.goto(`./#${VOTE}`);
-    await openView(page, 'diagram');
-    await openView(page, 'details');
-    await page.locator('[data-digest]').first().waitFor();
+    await open(page, VOTE);
     await openView(page, 'many-runs');
     await page.locator('[data-sweep=done]').waitFor();
   },
-  'with the log': async (page) => {
+  'with the events': async (page) => {
     await openView(page, 'events');
   },
   'with all settings': async (page) => {
@@ -94,7 +103,7 @@ const STATES = {
   },
   'in a lesson with tables of votes': async (page) => {
     await page.goto('./?lesson#lesson=crash-or-lie.4');
-    await page.locator('#step-view .order-chip').first().waitFor();
+    await page.locator('#step-view canvas').first().waitFor();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');
@@ -108,53 +117,43 @@ const STATES = {
     await page.locator('.notice').first().waitFor();
   },
   'in a network, an item followed': async (page) => {
-    await page.goto(`./#${GOSSIP}&at=2.3s`);
+    await open(page, `${GOSSIP}&at=2.3s`);
     await page.locator('[data-follow]').selectOption({ index: 3 });
-    await page.locator('[data-item]').waitFor();
+    await openView(page, 'diagram');
   },
   'in a network, a node selected': async (page) => {
-    await page.goto('about:blank');
-    await page.goto(`./#${GOSSIP}&at=2.3s`);
-    await page.locator('tr[data-node="4"] button').click();
-    await page.locator('[data-online]').waitFor();
+    await open(page, `${GOSSIP}&at=2.3s`);
+    await choose(page, 4);
+    await page.locator('.card > header[data-node="4"]').waitFor();
   },
   'with an edit, and a traitor played by hand': async (page) => {
-    await page.goto('about:blank');
-    await page.goto('./#v=2&alg=om&n=5&t=1&at=4ms');
-    await page.locator('tr[data-node="2"] button').click();
+    await open(page, 'v=2&alg=om&n=5&t=1&at=4ms');
+    await choose(page, 2);
     await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
     await page.locator('[data-action=undo]').waitFor();
   },
   'with cards, and the actions of a node': async (page) => {
-    await page.goto('about:blank');
-    await page.goto('./#v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
-    await page.locator('tr[data-node="0"] button').click();
+    await open(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
+    await choose(page, 0);
     await page.locator('[data-fault=partition]').click();
     await page.locator('[data-action=undo]').waitFor();
   },
   'with the diagram of a vote': async (page) => {
-    await page.goto(`./#${VOTE}`);
+    await open(page, VOTE);
     await openView(page, 'diagram');
-    await page.locator('[data-digest]').first().waitFor();
     await page.locator('[role=slider]').click();
     await page.locator('svg.diagram').waitFor();
   },
   'at the end of a vote': async (page) => {
-    await page.goto(`./#${VOTE}`);
-    await openView(page, 'diagram');
-    await openView(page, 'details');
-    await page.locator('[data-digest]').first().waitFor();
+    await open(page, VOTE);
     await page.keyboard.press('End');
-    await page.getByText('End of the run').waitFor();
+    await page.locator('[data-verdict=held]').first().waitFor();
   },
-  'with a node selected and its drawer open': async (page) => {
-    await page.goto(`./#${VOTE}`);
-    await openView(page, 'diagram');
-    await openView(page, 'details');
-    await page.locator('[data-digest]').first().waitFor();
+  'with a node selected and all settings open': async (page) => {
+    await open(page, VOTE);
     await page.keyboard.press('End');
-    await page.locator('tr[data-node="2"] button').click();
+    await choose(page, 2);
     await page.keyboard.press('e');
   },
   'before a run too large': async (page) => {

@@ -64,6 +64,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   const button = page.locator('[data-action=find-failure]');
   const line = page.locator('#find-failure');
   await page.goto('./#v=2&alg=om&n=3&t=1&strategy=honest');
+  await page.locator('[data-digest]').waitFor();
   await button.click();
   await expect(line).toContainText('Violated: validity.');
   await expect(page.locator('[data-verdict-name=validity]')).toHaveAttribute(
@@ -73,8 +74,15 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   await openView(page, 'spacetime');
   await expect(partsOf(page).steps.last()).toHaveText(/Validity is violated/);
 
-  // None of these runs fails, and all together have 200 million messages.
-  await page.goto('./#v=2&alg=om&n=13&t=3');
+  // From now on the workers get no runs to check, so the search cannot end.
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (!message.request?.check) postMessage.call(this, message);
+    };
+  });
+  await page.goto('./#v=2&alg=om&n=4&t=1');
+  await expect(page.locator('#stage [role=option]')).toHaveCount(4);
   await expect(line).not.toContainText('Violated');
   await button.click();
   await expect(line.locator('progress')).toBeVisible();

@@ -248,6 +248,6 @@ for (const [target, tag] of [
     expect(await page.evaluate(() => Reflect.get(window, 'attacks').came)).toEqual([]);
     const said = (await stopped()).join('\n');
     for (const directive of STOPPED) expect(said).toMatch(directive);
-    await expect(page.getByText('javascript:alert(1)').first()).toBeVisible();
+    await expect(page.locator('.node-choice')).toContainText('javascript:alert(1)');
   });
 }

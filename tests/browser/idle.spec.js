@@ -45,7 +45,7 @@ function count() {
 const counts = (page) => page.evaluate(() => ({ .../** @type {any} */ (window).counts }));
 
 /** Waits until the page requests no more frames. A view may have to finish something first, such as
- * the cells of a map. A page that never stops fails here. @param {Page} page @param {string} where
+ * the cells of Many runs. A page that never stops fails here. @param {Page} page @param {string} where
  * */
 async function rest(page, where) {
   let before = await counts(page);

@@ -9,7 +9,7 @@ import { built } from './support/site.js';
 const PROGRAM = new URL('../data/corpus/right-paxos.py', import.meta.url).pathname;
 
 for (const words of [
-  ['four-one', 'loss=5%'],
+  ['seven-generals', 'loss=5%'],
   [PROGRAM, 'seed=2'],
 ]) {
   test(`the command opens a run with ${words[1]}, and serves only the page`, async ({ page }) => {

@@ -68,7 +68,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
   const hops = [...index.path(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
-  expect(await page.locator('.relay-path li').allTextContents()).toEqual(names);
+  await expect(page.locator('.relay-path li')).toHaveText(names);
 });
 
 // Seed rows 10, 21.

@@ -30,7 +30,7 @@ async function open(page, text, tab) {
 
 /** @param {Page} page @param {number} share of the time, by a click on the track */
 async function seek(page, share) {
-  const slider = page.getByRole('slider', { name: 'Time' });
+  const slider = page.getByRole('slider', { name: 'Time', exact: true });
   const now = async () => Number(await slider.getAttribute('aria-valuenow'));
   const before = await now();
   const { width = 0 } = (await page.locator('.track').boundingBox()) ?? {};

@@ -23,9 +23,10 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
   await page.locator('.node-choice').selectOption('3');
   const bar = page.locator('.why-bar');
   await expect(bar).toHaveCount(0);
+  await expect(page.locator('.why-ask'), 'it has not decided yet').toHaveCount(0);
+  await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.getByRole('button', { name: 'Why does General 3 decide retreat?' }).click();
   await expect(bar).toContainText('51 of 156 messages led to this decision');
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await openView(page, 'events');
   await expect(bar).toBeVisible();
   await expect(page.locator('.event-aside').first()).toBeVisible();
@@ -39,7 +40,7 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
   await expect(bar).toHaveCount(0);
 });
 
-test('the search in the log finds an event, and the playhead moves there', async ({ page }) => {
+test('the search in Events finds an event, and the playhead moves there', async ({ page }) => {
   await open(page);
   await openView(page, 'events');
   const field = page.getByRole('searchbox', { name: 'Find an event' });
@@ -131,7 +132,7 @@ test('Share shows the digest of the run', async ({ page }) => {
 
 test('a question and its bar are no wider than the narrowest page', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await open(page);
+  await open(page, `${SEVEN}&at=last-decision`);
   await page.locator('.node-choice').selectOption('3');
   await page.locator('.why-ask').click();
   await expect(page.locator('.why-bar')).toBeVisible();

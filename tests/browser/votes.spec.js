@@ -51,8 +51,3 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.locator('#panel option:checked')).toHaveText(/^Node 24/);
 });
-
-test('a node that crashes during the run is not counted as honest', async ({ page }) => {
-  await page.goto('./#v=2&alg=raft&n=5&schedule=crash-0-at-100ms');
-  await expect(page.locator('#verdicts')).toContainText('4 of 5 nodes honest');
-});

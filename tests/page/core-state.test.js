@@ -1,4 +1,4 @@
-// Compares the table, the inspector and the narration with the core, at two hundred moments of each
+// Compares the table, the details and the narration with the core, at two hundred moments of each
 // of ten scenarios. For generals the core answers questions about a moment. For networks it runs
 // the scenario again up to that moment and returns what the peers hold. For votes it runs up to
 // that round.

@@ -11,6 +11,13 @@ import { load } from './support/store.js';
 const SEVEN = load('v=2&alg=om&n=7&t=2&rule=flat');
 const sentence = (/** @type {number} */ row) => plainText(eventText(SEVEN, row));
 
+test('a message without a kind or a value is named by its fields', () => {
+  const py = 'def start(me):\n    me.send(1 - me.id, origin=me.id)\n';
+  const run = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
+  const all = Array.from(run.trace.rows.time, (_, row) => plainText(eventText(run, row)));
+  assert.ok(all.includes('Node 0 sends “origin = 0” to node 1.'), all.join('\n'));
+});
+
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.rows;
   const all = Array.from({ length }, (_, row) => row).filter((row) =>

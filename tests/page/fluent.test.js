@@ -8,7 +8,7 @@ import { FAMILIES } from '../../www/app/families.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';
-import { termsIn } from '../../www/ui/glossary.js';
+import { TERM } from '../../www/ui/glossary.js';
 import { nodesOf, sentencesOf } from './support/fluent.js';
 
 /** @import { Sentence } from './support/fluent.js' */
@@ -36,6 +36,9 @@ function variablesOf(catalog, id, kind) {
     .flatMap((to) => variablesOf(catalog, to, kind));
   return distinct([...sentence[kind], ...inner]);
 }
+
+/** @param {string} sentence */
+const termsIn = (sentence) => [...sentence.matchAll(new RegExp(TERM, 'g'))].map(([, term]) => term);
 
 for (const [tag, catalog] of catalogs) {
   const textOf = (/** @type {string} */ id, from = catalog) => from.get(id)?.text ?? '';

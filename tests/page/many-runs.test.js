@@ -51,6 +51,14 @@ test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', asy
   assert.deepEqual(await means('heard_retreat'), [1617, 10]);
 });
 
+test('a vote keeps the reader’s limit of rounds, but not that of the controls', async () => {
+  const limit = async (/** @type {string} */ text) =>
+    paramsOf((await planFor(`v=2&${text}`)).sweep.text).rounds;
+  assert.equal(await limit('alg=neighbours&n=9&rounds=7'), '7');
+  assert.equal(await limit('alg=neighbours&n=9&rounds=40'), undefined);
+  assert.equal(await limit('alg=ben-or&n=6&rounds=40'), '100');
+});
+
 // Seed row 54.
 test('a vote among neighbours varies with values, neighbours and faulty nodes', async () => {
   for (const key of ['values', 'degree', 't']) {

@@ -34,19 +34,18 @@ export function causalPastOf({ trace, index }, row) {
 }
 
 /**
- * The row in which a node decided. If it did not decide, the row in which its value last changed.
+ * The row in which a node decided. If it has not decided by `t`, the row in which its value last changed.
  * @param {{trace: Trace, index: Index}} run
  * @param {number} node
  * @param {number} t
  * @returns {number | null}  a row
  */
 export function decisionRow({ trace: { header, rows }, index }, node, t) {
-  const { nodeEvents } = index;
   const kind = (/** @type {number} */ row) => header.kinds[rows.kind[row]];
-  const all = nodeEvents(node, 0, header.ticks);
+  const all = index.nodeEvents(node, 0, t);
   const decided = all.findLast((row) => kind(row) === 'decide');
   if (decided !== undefined) return decided;
-  const held = nodeEvents(node, 0, t).findLast((row) => kind(row) === 'hold');
+  const held = all.findLast((row) => kind(row) === 'hold');
   return held !== undefined && rows.round[held] > 0 ? held : null;
 }
 

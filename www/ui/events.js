@@ -49,12 +49,24 @@ export function eventOf({ trace, index }, row) {
   };
 }
 
+/** @param {Run['trace']} trace @param {number} message */
+const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
+
+/** The kind that a program gave to a message. One without a kind or a value goes by its fields.
+ * @param {Run['trace']} trace @param {number} message */
+function nameOf(trace, message) {
+  const kind = programKindOf(trace, message);
+  if (kind || !trace.header.program || valueFieldOf(trace, message)) return kind;
+  const letter = valueName(trace.header, trace.messages.value[message]) ?? 'u';
+  return letter === 'u' ? fieldsIn(trace, message) : '';
+}
+
 /** @param {Run} run @param {RunEvent} event @param {EventWords} [own]
  * @returns {string[]} the variants of a sentence that fit, the most specific first */
 function variantsOf({ trace, index }, { row, node, peer, message }, own) {
   return [
     index.faults.detail(row)?.payload && 'payload',
-    message !== null && programKindOf(trace, message) && 'named',
+    message !== null && nameOf(trace, message) && 'named',
     ...(own?.variants ?? []),
     trace.rows.round[row] === 0 && 'start',
     index.votes.hasRounds && 'round',
@@ -84,7 +96,7 @@ export function argumentsOf(run, event) {
     node: name(node),
     peer: peer === null || peer === node ? t('event-itself') : name(peer),
     sender: message === null ? null : name(trace.messages.from[message]),
-    kind: message === null ? '' : programKindOf(trace, message),
+    kind: message === null ? '' : nameOf(trace, message),
     letter: letter ?? 'u',
     value,
     held: markedValue(trace.header, held),
@@ -113,12 +125,12 @@ export function eventText(run, row) {
   const { kind, message, lie } = event;
   const sentence = format(`event-${kind}`);
   if (message === null || (kind !== 'send' && kind !== 'arrive')) return sentence;
-  const fields = own?.hasFields ? '' : fieldsText(fieldsOf(run.trace, message));
+  const fields = own?.hasFields ? '' : fieldsIn(run.trace, message);
   return sentences(
     sentence,
     lie && format('event-lie'),
     signersText(run, message),
-    fields && t('event-fields', { fields: clipped(fields, FIELDS_MAX) }),
+    fields && fields !== args.kind && t('event-fields', { fields }),
   );
 }
 

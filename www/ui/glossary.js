@@ -5,7 +5,8 @@ import { suffixesOf, t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 
-const TERM = /\[(\w+)(?::([^\]]+))?\]/;
+/** A link to the glossary: the term, and perhaps the word that is shown. */
+export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 
 /** @param {string} sentence @param {Store} store */
 export function withGlossaryLinks(sentence, store) {
@@ -22,10 +23,6 @@ export function withGlossaryLinks(sentence, store) {
   }
   return [...found, rest];
 }
-
-/** @param {string} sentence @returns {string[]} the terms in it */
-export const termsIn = (sentence) =>
-  [...sentence.matchAll(new RegExp(TERM, 'g'))].map(([, term]) => term);
 
 /** The content of the glossary dialog. It marks the term that the reader asked about.
  * @param {Store} store */

@@ -51,8 +51,8 @@ const SCENES = {
   message: {
     run: 'notebook-4-2',
     go: async (page) => {
-      await choose(page, 3, 0.2);
-      await page.locator('[data-under-way]').first().click();
+      await choose(page, 2, 1);
+      await page.locator('#panel [data-message]').first().click();
     },
   },
   hand: {

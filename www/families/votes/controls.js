@@ -10,7 +10,7 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 const NODES_MAX = 36;
 const BEN_OR_NODES_MAX = 25;
 /** A vote that never ends would go on for a thousand rounds, and not be there at once. */
-const ROUNDS_MAX = 40;
+export const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
 /** Starting values that the scenario lists would hide the change. @param {Valid} valid

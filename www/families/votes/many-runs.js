@@ -1,6 +1,7 @@
 // What Many runs offers for votes. It begins with: how many rounds do the nodes need?
 
 import { t } from '../../i18n/index.js';
+import { ROUNDS_MAX } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
@@ -9,8 +10,10 @@ import { t } from '../../i18n/index.js';
 const ROUNDS = 100;
 
 /** @param {Valid} valid @returns {ManyRuns} */
-export function manyRuns({ algorithm, n, given }) {
+export function manyRuns({ algorithm, n, given, values }) {
   const tosses = algorithm === 'ben-or';
+  // The limit that the controls set is meant for one run, and would cut off the chart.
+  const hasOwnLimit = given.includes('rounds') && Number(values.rounds) !== ROUNDS_MAX;
   const step = Math.ceil(n / 15);
   const faulty = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
   /** @type {(Axis | false)[]} */
@@ -36,7 +39,7 @@ export function manyRuns({ algorithm, n, given }) {
     first: { show: 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : [])],
     axes: axes.filter((axis) => axis !== false),
-    fixed: tosses && !given.includes('rounds') ? { rounds: ROUNDS } : {},
+    fixed: hasOwnLimit ? {} : { rounds: tosses ? ROUNDS : null },
     runs: n > (tosses ? 16 : 100) ? 20 : 100,
   };
 }

@@ -2,7 +2,7 @@
 
 import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { COMMANDER, orderHeld } from '../orders.js';
@@ -25,7 +25,7 @@ export function armiesOf(frame) {
   if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
-  return layout.nodes.flatMap((camp) => {
+  const armies = layout.nodes.flatMap((camp) => {
     const decided =
       camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
     if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
@@ -41,6 +41,10 @@ export function armiesOf(frame) {
     const box = boxAround({ x: at.x, y: at.y - 6 }, half, 20 * scale + 10);
     return { value, from, at, scale, label, box, isFaint, flip: to.x < from.x - 1 };
   });
+  const isCrowded = armies.some(({ box }, i) =>
+    armies.slice(i + 1).some((other) => overlap(box, other.box)),
+  );
+  return isCrowded ? armies.map((one) => ({ ...one, label: '' })) : armies;
 }
 
 /** From the lowest camp it passes beside the flag.

@@ -45,7 +45,7 @@ export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 
  * @param {number} id
  * @returns {{counts: number[], worth: number, decided: boolean}}
  */
-export function countsOf(scene, id) {
+function countsOf(scene, id) {
   const decided = scene.index.decision(scene.t, id) !== null;
   const counts = decided && isDeep(scene.trace.header) && reportOf(scene.run).votes?.[id];
   return counts
