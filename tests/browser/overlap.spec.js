@@ -83,7 +83,7 @@ function troubles() {
   const [status, timeline] = ['.status', '.timeline'].map((one) =>
     /** @type {Element} */ (document.querySelector(one)).getBoundingClientRect(),
   );
-  if (status.bottom > timeline.top + 1) found.push('the timeline covers the verdicts');
+  if (shared(status, timeline).height > 1) found.push('the timeline covers the verdicts');
   return found;
 }
 
@@ -93,9 +93,7 @@ for (const name of names) {
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SCREENS) {
       await page.setViewportSize({ width, height });
-      // On a low screen, the run has a screen of its own below the controls.
       await page.evaluate(() => window.scrollTo(0, 0));
-      if (height < 560) await page.locator('.run-column').evaluate((run) => run.scrollIntoView());
       await expect(page.locator('.tool-play')).toBeInViewport({ ratio: 1 });
       for (const key of ['Home', 'ArrowRight', 'End']) {
         await page.keyboard.press(key);

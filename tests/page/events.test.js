@@ -15,7 +15,7 @@ test('a message without a kind or a value is named by its fields', () => {
   const py = 'def start(me):\n    me.send(1 - me.id, origin=me.id)\n';
   const run = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
   const all = Array.from(run.trace.rows.time, (_, row) => plainText(eventText(run, row)));
-  assert.ok(all.includes('Node 0 sends “origin = 0” to node 1.'), all.join('\n'));
+  assert.ok(all.includes('Node 0 sends “origin=0” to node 1.'), all.join('\n'));
 });
 
 test('a search finds the next and the previous event, and continues at the other end', () => {

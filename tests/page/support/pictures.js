@@ -98,7 +98,7 @@ export const KEPT = [
   },
   {
     name: 'tree',
-    scenario: 'seven-two',
+    scenario: 'seven-generals',
     view: treeOfGeneral,
     size: [1000, 620],
     share: 1,

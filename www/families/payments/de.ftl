@@ -448,7 +448,7 @@ narration-blocks =
     }
 narration-chains =
     { $all ->
-        [true] Alle { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
+        [true] Alle ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
        *[false]
             { $same ->
                 [1] Jeder der { $peers } ehrlichen Knoten hat eine andere Kette.

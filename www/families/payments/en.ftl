@@ -470,7 +470,7 @@ narration-blocks =
     }
 narration-chains =
     { $all ->
-        [true] All { $peers } honest nodes have the same chain of { narration-blocks }.
+        [true] All honest nodes have the same chain of { narration-blocks }.
        *[false]
             { $same ->
                 [1] Each of the { $peers } honest nodes has a different chain.

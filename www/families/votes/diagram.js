@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, paint } from '../../ui/view.js';
 import { sceneOf } from '../../views/stage/scene.js';
-import { COUNTS, drawTable, LABEL, nodeInTable, NOTE, roundInTable } from './table.js';
+import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from './table.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -20,7 +20,7 @@ const COLUMN_MIN = 4;
 /** @param {Run} run @param {number} width @returns {Table} */
 export function layOutDiagram(run, width) {
   const { peers, rounds } = run.index.votes;
-  const left = rounds < 100 ? LABEL : LABEL + 24;
+  const left = labelWidth(rounds);
   const free = Math.max(60, width - left - COUNTS - 6);
   const stride = Math.ceil((peers * COLUMN_MIN) / free);
   const nodes = [...Array(peers).keys()].filter((node) => node % stride === 0);

@@ -28,8 +28,10 @@ import { turnTicks } from './turns.js';
  */
 /** @typedef {{ node: number, round: number, box: Box }} Cell */
 
-/** In px: the labels of the rows, the counts, and the note if it is beside or under the table. */
-export const [LABEL, COUNTS, NOTE] = [68, 84, { width: 190, height: 32 }];
+/** In px: the counts, and the note if it is beside or under the table. */
+export const [COUNTS, NOTE] = [84, { width: 190, height: 32 }];
+/** The room for the labels of the rows, in px. @param {number} rounds */
+export const labelWidth = (rounds) => (rounds < 100 ? 68 : 92);
 /** From this width on, a cell has room for the turn of its node. */
 const TURNS_FROM = 30;
 const LATER_OPACITY = 0.25;
@@ -41,19 +43,20 @@ const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
  * @param {Scene} scene @param {Size} size @returns {Table & { rest: Size }} */
 export function layOutTable(scene, { width, height }) {
   const { peers, rounds } = scene.index.votes;
-  const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
-  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 42 * peers + 20)) : width;
+  const label = labelWidth(rounds);
+  const isBeside = height < 330 && width >= 520 && label + 12 * peers + 20 <= 0.56 * width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, label + 42 * peers + 20)) : width;
   const least = scene.trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
   const wanted = hasCoins(scene) ? 'counts' : 'note';
   const aside = hasCoins(scene) ? COUNTS : NOTE.width;
-  const beside = whole - LABEL - aside >= least * peers ? wanted : null;
-  const free = Math.max(2 * peers, whole - LABEL - (beside ? aside : 14));
+  const beside = whole - label - aside >= least * peers ? wanted : null;
+  const free = Math.max(2 * peers, whole - label - (beside ? aside : 14));
   const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
   const most = Math.floor(((isBeside ? height - 36 : 0.42 * height) - note) / cell.height) - 1;
   const rows = Math.min(rounds + 1, Math.max(3, Math.min(7, most)));
   const high = (rows + 1) * cell.height + note;
-  const left = width - whole + LABEL + (free - cell.width * peers) / 2;
+  const left = width - whole + label + (free - cell.width * peers) / 2;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
   const rest = {
     width: isBeside ? width - whole : width,
@@ -183,7 +186,7 @@ function drawTurns(pen, { run }, cells) {
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   const names = nodes.map((node) => nodeName(scene.names, node));
   const widest = Math.max(...names.map((name) => textWidth(name, 11)));
-  const stride = Math.ceil((widest + 2) / cell.width);
+  const stride = Math.ceil((widest + 5) / cell.width);
   pen.text(t('neighbours-peer'), left - 6, top - 5, 'axis-end');
   nodes.forEach((node, column) => {
     const x = left + cell.width * column;
@@ -196,7 +199,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
 
 /** Explains the shapes of the cells. @param {Pen} pen @param {Scene} _ @param {Table} table */
 function drawKey(pen, _, { rows, cell, left, top, width }) {
-  const x = Math.max(6, left - LABEL + 12);
+  const x = Math.max(6, left - label + 12);
   wrapText(t('votes-key'), width - x - 4, 11.5, ' · ')
     .slice(0, 2)
     .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));

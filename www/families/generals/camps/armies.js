@@ -1,5 +1,6 @@
 // The armies of the loyal generals after the last decision: they march to the city, or away from it.
 
+import { arrowsOf } from './arrows.js';
 import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
@@ -25,6 +26,7 @@ export function armiesOf(frame) {
   if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
+  const hasArrows = arrowsOf(frame).length > 0;
   const armies = layout.nodes.flatMap((camp) => {
     const decided =
       camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
@@ -34,9 +36,10 @@ export function armiesOf(frame) {
     const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
     const hasLabel =
       (value === 'a' ? (700 * layout.city.scale) / n : 140 * layout.scale) >= LABEL_FROM;
-    // Before the city it stands on the arrows to the followed general.
-    const isFaint = value === 'a' && n > 3 && frame.followedNode !== null;
-    const label = hasLabel && !isFaint ? t(`stage-army.${value}`) : '';
+    // Before the city it stands on the arrows between the generals.
+    const isInside = value === 'a' && n > 3;
+    const isFaint = isInside && frame.followedNode !== null;
+    const label = hasLabel && !isFaint && !(isInside && hasArrows) ? t(`stage-army.${value}`) : '';
     const half = Math.max(26 * scale, textWidth(label, 13, 700) / 2);
     const box = boxAround({ x: at.x, y: at.y - 6 }, half, 20 * scale + 10);
     return { value, from, at, scale, label, box, isFaint, flip: to.x < from.x - 1 };
