@@ -199,7 +199,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
 
 /** Explains the shapes of the cells. @param {Pen} pen @param {Scene} _ @param {Table} table */
 function drawKey(pen, _, { rows, cell, left, top, width }) {
-  const x = Math.max(6, left - labelWidth(0) + 12);
+  const x = Math.max(6, left - 56);
   wrapText(t('votes-key'), width - x - 4, 11.5, ' · ')
     .slice(0, 2)
     .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
