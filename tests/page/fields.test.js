@@ -7,7 +7,6 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { csvOf } from '../../www/trace/csv.js';
 import { fieldsOf, fieldsText, kindOf } from '../../www/trace/fields.js';
-import { messageTypeOf } from '../../www/families/payments/messages.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventText } from '../../www/ui/events.js';
 import { picture } from '../../www/views/stage/view.js';

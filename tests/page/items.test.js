@@ -4,10 +4,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode, TraceError } from '../../www/trace/decode.js';
+import { decode } from '../../www/trace/decode.js';
 import { VERSION } from '../../www/families/payments/payments.js';
 import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
+import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
+import { runOf } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @import { Items } from '../../www/families/payments/payments.js' */
@@ -144,7 +146,6 @@ function small(one = SMALL) {
 // Seed rows 34, 36.
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
   const { items } = small();
-  assert.deepEqual(items.clients, [3]);
   assert.equal(items.item(72), null);
   const [two, one] = items.list;
   assert.equal(two.record, VERSION.b);
@@ -173,23 +174,16 @@ test('what a node holds, since when and from whom, follows the moment', () => {
 });
 
 // Seed row 43.
-test('coverage, false versions and money follow from what nodes hold', () => {
+test('a balance follows from what a node holds', () => {
   const { items } = small();
-  assert.deepEqual(items.coverage(13, 0), { a: 1, b: 0, tampered: 0, none: 2 });
-  assert.deepEqual(items.coverage(99, 0), { a: 1, b: 1, tampered: 1, none: 0 });
-  assert.deepEqual(items.tally(99, 0), { held: 2, falses: 1 });
-  assert.deepEqual(items.tally(99, 2), { held: 2, falses: 1 });
-  assert.equal(items.spent(99, 0, 3), 99);
-  assert.equal(items.spent(20, 0, 3), 4);
-  assert.equal(items.spent(99, 2, 3), 95, 'a version that was tampered with pays nobody');
-  assert.equal(items.spent(99, 0, 2), 0, 'somebody who made nothing');
+  assert.equal(balanceAt(items, 99, 0, 100), 1);
+  assert.equal(balanceAt(items, 20, 0, 100), 96);
+  assert.equal(balanceAt(items, 99, 2, 100), 5, 'a version that was tampered with pays nobody');
 });
 
-test('a run without items gives no items, and a truncated buffer is refused', () => {
+test('a run without items gives no items', () => {
   const plain = readersOf({ trace: decode(encode({ rows: [], messages: [], hops: [] })) });
   assert.deepEqual([plain.items.list, plain.chain, plain.ledger], [[], null, null]);
-  const cut = { ...SMALL, carried: { ...SMALL.carried, contents: [{ item: 70, value: 0 }] } };
-  assert.throws(() => decode(encode(cut)), TraceError);
 });
 
 for (const text of [
@@ -198,7 +192,8 @@ for (const text of [
   'v=2&alg=gossip&n=12&client=honest&gossip=flood&until=3s&t=3&strategy=tamper',
 ]) {
   test(`the index agrees with the rows: ${text.slice(0, 60)} …`, () => {
-    const trace = decode(run(text).buffer);
+    const { buffer, report } = run(text);
+    const trace = decode(buffer);
     const { header, rows } = trace;
     const items = readersOf({ trace }).items;
     const stored = header.kinds.indexOf('store');
@@ -209,6 +204,7 @@ for (const text of [
         const item = items.item(rows.about[row]);
         if (rows.kind[row] === stored && item) held[item.position].set(rows.node[row], row);
       }
+      const table = tableModel(runOf(trace, report), t, DEFAULT_TABLE);
       let falses = 0;
       for (let node = 0; node < items.peers; node++) {
         let [wrong, spent] = [0, 0];
@@ -218,11 +214,8 @@ for (const text of [
           if (row !== undefined && rows.value[row] !== item.record) wrong++;
           if (row !== undefined) spent += item.versions[rows.value[row]]?.diff ?? 0;
         }
-        assert.equal(items.tally(t, node).falses, wrong);
-        assert.equal(
-          items.clients.reduce((sum, one) => sum + items.spent(t, node, one), 0),
-          spent,
-        );
+        assert.equal(table.rows[node].falses, wrong);
+        assert.equal(balanceAt(items, t, node, 100), 100 - spent);
         falses += wrong;
       }
       if (share === 1 && !text.includes('honest')) assert.ok(falses > 0, 'some cells are False');

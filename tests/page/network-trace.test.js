@@ -3,12 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  carriedBy,
-  isControlMessage,
-  itemsIn,
-  messageTypeOf,
-} from '../../www/families/payments/messages.js';
+import { carriedBy, isControlMessage, itemsIn } from '../../www/families/payments/messages.js';
+import { kindOf } from '../../www/trace/fields.js';
 import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 
@@ -77,12 +73,10 @@ test('every type of message belongs to a class, and its contents are known', () 
   const { trace } = smallIndex();
   assert.deepEqual(carriedBy(trace, 2), [{ item: ITEM, value: 1 }]);
   assert.deepEqual([carriedBy(trace, 4), itemsIn(trace, 4)], [[], []]);
-  assert.equal(messageTypeOf(trace, 4), 'ping');
+  assert.equal(kindOf(trace, 4), 'ping');
   assert.deepEqual(
     Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
-    Array.from(trace.messages.kind, (_, id) =>
-      ['ping', 'request'].includes(messageTypeOf(trace, id)),
-    ),
+    Array.from(trace.messages.kind, (_, id) => ['ping', 'request'].includes(kindOf(trace, id))),
   );
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startPlayer } from '../../www/app/player.js';
-import { messageTypeOf } from '../../www/families/payments/messages.js';
+import { kindOf } from '../../www/trace/fields.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { scenarios } from './support/scenarios.js';
@@ -65,7 +65,7 @@ test('a network plays from its first payment, not from its first ping', () => {
     for (let now = 100; now <= 1100; now += 200) updates.pop()?.(now);
     const run = /** @type {NonNullable<ReturnType<Store['run']>>} */ (store.run());
     const types = Array.from(run.trace.messages.queued, (queued, id) =>
-      queued <= state.t ? messageTypeOf(run.trace, id) : 'hello',
+      queued <= state.t ? kindOf(run.trace, id) : 'hello',
     );
     assert.ok(
       types.some((type) => !GREETINGS.includes(type)),

@@ -25,7 +25,6 @@ const SHORTCUTS = {
   redo: ['Ctrl+Shift+z', 'Ctrl+y'],
   settings: ['e'],
   share: ['s'],
-  algorithm: ['h'],
   help: ['?'],
   escape: ['Escape'],
 };
@@ -69,7 +68,6 @@ function actionsOf(store, commands) {
     redo: () => !state.lesson && commands.redo(),
     settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),
     share: () => dispatch({ type: 'dialog', dialog: 'share' }),
-    algorithm: () => dispatch({ type: 'view', view: 'algorithm' }),
     help: () => dispatch({ type: 'dialog', dialog: 'help' }),
     escape: () => dispatch(escapeAction(state)),
   };

@@ -139,7 +139,6 @@ export function createPage(options) {
   async function mount(firstRun) {
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, scheduler, documents, ...options });
-    document.body.dataset.mounted = '';
   }
   return { store, commands, lessons, mount };
 }

@@ -1,7 +1,8 @@
 // Reads the trace buffer that the core wrote into named columns. The header of the buffer gives the
-// names, widths and offsets of the columns. This copies and interprets nothing.
+// names, widths and offsets of the columns. This copies and interprets nothing. The buffer always
+// comes from the page's own core, never from a file or a link.
 
-/** @import { Header, Column as ColumnInfo } from '../pkg/types.js' */
+/** @import { Header } from '../pkg/types.js' */
 
 /**
  * @typedef {Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array} Column  ticks are
@@ -63,6 +64,8 @@
  *   signatures: Signatures}} Trace */
 
 const MAGIC = 'BIVOUAC1';
+/** The magic word and the length of the header stand before the header. */
+const HEADER_START = 12;
 const VERSION = 1;
 const ARRAYS = {
   u8: Uint8Array,
@@ -71,8 +74,12 @@ const ARRAYS = {
   i32: Int32Array,
   f64: Float64Array,
 };
-const NEEDED = {
-  rows: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round'],
+/**
+ * The columns of each table. Those that a run does not have are empty.
+ * @type {Record<string, string[]>}
+ */
+const COLUMNS = {
+  rows: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round', 'about'],
   messages: [
     'from',
     'to',
@@ -86,17 +93,14 @@ const NEEDED = {
     'outcome',
     'cause',
     'path',
+    'kind',
+    'about',
+    'bytes',
+    'handled',
+    'contents',
+    'count',
   ],
   hops: ['node'],
-};
-/**
- * The tables that only some runs have. A missing table or column is empty.
- * @type {Record<string, string[]>}
- */
-const OPTIONAL = {
-  rows: ['about'],
-  messages: ['kind', 'about', 'bytes', 'handled', 'contents', 'count'],
-  hops: [],
   fields: ['start', 'end'],
   fields_utf8: ['byte'],
   changes: ['time', 'node', 'kind'],
@@ -121,15 +125,6 @@ const OPTIONAL = {
   hashes: ['letter'],
   signatures: ['message', 'node'],
 };
-
-/** The buffer is not a trace, or a trace of another version. */
-export class TraceError extends Error {
-  /** @param {string} message */
-  constructor(message) {
-    super(message);
-    this.name = 'TraceError';
-  }
-}
 
 /**
  * The value of an empty cell: all bits are 1; in f64, the number closest to 2^64 - 1.
@@ -156,127 +151,31 @@ export function textAt({ length, start, end }, { byte }, at) {
 /**
  * @param {ArrayBuffer} buffer  begins with the magic word; the columns are views of it
  * @returns {Trace}
- * @throws {TraceError}
+ * @throws if it is no trace, has another version, or is cut off
  */
 export function decode(buffer) {
-  const { header, start } = readHeader(buffer);
-  const tables = Object.fromEntries(
-    Object.keys(OPTIONAL).map((name) => [name, readTable(buffer, header, start, name)]),
-  );
-  const trace = /** @type {Trace} */ (/** @type {unknown} */ ({ header, ...tables }));
-  checkMessages(trace);
-  checkCarried(trace);
-  return trace;
+  const text = (/** @type {number} */ at, /** @type {number} */ length) =>
+    UTF8.decode(new Uint8Array(buffer, at, length));
+  if (text(0, MAGIC.length) !== MAGIC) throw new Error('this is not a trace');
+  const length = new DataView(buffer).getUint32(MAGIC.length, true);
+  /** @type {Header} */
+  const header = JSON.parse(text(HEADER_START, length));
+  if (header.version !== VERSION) throw new Error(`this trace has version ${header.version}`);
+  const start = Math.ceil((HEADER_START + length) / 8) * 8;
+  const tables = Object.keys(COLUMNS).map((name) => [name, readTable(buffer, header, start, name)]);
+  return { header, ...Object.fromEntries(tables) };
 }
 
-/**
- * @param {ArrayBuffer} buffer
- * @returns {{header: Header, start: number}}  and the offset where the columns begin
- */
-function readHeader(buffer) {
-  const bytes = new Uint8Array(buffer);
-  const magic = String.fromCharCode(...bytes.subarray(0, MAGIC.length));
-  if (magic !== MAGIC) throw new TraceError(`not a trace: it starts with "${magic}"`);
-  if (bytes.length < 12) throw new TraceError('the trace is cut off before its header');
-  const length = new DataView(buffer).getUint32(8, true);
-  if (12 + length > bytes.length) throw new TraceError('the trace is cut off in its header');
-  const header = parseHeader(new TextDecoder().decode(bytes.subarray(12, 12 + length)));
-  if (header.version !== VERSION) {
-    throw new TraceError(`this trace has version ${header.version}, the page reads ${VERSION}`);
-  }
-  return { header, start: Math.ceil((12 + length) / 8) * 8 };
-}
-
-/**
- * @param {string} text
- * @returns {Header}
- */
-function parseHeader(text) {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new TraceError('the header of the trace is not JSON');
-  }
-}
-
-/**
- * @param {ArrayBuffer} buffer
- * @param {Header} header
- * @param {number} start
- * @param {string} name
- * @returns {Record<string, Column | number>}
- */
+/** @param {ArrayBuffer} buffer @param {Header} header @param {number} start of the columns
+ * @param {string} name */
 function readTable(buffer, header, start, name) {
-  const info = header.tables?.[name];
-  const needed = /** @type {Record<string, string[]>} */ (NEEDED)[name] ?? [];
-  if (!info && needed.length > 0) throw new TraceError(`the trace has no table "${name}"`);
-  /** @type {Record<string, Column | number>} */
-  const table = { length: info?.length ?? 0 };
-  for (const key of [...needed, ...OPTIONAL[name]]) {
-    const column = info?.columns[key];
-    if (!column && needed.includes(key)) {
-      throw new TraceError(`the trace has no column "${name}.${key}"`);
-    }
-    table[key] =
-      column && info
-        ? readColumn(buffer, start, column, info.length, `${name}.${key}`)
-        : new Uint32Array();
+  const { length = 0, columns = {} } = header.tables?.[name] ?? {};
+  /** @param {string} key @returns {Column} */
+  function read(key) {
+    const column = columns[key];
+    if (!column) return new Uint32Array();
+    const Type = ARRAYS[/** @type {keyof typeof ARRAYS} */ (column.type)];
+    return new Type(buffer, start + column.offset, length);
   }
-  return table;
-}
-
-/**
- * @param {ArrayBuffer} buffer
- * @param {number} start
- * @param {ColumnInfo} info
- * @param {number} length
- * @param {string} name
- * @returns {Column}
- */
-function readColumn(buffer, start, info, length, name) {
-  const Type = ARRAYS[/** @type {keyof typeof ARRAYS} */ (info.type)];
-  if (!Type) throw new TraceError(`column "${name}" has the unknown type "${info.type}"`);
-  const at = start + info.offset;
-  if (at + length * Type.BYTES_PER_ELEMENT > buffer.byteLength) {
-    throw new TraceError(`the trace is cut off in column "${name}"`);
-  }
-  return new Type(buffer, at, length);
-}
-
-/**
- * Checks what the pictures assume about messages: their nodes exist, and their paths, if they have
- * any, are inside the table of hops.
- * @param {Trace} trace
- */
-function checkMessages({ header, messages, hops }) {
-  for (let id = 0; id < messages.length; id++) {
-    if (messages.from[id] >= header.n || messages.to[id] >= header.n) {
-      throw new TraceError(`message ${id} goes from or to a node that is not there`);
-    }
-    if (hops.length > 0 && messages.path[id] + messages.round[id] > hops.length) {
-      throw new TraceError(`the path of message ${id} is cut off`);
-    }
-  }
-}
-
-/**
- * Checks that the contents of messages are inside their table, and that items and blocks belong to
- * nodes that exist.
- * @param {Trace} trace
- */
-function checkCarried({ header, messages, contents, items, blocks, payments }) {
-  const cut = (
-    /** @type {Column} */ start,
-    /** @type {Column} */ count,
-    /** @type {number} */ length,
-  ) => start.some((from, i) => count[i] > 0 && from + count[i] > length);
-  if (cut(messages.contents, messages.count, contents.length)) {
-    throw new TraceError('the contents of a message are cut off');
-  }
-  if (cut(blocks.payments, blocks.count, payments.length)) {
-    throw new TraceError('the payments of a block are cut off');
-  }
-  if (items.client.some((node) => node >= header.n)) {
-    throw new TraceError('an item was made by a node that is not there');
-  }
+  return { length, ...Object.fromEntries(COLUMNS[name].map((key) => [key, read(key)])) };
 }

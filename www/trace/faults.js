@@ -16,7 +16,6 @@ import { groupBy } from './binary-search.js';
  * @property {(t: number, node: number) => boolean} traitor  at a moment
  * @property {(t: number, node: number) => boolean} byzantine  a traitor that does more than crash
  * @property {(node: number) => boolean} everTraitor
- * @property {(t: number) => number[]} traitors
  * @property {(t: number, node: number) => boolean} crashed  it has crashed and not restarted
  * @property {(t: number, node: number) => boolean} offline  it has crashed, or is away for a while
  * @property {(t: number) => [number, number][]} cutLinks  the cut links to draw
@@ -98,7 +97,6 @@ export function faultsOf({ header, rows, messages }, kinds) {
     traitor,
     byzantine: (t, node) => traitor(t, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
-    traitors: (t) => [...ever].filter((node) => traitor(t, node)),
     crashed,
     offline,
     ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),

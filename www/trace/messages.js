@@ -18,8 +18,8 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
  *   wait for the messenger of a node, the next one first
  * @property {(t: number, span: number) => Uint32Array} withheld  messages that a traitor did not
  *   send in (t - span, t]
- * @property {(t: number) => {queued: number, departed: number, arrived: number}} counts  how many
- *   messages were queued, departed and were delivered up to t
+ * @property {(t: number) => {departed: number, arrived: number}} counts  how many messages
+ *   departed and were delivered up to t
  */
 
 /**
@@ -46,7 +46,6 @@ export function indexMessages(trace, kinds) {
         upperBoundBy(silences, queued, t),
       ),
     counts: (t) => ({
-      queued: upperBoundBy(sent, queued, t),
       departed: upperBoundBy(departures, departed, t),
       arrived: upperBoundBy(delivered, arrived, t),
     }),

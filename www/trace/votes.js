@@ -9,7 +9,6 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 /**
  * @typedef {Object} VoteHistory
  * @property {number} peers           how many nodes vote
- * @property {boolean} complete        whether every peer can reach every other
  * @property {number[]} loyal         the honest peers
  * @property {number[]} deciders      those of them that have to decide: all but the sender of a broadcast
  * @property {number} rounds          the number of rounds
@@ -103,7 +102,6 @@ export function voteHistory(trace, kinds) {
     hasRounds,
     rounds: ends.length - 1,
     deciders: loyal.filter((id) => id !== sender),
-    complete: header.complete,
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),

@@ -4,10 +4,11 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
+import { kindOf } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
 import { fact, note } from '../../views/details/parts.js';
-import { carriedBy, itemsIn, messageTypeOf } from './messages.js';
+import { carriedBy, itemsIn } from './messages.js';
 import { blockText, itemName, versionLabel } from './names.js';
 import { followedIn, readersOf } from './readers.js';
 
@@ -55,7 +56,7 @@ function chainFact({ state, run }, node) {
 /** The block or the payments in a message. @param {Context} context @param {number} id */
 function contentFact({ run }, id) {
   const { trace } = run;
-  if (messageTypeOf(trace, id).startsWith('block'))
+  if (kindOf(trace, id).startsWith('block'))
     return fact(t('details-content'), blockText(run, present(trace.messages.about, id)));
   const [versions, ids] = [carriedBy(trace, id), itemsIn(trace, id)];
   if (ids.length === 0) return null;
@@ -98,7 +99,7 @@ export const details = {
 
   message(context, id) {
     const { trace } = context.run;
-    const type = messageTypeOf(trace, id);
+    const type = kindOf(trace, id);
     const hop = type === 'item' || type === 'block' ? trace.messages.round[id] : 0;
     const isForged = carriedBy(trace, id).some(({ value }) => value === TAMPERED);
     return {

@@ -2,6 +2,7 @@
 // others are control messages: they ask for items, announce them, or keep connections alive.
 
 import { present } from '../../trace/decode.js';
+import { kindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -17,10 +18,6 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
   trace.messages.kind.some((_, id) => isControlMessage(trace, id)),
 );
 
-/** @param {Trace} trace @param {number} id  a message @returns {string} */
-export const messageTypeOf = ({ header, messages }, id) =>
-  header.message_kinds[messages.kind[id]]?.name ?? '';
-
 /**
  * @param {Trace} trace
  * @param {number} id  a message
@@ -28,7 +25,7 @@ export const messageTypeOf = ({ header, messages }, id) =>
  */
 export function carriedBy(trace, id) {
   const { messages, contents } = trace;
-  const type = messageTypeOf(trace, id);
+  const type = kindOf(trace, id);
   if (type === 'item') {
     const item = present(messages.about, id);
     return item === null ? [] : [{ item, value: messages.value[id] }];
@@ -48,7 +45,7 @@ export function carriedBy(trace, id) {
  */
 export function itemsIn(trace, id) {
   const { messages, contents } = trace;
-  const type = messageTypeOf(trace, id);
+  const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const count = messages.count[id] ?? 0;
   const listed = Array.from({ length: count }, (_, i) => contents.item[messages.contents[id] + i]);

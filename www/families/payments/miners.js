@@ -2,9 +2,9 @@
 // and on which block each of them mines.
 
 import { groupBy } from '../../trace/binary-search.js';
+import { kindOf } from '../../trace/fields.js';
 import { GENESIS } from './chain.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { messageTypeOf } from './messages.js';
 import { readersOf } from './readers.js';
 import { listOf } from '../../trace/scenario.js';
 
@@ -68,8 +68,7 @@ function firstSent(trace) {
   const withheld = trace.header.outcomes.indexOf('withheld');
   const sent = new Map();
   for (let id = length - 1; id >= 0; id--) {
-    if (outcome[id] !== withheld && messageTypeOf(trace, id) === 'block')
-      sent.set(about[id], queued[id]);
+    if (outcome[id] !== withheld && kindOf(trace, id) === 'block') sent.set(about[id], queued[id]);
   }
   return sent;
 }

@@ -3,12 +3,13 @@
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
+import { kindOf } from '../../trace/fields.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { namesIn, timeText } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { participantsOf, recentEvent } from '../../views/narration/narrate.js';
 import { countItems, headsAt, madeBy, settlementOf, shareHeld } from './counts.js';
-import { itemsIn, messageTypeOf } from './messages.js';
+import { itemsIn } from './messages.js';
 import { blockText, itemName } from './names.js';
 import { followedIn, readersOf } from './readers.js';
 
@@ -130,7 +131,7 @@ function decideButtons({ report: { payments = [] } }, { stage, description }, co
 export function event(run, { kind, tick, node, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
-  const type = message === null ? '' : messageTypeOf(trace, message);
+  const type = message === null ? '' : kindOf(trace, message);
   const isBlock = ABOUT_BLOCK.includes(kind) || ABOUT_BLOCK.includes(type);
   const payment = isBlock ? null : readersOf(run).items.item(about ?? -1);
   const item = payment ? itemName(namesIn(header), payment) : 'none';

@@ -1,5 +1,5 @@
-// The items that clients made, and what each node stores of them: since when, from whom, in which
-// order, and their sum. A node keeps the first version that it receives, so one row is enough, and
+// The items that clients made, and what each node stores of them: since when, from whom, and in
+// which order. A node keeps the first version that it receives, so one row is enough, and
 // each question about a tick is a binary search in lists that are built once.
 
 import { absent } from '../../trace/decode.js';
@@ -7,7 +7,6 @@ import {
   upperBoundBy,
   upperBound,
   groupItems,
-  groupBy,
   itemsUpTo,
   sumsUpTo,
 } from '../../trace/binary-search.js';
@@ -40,7 +39,6 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
  */
 /** @typedef {{value: number, since: number, from: number | null, row: number}} Holding */
-/** @typedef {{a: number, b: number, tampered: number, none: number}} Coverage  how many peers */
 /**
  * @typedef {Object} Receipt
  * @property {number} node
@@ -57,7 +55,6 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {Object} Items
  * @property {number} peers   ids from here on are clients
  * @property {Item[]} list    in the order of creation
- * @property {number[]} clients  by id, those that made items
  * @property {(t: number) => number} madeBy  the number of items made up to t
  * @property {(id: number) => Item | null} item
  * @property {(t: number, node: number, position: number) => Holding | null} held
@@ -71,11 +68,6 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  *   item up to t, in order
  * @property {(t: number) => number} stored  how many items all nodes together stored up to t
  * @property {(row: number) => number} positionAt  the position of the item that a row is about
- * @property {(t: number, node: number, client: number) => number} spent  the sum of the items of a
- *   client, in the versions that a node holds
- * @property {(t: number, position: number) => Coverage} coverage  among the peers
- * @property {(t: number, node: number) => {held: number, falses: number}} tally  how many items a
- *   node holds, and how many of them differ from the client's own record
  */
 
 /**
@@ -103,17 +95,10 @@ export function itemsOf(trace, kinds) {
   const wave = memoizeWeak((/** @type {Item} */ item) =>
     waveOf(trace, item, itemsUpTo(byItem, item.position, rows.time, Infinity), peers),
   );
-  const falses = sumsUpTo(byNode, rows.time, (row) =>
-    Number(rows.value[row] !== list[about[row]].record),
-  );
-  /** @type {Items['arrivals']} */
-  const arrivals = (t, node) => itemsUpTo(byNode, node, rows.time, t);
-  const clients = [...new Set(list.map(({ client }) => client))].sort((a, b) => a - b);
   const ticks = list.map(({ tick }) => tick);
   return {
     peers,
     list,
-    clients,
     held: holder(trace, byNode, about, list.length),
     settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
     settles: settling.length > 0,
@@ -121,12 +106,9 @@ export function itemsOf(trace, kinds) {
     item: itemOf,
     wave: (id) => itemOf(id) && wave(itemOf(id)),
     holds: holdings(trace, byNode, list),
-    arrivals,
+    arrivals: (t, node) => itemsUpTo(byNode, node, rows.time, t),
     stored: (t) => upperBoundBy(stores, rows.time, t),
     positionAt: (row) => about[row],
-    spent: spending(trace, stores, about, list, clients),
-    coverage: covering(trace, byItem, peers),
-    tally: (t, node) => ({ held: arrivals(t, node).length, falses: falses(t, node) }),
   };
 }
 
@@ -188,53 +170,16 @@ function settledHolding(trace, byNode, about, count) {
   };
 }
 
-/**
- * @param {Trace} trace
- * @param {Uint32Array} stores
- * @param {Uint32Array} about
- * @param {Item[]} list
- * @param {number[]} clients
- * @returns {Items['spent']}
- */
-function spending({ header, rows }, stores, about, list, clients) {
-  const width = Math.max(1, clients.length);
-  const rank = new Map(clients.map((client, i) => [client, i]));
-  const bucket = new Uint32Array(rows.length);
-  for (const row of stores) {
-    bucket[row] = rows.node[row] * width + (rank.get(list[about[row]].client) ?? 0);
-  }
-  const paid = (/** @type {number} */ row) => list[about[row]].versions[rows.value[row]]?.diff ?? 0;
-  const sum = sumsUpTo(groupItems(stores, bucket, header.n * width), rows.time, paid);
-  return (t, node, client) =>
-    rank.has(client) ? sum(t, node * width + (rank.get(client) ?? 0)) : 0;
-}
-
-/**
- * @param {Trace} trace
- * @param {Groups} byItem @param {number} peers @returns {Items['coverage']}
- */
-function covering({ rows }, byItem, peers) {
-  const sums = VERSIONS.map((version) =>
-    sumsUpTo(byItem, rows.time, (row) =>
-      Number(rows.node[row] < peers && rows.value[row] === version),
-    ),
-  );
-  return (t, position) => {
-    const [a, b, tampered] = sums.map((sum) => sum(t, position));
-    return { a, b, tampered, none: peers - a - b - tampered };
-  };
-}
-
 /** @param {Trace} trace @param {Groups} byNode @param {Item[]} list @returns {Items['holds']} */
 function holdings({ rows }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === version)),
   );
-  const byClient = groupBy(list, ({ client }) => client);
   return (t, node) => {
     const counts = sums.map((sum) => sum(t, node));
     // No row says that a client stores its own items.
-    for (const { tick, record } of byClient.get(node) ?? []) if (tick <= t) counts[record]++;
+    if (node === list[0]?.client)
+      for (const { tick, record } of list) if (tick <= t) counts[record]++;
     return {
       count: counts.reduce((sum, count) => sum + count),
       values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),

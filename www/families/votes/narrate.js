@@ -61,7 +61,7 @@ function proposalsText(run, tick) {
 function turnText(run, tick) {
   const { votes } = run.index;
   const { header, rows, messages } = run.trace;
-  if (votes.complete) return null;
+  if (header.complete) return null;
   const past = rows.kind.subarray(0, upperBound(rows.time, tick));
   const row = past.lastIndexOf(header.kinds.indexOf('depart'));
   if (row < 0 || messages.round[rows.message[row]] < 2) return null;

@@ -36,7 +36,6 @@ keyboard-action =
     .help = Diese Liste
     .escape = Schließen oder nichts auswählen
     .settings = Alle Einstellungen
-    .algorithm = So geht es
 keyboard-key =
     .Ctrl = Strg
     .Shift = Umschalt

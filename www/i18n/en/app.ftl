@@ -40,7 +40,6 @@ keyboard-action =
     .help = This list
     .escape = Close, or select nothing
     .settings = All settings
-    .algorithm = How it works
 keyboard-key =
     .Ctrl = Ctrl
     .Shift = Shift

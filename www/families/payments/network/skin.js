@@ -5,6 +5,7 @@ import { cross, glyph } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { kindOf } from '../../../trace/fields.js';
 import { byKind } from '../../../trace/rows-by-kind.js';
 import { milestonesOf } from '../../../trace/milestones.js';
 import { valueName } from '../../../trace/votes.js';
@@ -14,13 +15,7 @@ import { dots } from '../../../views/stage/dots/skin.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
-import {
-  carriedBy,
-  hasControlMessages,
-  isControlMessage,
-  itemsIn,
-  messageTypeOf,
-} from '../messages.js';
+import { carriedBy, hasControlMessages, isControlMessage, itemsIn } from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
 import { drawPayments, paymentsOf } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
@@ -87,7 +82,7 @@ function contentOf(scene, id) {
   if (isControlMessage(trace, id)) return { content: 'other', value };
   if (followed)
     return { content: itemsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
-  if (messageTypeOf(trace, id) === 'block') return { content: 'block', value };
+  if (kindOf(trace, id) === 'block') return { content: 'block', value };
   return { content: carried.length === 1 ? 'value' : 'items', value };
 }
 

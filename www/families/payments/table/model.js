@@ -77,31 +77,23 @@ export function tableModel(run, t, settings) {
   const byzantine = new Set(
     run.trace.header.faulty.filter((node) => run.index.faults.byzantine(t, node)),
   );
-  const settled = stage === 'after' ? settlementOf(run)?.settled : undefined;
-  const held = settled ?? items.held;
-  const sums = settled ? sumsAfter(items, settled, t, made) : sumsBefore(items, t, made);
-  const scene = {
-    items,
-    t,
-    shown,
-    made,
-    show: settings.show,
-    held,
-    balance: run.trace.header.payments?.balance ?? 0,
-  };
+  const held = stage === 'after' ? items.settled : items.held;
+  const sums = sumsOf(items, held, t, made);
+  const balance = run.trace.header.payments?.balance ?? 0;
+  const scene = { list: items.list, columns, made, show: settings.show, balance };
   const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
   return {
     stage,
     columns,
     peers,
-    record: recordOf(scene),
+    record: cellsOf(scene, (item) => item.record),
     rows: ids.map((node) => ({
       node,
-      cells: cellsOf(scene, node),
+      cells: cellsOf(scene, (item) => held(t, node, item.position)?.value),
       byzantine: byzantine.has(node),
       falses: sums.falses[node],
       nones: sums.nones[node],
-      balance: balanceAt(items, t, node, scene.balance),
+      balance: balanceAt(items, t, node, balance),
     })),
     heads: shown.map((item) => ({
       item,
@@ -119,42 +111,25 @@ export function tableModel(run, t, settings) {
 /** @param {number[]} list */
 const sum = (list) => list.reduce((all, one) => all + one, 0);
 
-/** The balances of all clients, as a node computes them from its items.
+/** The client's balance, as a node computes it from its items.
  * @param {Items} items @param {number} t @param {number} node @param {number} start */
-export function balanceAt(items, t, node, start) {
-  return items.clients.reduce((left, client) => left + start - items.spent(t, node, client), 0);
-}
+export const balanceAt = (items, t, node, start) =>
+  start - sum(items.list.map((item) => paid(item, items.held(t, node, item.position)?.value)));
+
+/** A version that was tampered with pays nobody. @param {Item} item @param {number} [value] */
+const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
-/**
- * Counts false and empty cells over the whole table, before the versions were settled.
- * @param {Items} items @param {number} t @param {number} made @returns {Sums}
- */
-function sumsBefore(items, t, made) {
-  const tallies = Array.from({ length: items.peers }, (_, node) => items.tally(t, node));
-  const columns = items.list.slice(0, made).map((item) => {
-    const cover = items.coverage(t, item.position);
-    const right = item.record === VERSION.b ? cover.b : cover.a;
-    return { none: cover.none, wrong: items.peers - cover.none - right };
-  });
-  return {
-    falses: tallies.map(({ falses }) => falses),
-    nones: tallies.map(({ held }) => made - held),
-    columnFalses: columns.map(({ wrong }) => wrong),
-    columnNones: columns.map(({ none }) => none),
-  };
-}
-
-/** Counts the same after the versions were settled. @param {Items} items @param {Items['held']}
- * settled
- * @param {number} t @param {number} made @returns {Sums} */
-function sumsAfter(items, settled, t, made) {
+/** Counts false and empty cells over the whole table.
+ * @param {Items} items @param {Items['held']} held @param {number} t @param {number} made
+ * @returns {Sums} */
+function sumsOf(items, held, t, made) {
   const [falses, nones] = [new Array(items.peers).fill(0), new Array(items.peers).fill(0)];
   const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
   for (let position = 0; position < made; position++) {
     for (let node = 0; node < items.peers; node++) {
-      const truth = truthOf(settled(t, node, position)?.value, items.list[position]);
+      const truth = truthOf(held(t, node, position)?.value, items.list[position]);
       if (truth === 'true') continue;
       const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
       rows[node]++;
@@ -164,8 +139,8 @@ function sumsAfter(items, settled, t, made) {
   return { falses, nones, columnFalses, columnNones };
 }
 
-/** @typedef {{items: Items, t: number, shown: Item[], made: number, balance: number,
- *   show: TableSettings['show'], held: Items['held']}} Scene */
+/** @typedef {{list: Item[], columns: TableModel['columns'], made: number, balance: number,
+ *   show: TableSettings['show']}} Scene */
 
 /** @param {number | undefined} value @param {Item} item @returns {Truth} */
 function truthOf(value, item) {
@@ -174,49 +149,18 @@ function truthOf(value, item) {
   return value === item.record ? 'true' : 'false';
 }
 
-/** @param {Scene} scene @param {number} node @returns {Cell[]} */
-function cellsOf(scene, node) {
-  const balances = scene.show === 'balances' ? balancesOf(scene, node) : null;
-  return scene.shown.map((item) => {
-    const found = scene.held(scene.t, node, item.position);
-    const truth = item.position < scene.made ? truthOf(found?.value, item) : 'unmade';
-    const number = balances?.get(item.position) ?? null;
-    return { truth, letter: versionLetter(found?.value), number, short: (number ?? 0) < 0 };
+/** The visible cells of a row. A balance is what is left after the items that the row has so far.
+ * @param {Scene} scene @param {(item: Item) => number | undefined} versionOf @returns {Cell[]} */
+function cellsOf({ list, columns, made, show, balance }, versionOf) {
+  let left = balance;
+  const cells = list.slice(0, columns.to).map((item) => {
+    const value = versionOf(item);
+    left -= paid(item, value);
+    const truth = item.position < made ? truthOf(value, item) : 'unmade';
+    const number = show === 'balances' && truth !== 'unmade' && value !== undefined ? left : null;
+    return { truth, letter: versionLetter(value), number, short: (number ?? 0) < 0 };
   });
-}
-
-/** The balance of each client after each item that the peer holds.
- * @param {Scene} scene @param {number} node @returns {Map<number, number>} by position of the item */
-function balancesOf({ items, t, shown, balance }, node) {
-  const numbers = new Map();
-  const left = new Map(items.clients.map((client) => [client, balance]));
-  for (const item of items.list.slice(0, (shown.at(-1)?.position ?? -1) + 1)) {
-    const found = items.held(t, node, item.position);
-    if (!found) continue;
-    const now = (left.get(item.client) ?? balance) - (item.versions[found.value]?.diff ?? 0);
-    left.set(item.client, now);
-    numbers.set(item.position, now);
-  }
-  return numbers;
-}
-
-/** @param {Scene} scene @returns {Cell[]} */
-function recordOf({ items, shown, made, show, balance }) {
-  const left = new Map(items.clients.map((client) => [client, balance]));
-  const all = items.list.map((item) => {
-    const now = (left.get(item.client) ?? balance) - (item.versions[item.record]?.diff ?? 0);
-    left.set(item.client, now);
-    return now;
-  });
-  return shown.map((item) => {
-    const hasBalance = show === 'balances' && item.position < made;
-    return {
-      truth: item.position < made ? 'true' : 'unmade',
-      letter: versionLetter(item.record),
-      number: hasBalance ? all[item.position] : null,
-      short: hasBalance && all[item.position] < 0,
-    };
-  });
+  return cells.slice(columns.from);
 }
 
 /** @typedef {{rank: number, item: Item, value: number, since: number}} Entry */

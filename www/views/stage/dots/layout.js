@@ -7,6 +7,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
 import { asSquares, byLinks, centerOf, LABEL_RADIUS_MIN } from './arrangements.js';
+import { RING } from './nodes.js';
 import { layOutTally } from './tally.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -75,12 +76,12 @@ const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
  * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
  * @param {NonNullable<Parameters<typeof layOut>[2]>} options
  */
-function layOutNames({ names, hasIds }, arranged, area, { roles, marks }) {
+function layOutNames({ trace, names, hasIds }, arranged, area, { roles, marks }) {
   const { nodes, r } = arranged;
   const size = Math.max(10, Math.min(12, r * 0.62));
   const taken = [
     { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
-    ...nodes.map((node) => boxAround(node, r)),
+    ...nodes.map((node, id) => boxAround(node, trace.header.faulty.includes(id) ? RING * r : r)),
     ...nodes.flatMap((node, id) => marks?.(node, r, id) ?? []),
   ];
   return nodes.map((node, id) => {

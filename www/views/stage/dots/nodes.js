@@ -14,6 +14,8 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 /** @import { Scene } from '../scene.js' */
 /** @import { DotFrame } from './layout.js' */
 
+/** The radius of the ring around a faulty node, in radii of its disc. */
+export const RING = 1.24;
 /** How far the letter is below the middle of each shape. @type {Record<string, number>} */
 const BASELINES = { up: 0.52, down: 0.14 };
 
@@ -56,7 +58,7 @@ function drawDiscs(pen, frame, look) {
         pen.group({ data: { offline: id } }, () => drawOffline(pen, r, body));
         if (highlight) pen.text(t('stage-offline'), 0, -r * 1.5 - 6, 'label-lie');
       } else body();
-      if (isUp && fault === 'crash') pen.ellipse(0, 0, r * 1.24).paint('may-crash');
+      if (isUp && fault === 'crash') pen.ellipse(0, 0, r * RING).paint('may-crash');
       look.marks(pen, frame, id);
     });
     const name = names[id];
@@ -94,7 +96,7 @@ function drawValue(pen, r, value) {
 
 /** @param {Pen} pen @param {number} r */
 function drawByzantine(pen, r) {
-  pen.ellipse(0, 0, r * 1.24).paint('traitor-ring', { width: 1 });
+  pen.ellipse(0, 0, r * RING).paint('traitor-ring', { width: 1 });
   pen.ellipse(0, 0, r).paint('peer-faulty');
   pen.group({ scale: r / 17 }, () => mask(pen));
 }
