@@ -43,7 +43,7 @@ for (const [name, address] of [
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);
     const panel = page.locator('#panel-body');
-    const focused = panel.locator('button').first();
+    const focused = panel.locator('button:not(.why-ask)').first();
     const text = async () => (await panel.textContent())?.replace(/[[\]\s]/g, '');
     await focused.waitFor();
     const atStart = await text();

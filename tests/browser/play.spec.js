@@ -34,6 +34,7 @@ test('nine generals play, pause, step back, and end in the known counts @firefox
   await button('Play').click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await button('Pause').click();
+  await button('Play').waitFor();
   const paused = await playhead(page);
   await button('Previous event').click();
   await expect.poll(() => playhead(page)).toBeLessThan(paused);

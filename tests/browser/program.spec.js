@@ -52,6 +52,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await write(page, TRUSTING);
   await expect(page.locator('.program-error')).toHaveCount(0);
   await expect(page).toHaveURL(/py=def/);
+  await hasRun(page);
 
   await page.keyboard.press('Escape');
   await page.locator('[data-action=run-program]').focus();
@@ -115,6 +116,7 @@ test('a program decides about a double spend, and the log shows what it prints',
   await page.locator('[data-decide=program]').click();
   await expect(page).toHaveURL(/alg=program&n=7&inputs=[ab,]{13}.*py=def.*got/);
   await expect(page.locator('.cm-content')).toContainText("print('got'");
+  await hasRun(page);
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await openView(page, 'events');
   await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
