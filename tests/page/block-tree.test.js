@@ -155,7 +155,10 @@ test('a verdict says whether the merchant is paid, also for a payment without an
 test('the end names all violated properties, and gives the first reason', () => {
   const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
   const sentence = narrationAt(run, run.trace.header.ticks);
-  assert.match(sentence, /\. Violated: finality, no double spend\. Node \d has replaced a confirmed/);
+  assert.match(
+    sentence,
+    /\. Violated: finality, no double spend\. Node \d has replaced a confirmed/,
+  );
 });
 
 test('a lottery is shown as its tree, unless the reader chooses the network', () => {

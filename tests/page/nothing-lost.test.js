@@ -51,7 +51,10 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     LINK,
     viewOptionsOf(state),
   );
-  assert.equal(link, `https://host.example/?theme=dark&view=diagram&layout=network&follow=3#${LINK}`);
+  assert.equal(
+    link,
+    `https://host.example/?theme=dark&view=diagram&layout=network&follow=3#${LINK}`,
+  );
   assert.deepEqual(readViewOptions(link ?? ''), { view: state.view, stage: state.stage });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {

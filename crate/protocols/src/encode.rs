@@ -7,11 +7,11 @@
 
 mod payments;
 
+use crate::EVENT_NAMES;
 use crate::payments::PaymentTerms;
 use crate::program::{self, Handlers};
 use crate::protocol::monitor::{PropertyInfo, VerdictEvent};
 use crate::protocol::{Family, Scenario};
-use crate::EVENT_NAMES;
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;

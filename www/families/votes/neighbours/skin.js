@@ -232,7 +232,8 @@ function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
       continue;
     const was = valueStyle(nameOf(frame, value[id])).letter;
     const isCovered = bubble && overlap(bubble, boxAround({ x, y: y + r + 10 }, 22, 8));
-    if (!frame.index.isLie(id) && !isCovered) pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
+    if (!frame.index.isLie(id) && !isCovered)
+      pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
   }
 }
 
