@@ -149,7 +149,7 @@ test('every id is used', () => {
     ...inMarkup,
     ...references,
     ...elsewhere,
-    ...ofFamilies.map((id) => `generals-${id}`),
+    ...Object.keys(FAMILIES).flatMap((name) => ofFamilies.map((id) => `${name}-${id}`)),
   ]);
   const used = new Set(patterns.flatMap(idsMatching));
   assert.deepEqual(

@@ -27,7 +27,9 @@ import { createStorage, tabWith } from './support/storage.js';
 /** @import { LessonState } from '../../www/store/lesson-state.js' */
 
 const FOLDER = new URL('../../www/content/lessons/', import.meta.url);
-const WORDS_MAX = 150;
+/** The most words of a step before its answer, and of the explanation that follows. */
+const WORDS_MAX = { step: 60, explanation: 45 };
+const STEPS_MAX = 60;
 
 /** @param {string} language */
 const filesOf = (language) => readdirSync(new URL(language, FOLDER)).sort();
@@ -61,63 +63,42 @@ for (const { language, file, lesson } of ALL) {
     assert.deepEqual(await problemsOfAnswers(lesson, core), []);
   });
 
-  test(`${language}/${file}: at most ${WORDS_MAX} words are in view`, () => {
+  test(`${language}/${file}: its steps are short, and no goal has only one way left`, () => {
     for (const step of lesson.steps) {
-      const count = wordsInView(step);
-      assert.ok(count <= WORDS_MAX, `${step.heading}: ${count} words`);
+      const words = wordsOf(step);
+      assert.ok(words.step <= WORDS_MAX.step, `${step.heading}: ${words.step} words`);
+      assert.ok(words.explanation <= WORDS_MAX.explanation, `${step.heading}: the explanation`);
+      for (const { range, choices } of step.goal?.settings ?? [])
+        assert.notEqual((range ?? choices).length, 2, step.heading);
     }
   });
 }
 
-/** With the longest explanation. @param {Step} step @returns {number} */
-function wordsInView({ heading, text, question, goal, trial }) {
-  const count = (/** @type {unknown[]} */ ...nodes) =>
-    nodes
-      .flat()
-      .map((node) => toString(node))
-      .join(' ')
-      .split(/\s+/)
-      .filter(Boolean).length;
-  const asked = question
-    ? count(
-        question.text,
-        question.answers.flatMap(({ label }) => label),
-      ) + Math.max(...question.answers.map(({ explanation }) => count(explanation)))
-    : 0;
-  return (
-    heading.split(' ').length +
-    count(text) +
-    asked +
-    (trial
-      ? count(
-          trial.text,
-          trial.choices.flatMap(({ label }) => label),
-          trial.reached,
-        )
-      : 0) +
-    (goal
-      ? count(
-          goal.text,
-          goal.settings.flatMap(({ label }) => label),
-          goal.reached,
-        )
-      : 0)
-  );
+/** @param {Step} step */
+function wordsOf({ heading, text, question, goal, trial }) {
+  const count = (/** @type {unknown[][]} */ ...texts) =>
+    texts.flatMap((nodes) => toString(nodes).match(/\S+/g) ?? []).length;
+  const paragraphs = (/** @type {unknown[]} */ nodes = []) => nodes.map((node) => [node]);
+  const settings = goal?.settings.flatMap((one) => (one.choices.length > 0 ? one.choices : one));
+  const labels = (question?.answers ?? trial?.choices ?? settings ?? []).map(({ label }) => label);
+  const task = question ?? goal ?? trial;
+  return {
+    step:
+      heading.split(' ').length + count(...paragraphs(text), ...paragraphs(task?.text), ...labels),
+    explanation: count(...paragraphs(question?.explanation ?? (goal ?? trial)?.reached)),
+  };
 }
+
+test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
+  const steps = filesOf('en').flatMap((file) => lessonOf('en', file).steps);
+  assert.ok(steps.length <= STEPS_MAX, `${steps.length} steps`);
+});
 
 /** What must not depend on the language. @param {Lesson} lesson */
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, rows, tally, liars, settings, from, until }) => [
-      node,
-      rows,
-      tally,
-      liars,
-      settings,
-      from,
-      until,
-    ]),
+    remarks: remarks.map(({ node, settings, from, until }) => [node, settings, from, until]),
     show: [
       show.view,
       show.follow,
@@ -339,17 +320,17 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
 
 test('progress is kept for the next visit if the browser can store it', () => {
   const tab = tabWith(createStorage());
-  const last = lessonAt('count-sources', 2);
+  const last = lessonAt('oral-messages', 2);
   for (const scope of [tab, null]) {
     const progress = createProgress(createDocuments(scope));
     assert.equal(progress.current(), 'three-generals');
     progress.save(last, 3);
-    assert.deepEqual(progress.of('count-sources'), { step: 2, finished: true, lines: {} });
-    assert.equal(progress.current(), 'count-sources');
+    assert.deepEqual(progress.of('oral-messages'), { step: 2, finished: true, lines: {} });
+    assert.equal(progress.current(), 'oral-messages');
     progress.leave();
     assert.equal(progress.current(), null);
   }
-  assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'), {
+  assert.deepEqual(createProgress(createDocuments(tab)).of('oral-messages'), {
     step: 2,
     finished: true,
     lines: {},

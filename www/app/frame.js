@@ -4,7 +4,7 @@
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
-import { isFramed } from '../platform/browser.js';
+import { isFramed, reducesMotion } from '../platform/browser.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { THEMES } from './theme.js';
 
@@ -152,7 +152,7 @@ export function followParameters(store, query) {
     const [controls, view] = [query.get('controls'), query.get('view') ?? 'stage'];
     Object.assign(document.documentElement.dataset, { few: '', controls, view });
   }
-  if (query.get('autoplay') === 'on' && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
+  if (query.get('autoplay') === 'on' && !reducesMotion()) {
     const run = /** @type {Element} */ (document.querySelector('.run-column'));
     playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }), run);
   }

@@ -14,7 +14,7 @@ import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
 import { mountWarning } from '../ui/drafts.js';
-import { setTimer, sleep } from '../platform/browser.js';
+import { reducesMotion, setTimer, sleep } from '../platform/browser.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
@@ -108,7 +108,6 @@ export function createPage(options) {
   const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
   const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
-  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store);
   allowTranslation();
   // The bundler sends this event for every `import()` that fails.
@@ -127,7 +126,7 @@ export function createPage(options) {
     familyOfWorld,
     openLesson: (text) => lessons.openFile(text),
   });
-  startPlayer(store, scheduler, () => reducedMotion.matches);
+  startPlayer(store, scheduler, reducesMotion);
   syncWindowTitle(store);
   const lessons = createLessons(byId('lesson'), store, {
     commands,

@@ -1,6 +1,7 @@
 // Turns real time into ticks while the state says "playing". The only place that moves the
 // playhead by itself; every picture then follows from the tick.
 
+import { shownRemark } from '../store/lesson-state.js';
 import { playedFor, startOf } from '../trace/playback-speed.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -10,6 +11,8 @@ import { playedFor, startOf } from '../trace/playback-speed.js';
 const GAP_MAX_MS = 250;
 /** With reduced motion, pictures stand still this long. */
 const STEP_MS = 800;
+/** The run waits while the reader reads a new remark of a lesson: so long for each character. */
+const CHARACTER_MS = 45;
 
 /**
  * @param {Store} store
@@ -20,6 +23,7 @@ const STEP_MS = 800;
 export function startPlayer(store, scheduler, reducedMotion) {
   let last = 0;
   let exact = 0;
+  let reading = { text: '', until: 0 };
 
   /** @param {number} now */
   function update(now) {
@@ -31,7 +35,12 @@ export function startPlayer(store, scheduler, reducedMotion) {
     }
     if (last === 0 || Math.abs(exact - state.t) > 1) exact = state.t || startOf(run.trace);
     const passed = last === 0 ? 0 : now - last;
-    if (!reducedMotion()) {
+    const text = shownRemark(state, run)?.text ?? '';
+    if (text !== reading.text)
+      reading = { text, until: now + (CHARACTER_MS * text.length) / state.speed };
+    if (now < reading.until) {
+      last = now;
+    } else if (!reducedMotion()) {
       last = now;
       exact = playedFor(run, exact, Math.min(passed, GAP_MAX_MS) * state.speed);
       store.dispatch({ type: 'tick', t: exact });

@@ -131,7 +131,6 @@ const TABLE = {
   'remark-merchant': { fill: 'held', size: 14, weight: 650, anchor: 'start', halo: 'paper' },
   // bubbles
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
-  'bubble-text': { fill: 'ink', size: 14, weight: 500, anchor: 'middle' },
   // space-time
   'band-even': { fill: 'sunken', opacity: 0.7 },
   'band-text': { fill: 'ink-2', size: 11, anchor: 'start', halo: 'surface' },

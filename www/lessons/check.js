@@ -54,7 +54,7 @@ const nodesIn = (valid) => (valid ? valid.n + valid.clients : 0);
 async function problemsOfRemarks({ scenario, remarks, show }, preview) {
   /** @type {Problem[]} */
   const problems = [];
-  for (const { node, rows, settings, line } of remarks) {
+  for (const { node, settings, line } of remarks) {
     const changes = withParams('', settings);
     const plain = await unpacked(scenario, { preview });
     const runs = show.worlds.map((world) => worldScenario(plain, world));
@@ -64,14 +64,8 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
     const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
     for (const error of errors) problems.push({ line, problem: errorText(error) });
     const n = Math.max(...found.map((one) => nodesIn(one.valid)));
-    if (rows.length > 0 && show.follow === null)
-      problems.push({ line, problem: t('lesson-problem-rows') });
-    for (const id of [node ?? 0, ...rows].filter((one) => valid && one >= n)) {
-      const wrong = {
-        name: id === node ? 'node' : 'rows',
-        got: String(id),
-        allowed: `0 … ${n - 1}`,
-      };
+    if (valid && node !== null && node >= n) {
+      const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
       problems.push({ line, problem: t('lesson-problem-value', wrong) });
     }
   }

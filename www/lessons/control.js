@@ -22,7 +22,7 @@ import { parseTime } from '../trace/time.js';
 /** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
-/** @typedef {{ commands: Commands, progress: Progress,
+/** @typedef {{ commands: Commands, progress: Progress, reducesMotion: () => boolean,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services */
 /** @typedef {ReturnType<typeof createOpener>} Opener */
 
@@ -54,12 +54,12 @@ async function openStepRun(store, commands, step, scenario, play = false) {
 }
 
 /** @param {Store} store @param {Services} services */
-export function createOpener(store, { commands, loadLesson, progress }) {
+export function createOpener(store, { commands, loadLesson, progress, reducesMotion }) {
   /** @type {Lesson | null} null: the text has mistakes */
   let lesson = null;
 
-  /** Shows a step of the open lesson, with its run at the start. @param {number} at
-   * @param {Partial<LessonState>} [change] */
+  /** Shows a step of the open lesson, with its run at the start. A step without a task plays.
+   * @param {number} at @param {Partial<LessonState>} [change] */
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
@@ -83,7 +83,8 @@ export function createOpener(store, { commands, loadLesson, progress }) {
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
-    await openStepRun(store, commands, lesson.steps[index], scenario);
+    const plays = !(question ?? goal ?? trial) && !reducesMotion();
+    await openStepRun(store, commands, lesson.steps[index], scenario, plays);
   }
 
   /** Opens one of the page's lessons. @param {string} name @param {number} at */
@@ -188,6 +189,12 @@ export function createControl(store, { commands, progress, opener, names, firstR
   const update = (change) => store.dispatch({ type: 'lesson', change });
   /** @param {string} scenario @param {boolean} play */
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
+  /** One run among many is only an example, so the reader need not wait for its end.
+   * @param {string} scenario @param {LessonState['runSets']} runSets */
+  async function showAnswer(scenario, runSets) {
+    const isOpen = await showRun(scenario, runSets.length === 0);
+    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', t: store.state().ticks });
+  }
   /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
 
@@ -205,7 +212,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     // If the reader answers before the run is ready, it is opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
-    if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
+    if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
     else if (isOpen && !hasSkipped(store.state(), t)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer, runSets: found.runs });
@@ -227,7 +234,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     // The line of the reader may have errors.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     update({ runSets: found.runs, ...(isReached ? {} : { phase: 'trying' }) });
-    await showRun(found.scenario ?? changed, true);
+    await showAnswer(found.scenario ?? changed, found.runs);
     if (!isReached || hasMovedOn(tried)) return;
     update({ phase: 'playing', answer: state().answer ?? found.answer });
   }

@@ -2,6 +2,7 @@
 // lesson opens.
 
 import { t } from '../i18n/index.js';
+import { reducesMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { createProgress } from './progress.js';
 
@@ -55,7 +56,7 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
   async function load() {
     const [{ createControl, createOpener }, panel, clicker, list, stepView] = await loadModules();
     if (loaded) return loaded;
-    const opener = createOpener(store, { commands, progress, loadLesson: list.loadLesson });
+    const opener = createOpener(store, { commands, progress, loadLesson: list.loadLesson, reducesMotion });
     const control = createControl(store, {
       commands,
       progress,
@@ -72,7 +73,8 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
 
   /** @param {string} name @param {number} [step] */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
-    const { LESSONS } = await import('./list.js');
+    const { LESSONS, SUCCESSORS } = await import('./list.js');
+    if (SUCCESSORS.has(name)) return (await load()).open(SUCCESSORS.get(name) ?? '', 0);
     if (!LESSONS.includes(name)) return refuse(t('lesson-unknown-lesson', { name }));
     await (await load()).open(name, step);
   }

@@ -18,14 +18,25 @@ const fileOf = (tag, name) => FILES[`../content/lessons/${tag}/${name}.md`];
 
 /** The names of their files by course, in the recommended order. */
 const COURSES = {
-  generals: ['three-generals', 'two-generals', 'count-sources', 'three-m-plus-one'],
-  models: ['signatures', 'crash-or-lie', 'chance'],
-  networks: ['neighbours', 'gossip', 'longest-chain', 'selfish-miner'],
+  generals: ['three-generals', 'oral-messages', 'two-generals'],
+  votes: ['neighbours', 'ben-or'],
+  payments: ['gossip', 'lottery', 'attacks'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],
   programs: ['own-rule'],
 };
 
 export const LESSONS = Object.values(COURSES).flat();
+
+/** Where the links to lessons of version 1 lead. */
+export const SUCCESSORS = new Map([
+  ['count-sources', 'oral-messages'],
+  ['three-m-plus-one', 'oral-messages'],
+  ['crash-or-lie', 'ben-or'],
+  ['chance', 'ben-or'],
+  ['signatures', 'gossip'],
+  ['longest-chain', 'attacks'],
+  ['selfish-miner', 'attacks'],
+]);
 
 /** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
 export const loadLesson = async (name) =>

@@ -14,8 +14,6 @@ import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
-import { LESSONS } from './list.js';
-import * as unplaced from './unplaced.js';
 import { amountOf, decodeValue } from '../trace/scenario.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
@@ -70,12 +68,10 @@ function programPart({ scenario, goal }, lesson, control) {
 
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */
-function head({ name, packed, step }, title, steps, control) {
-  const lesson = LESSONS.indexOf(name) + 1;
-  const kicker = packed || lesson === 0 ? title : t('lesson-numbered', { lesson });
+function head({ step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
   return html`<header class="lesson-head">
-    <p class="kicker">${kicker}</p>
+    <p class="kicker">${title}</p>
     <p class="lesson-position" role="img" aria-label=${position}>${Array.from(
       { length: steps },
       (_, index) =>
@@ -142,7 +138,7 @@ function verdictOn(question, { guess, answer }) {
  * @param {Store} store @param {string} className */
 function playButton(store, className) {
   const { playing } = store.state();
-  return html`<button class="${className} narrow-only" data-action="lesson-play"
+  return html`<button class=${className} data-action="lesson-play"
     @click=${() => store.dispatch({ type: 'play', on: !playing })}>${
       playing ? t('lesson-pause') : t('lesson-play')
     }</button>`;
@@ -152,7 +148,7 @@ function playButton(store, className) {
 function watchPart(store) {
   const toEnd = () => store.dispatch({ type: 'seek', t: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
-    ${playButton(store, 'plain link')}
+    ${playButton(store, 'plain link narrow-only')}
     <button class="plain link" data-action="to-end"
       @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
 }
@@ -268,9 +264,6 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 }
 
 /** @param {State} state */
-const isAtStart = ({ t: tick, playing }) => tick === 0 && !playing;
-
-/** @param {State} state */
 const hasEnded = ({ phase, t: now, ticks }) => phase === 'ready' && now >= ticks;
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
@@ -288,12 +281,13 @@ function foot({ step, phase, guess }, steps, control, store) {
   const back = html`<button class="ghost" data-action="lesson-back"
     @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
   const again = html`<button class="ghost" data-action="lesson-again"
-    @click=${control.playAgain}>${t(isAtStart(store.state()) ? 'lesson-play' : 'lesson-again')}</button>`;
+    @click=${control.playAgain}>${t('lesson-again')}</button>`;
+  const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${phase === 'trying' && guess === null ? playButton(store, 'ghost') : nothing}
-    ${isDone ? again : nothing}
+    ${phase === 'trying' && guess === null ? playButton(store, 'ghost narrow-only') : nothing}
+    ${isDone ? replay : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }
 
@@ -311,9 +305,6 @@ function runsPart(sets, { opened }, { watch }) {
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
-  const remarks = Object.assign(el.ownerDocument.createElement('ul'), {
-    className: 'lesson-remarks',
-  });
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -328,7 +319,7 @@ export const mount = defineView(({ el, store }, control) => {
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
     const fault = store.run()?.report.output?.error;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
-    return html`<div class="lesson-inner">${remarks}${head(lesson, text.title, text.steps.length, control)}
+    return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>
       ${goal ? nothing : program}
@@ -340,9 +331,8 @@ export const mount = defineView(({ el, store }, control) => {
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
-    reads: [...reads, isAtStart, hasEnded],
+    reads: [...reads, hasEnded],
     render: template,
-    dispose: unplaced.mount(remarks, store),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // After a step, the focus goes to the new heading. It does not move when the lesson opens.

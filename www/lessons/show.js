@@ -22,7 +22,7 @@ const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 
 const ATTRIBUTES = {
   show: ['view', 'follow', 'parts'],
   world: ['with', 'groups-of'],
-  remark: ['node', 'rows', 'tally', 'liars', 'with', 'from', 'until'],
+  remark: ['node', 'with', 'from', 'until'],
 };
 
 /** The attributes of a directive, and functions that check their values.
@@ -58,14 +58,9 @@ export function remarkOf(node, report) {
   const text = toString(node).trim();
   if (!text || text.length > REMARK_MAX)
     report(t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
-  if ((given.tally && !given.node) || (given.liars && !given.tally))
-    report(t('lesson-problem-tally'));
   return {
     text,
     node: given.node ? number('node', given.node) : null,
-    rows: given.rows?.split(' ').map((row) => number('rows', row)) ?? [],
-    tally: given.tally ?? '',
-    liars: given.liars ? number('liars', given.liars) : 0,
     settings: paramsOf(given.with ?? ''),
     from: given.from ? time('from', given.from) : null,
     until: given.until ? time('until', given.until) : null,

@@ -56,3 +56,6 @@ export function fileName(title) {
     .replace(/[^a-z0-9]+/g, '-');
   return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }
+
+/** Whether the reader wants less motion. */
+export const reducesMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;

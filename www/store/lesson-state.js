@@ -27,22 +27,15 @@ import { decodeValue } from '../trace/scenario.js';
  */
 
 /**
- * What a step says about its run, in the picture.
+ * What a step says about its run at some moments. It replaces the sentence above the stage.
  * @typedef {object} Remark
  * @property {string} text
- * @property {number | null} node at which it points; null: it is the sentence above the picture
- * @property {number[]} rows the senders that it marks beside the stage, where it then stands
- * @property {string} tally the name of a tally of the node, whose quorum is drawn; or empty
- * @property {number} liars how many nodes of that quorum may lie
+ * @property {number | null} node which the stage marks meanwhile
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
  * @property {number | null} until the tick from which it is gone
  * @property {number} line
  */
-/** @typedef {import('../ui/picture.js').Picture & { key: string }} Figure a picture in a remark.
- *   Figures with the same key look the same. */
-/** A remark whose bubble has no room on the stage.
- * @typedef {{ node: number, text: string, figure: Figure | null }} Unplaced */
 
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'diagram'];
@@ -116,21 +109,28 @@ export function followedNode({ lesson, selection }, run) {
   return listenerOf(run, selection?.kind === 'node' ? [selection.id, named] : [named]);
 }
 
-/** The remarks that fit a run at the playhead. None fits while a question is open, or a run that
- * the reader has changed at a node.
- * @param {Pick<State, 'lesson' | 't' | 'history'>} state
- * @param {Pick<Run, 'trace'>} run @returns {Remark[]} */
-export function remarksOn({ lesson, t, history }, { trace: { header } }) {
-  if (!lesson?.remarks || lesson.phase === 'asking') return [];
-  if (current(history)?.edit) return [];
-  return lesson.remarks.filter(
-    ({ from, until, settings }) =>
-      t < (until ?? Infinity) &&
-      t >= Math.min(from ?? Infinity, header.ticks) &&
-      Object.entries(settings).every(
-        ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
-      ),
+/** The remark that fits one of these runs at the playhead; of several, the last in the text. None
+ * fits while a question is open, or a run that the reader has changed at a node.
+ * @param {Pick<State, 'lesson' | 't' | 'ticks' | 'history'>} state
+ * @param {readonly Pick<Run, 'trace'>[]} runs @returns {Remark | undefined} */
+export function remarkOn({ lesson, t, ticks, history }, runs) {
+  if (!lesson?.remarks || lesson.phase === 'asking' || current(history)?.edit) return undefined;
+  return lesson.remarks.findLast(({ from, until, settings }) =>
+    runs.some(
+      ({ trace: { header } }) =>
+        t < (until ?? Infinity) &&
+        t >= Math.min(from ?? header.ticks, ticks) &&
+        Object.entries(settings).every(
+          ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
+        ),
+    ),
   );
+}
+
+/** The remark above the stage. @param {State} state @param {Run | null} run */
+export function shownRemark(state, run) {
+  if (!run || state.phase !== 'ready') return undefined;
+  return remarkOn(state, state.lesson?.runs.length ? state.lesson.runs : [run]);
 }
 
 /** @param {LessonState | null} lesson null if it opens now @param {Partial<LessonState>} change

@@ -98,7 +98,6 @@ const CHANGES = {
           selection: target,
           why: target === null ? null : state.why,
         },
-  unplaced: (_, { remarks }) => ({ unplaced: remarks }),
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
   why: (_, { row }) => ({ why: row }),

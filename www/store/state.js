@@ -63,7 +63,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
  * @property {Target | null} selection @property {Target | null} hover
- * @property {readonly import('./lesson-state.js').Unplaced[]} unplaced
  * @property {StageOptions} stage
  * @property {number | null} why the row whose causes are shown
  * @property {string} view the name of the view that was chosen
@@ -92,7 +91,6 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
- *   | { type: 'unplaced', remarks: State['unplaced'] }
  *   | { type: 'why', row: number | null }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }
@@ -123,7 +121,6 @@ export const NO_RUN = Object.freeze({
   playing: false,
   selection: null,
   hover: null,
-  unplaced: [],
   why: null,
   progress: null,
 });

@@ -29,8 +29,8 @@ export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
 
 /** A row for each general from which a message is due.
- * @param {Run} run @param {number} tick @param {number} node @param {number[]} marked senders */
-export function inboxTable(run, tick, node, marked) {
+ * @param {Run} run @param {number} tick @param {number} node */
+export function inboxTable(run, tick, node) {
   const { header, rows, messages } = run.trace;
   if (header.n > GENERALS_MAX) return nothing;
   const arrived = Array.from(run.index.arrivals(tick, node), (row) => rows.message[row]);
@@ -42,7 +42,7 @@ export function inboxTable(run, tick, node, marked) {
     const isTraitor = run.index.faults.byzantine(tick, from);
     const isMissing = id < 0 && run.index.decision(tick, node) !== null;
     const how = { isWord: true, isLie: id >= 0 && run.index.isLie(id) };
-    return html`<tr ?data-marked=${marked.includes(from)} data-message=${id < 0 ? nothing : id}>
+    return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${isTraitor ? 'inbox-traitor' : ''}
         >${capitalize(nodeNamesOf(header).name(from))}${isTraitor ? traitor : nothing}</th>
       <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[messages.value[id]], how)}</td></tr>`;

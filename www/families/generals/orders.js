@@ -38,3 +38,10 @@ export function orderHeld({ trace, index }, tick, node) {
   const received = arrived[id] <= tick ? value[id] : null;
   return index.decision(tick, node) ?? (node === COMMANDER ? present(held, 0) : received);
 }
+
+/** The lieutenant whose report a lesson traces to the followed general, in the arrows and the tree.
+ * @param {import('../../views/stage/scene.js').Scene} scene @returns {number | null} */
+export function tracedGeneral({ trace, remarked, followedNode }) {
+  const hasTree = followedNode !== null && Number(trace.header.settings.m) > 1;
+  return hasTree && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;
+}

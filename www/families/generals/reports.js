@@ -9,7 +9,7 @@ import { shownNode } from '../../views/details/parts.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { forecast } from './counts.js';
 import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, isFlat, isOral } from './orders.js';
+import { COMMANDER, isFlat, isOral, tracedGeneral } from './orders.js';
 import { shownLevels, treePicture } from './tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -19,9 +19,6 @@ import { shownLevels, treePicture } from './tree.js';
 const TREE_HEIGHT = 800;
 /** Beside the stage, so much of the height is for the words around the tree. */
 const WORDS_HEIGHT = 120;
-
-/** The senders that a lesson marks. @param {Scene} scene */
-const markedIn = ({ remarks }) => remarks.flatMap(({ rows }) => rows);
 
 /** How high the tree may be. @param {HTMLElement} el */
 function roomIn(el) {
@@ -66,18 +63,16 @@ export const mount = defineView((host, { commands }) => {
       const isDeep = Number(run.trace.header.settings.m) > 1;
       const tree = isDeep ? ask({ report_tree: { t: state.t, node } }) : null;
       drawn = tree && { scene, tree };
-      const remarks = scene.remarks.filter(({ rows }) => rows.length > 0);
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
         <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>
-        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.t, node, markedIn(scene))}
-        ${remarks.map(({ text }) => html`<p class="inbox-remark">${text}</p>`)}
-        ${resultLine(run, state.t, node)}</div>`;
+        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.t, node)}
+        ${tracedGeneral(scene) === null ? resultLine(run, state.t, node) : nothing}</div>`;
     },
     updated() {
       if (!drawn) return;
       const most = { width: query('.inbox-note').clientWidth, height: roomIn(el) };
-      paint(query('svg.tree'), treePicture(drawn.scene, drawn.tree, most, markedIn(drawn.scene)));
+      paint(query('svg.tree'), treePicture(drawn.scene, drawn.tree, most));
     },
   };
 });

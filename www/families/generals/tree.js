@@ -6,7 +6,7 @@ import { flag, glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { highlightOf } from '../../views/stage/scene.js';
-import { isFlat } from './orders.js';
+import { isFlat, tracedGeneral } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Level, ReportTree } from '../../pkg/types.js' */
@@ -42,20 +42,24 @@ function layOut(levels, { width, height }, right) {
 }
 
 /**
+ * While a lesson traces the report of a general, the tree has grown only up to its branch, and the
+ * branches before it are faint.
  * @param {Scene} scene @param {ReportTree} tree @param {Size} most the picture may be lower
- * @param {number[]} marked if there are any, the branches of other generals are faint
  * @returns {Picture}
  */
-export function treePicture(scene, tree, most, marked) {
+export function treePicture(scene, tree, most) {
+  const traced = tracedGeneral(scene);
   const levels = shownLevels(tree, most.height);
   const leaves = levels.at(-1)?.from.length ?? 1;
   const row = Math.min(ROW.max, (most.height - 2 * MARGIN.y) / leaves);
   const size = { width: most.width, height: row * leaves + 2 * MARGIN.y };
   const isWhole = levels.length === tree.levels.length;
-  const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right).flat();
+  const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right)
+    .flat()
+    .filter(({ branch }) => branch <= (traced ?? Infinity));
   /** @param {Pen} pen @param {Report} report @param {() => void} draw */
-  function group(pen, { level, i, parent, branch }, draw) {
-    const isFaint = parent !== null && marked.length > 0 && !marked.includes(branch);
+  function group(pen, { level, i, branch }, draw) {
+    const isFaint = traced !== null && branch !== traced;
     const message = level.message[i];
     pen.group({ opacity: isFaint ? 0.35 : 1, data: message === null ? {} : { message } }, draw);
   }

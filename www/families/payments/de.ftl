@@ -137,7 +137,7 @@ details-peer =
     .fork = { $blocks }, nicht die Kette der meisten Knoten
     .region = Ort
     .inbox = Ungelesene Nachrichten
-    .version = Version von { $item }
+    .version = Version von Zahlung { $item }
     .received = Bekommen
     .source = von { $node } bei { $time }, nach { details-hops }
     .own = selbst gemacht
@@ -148,7 +148,7 @@ details-content = Enthält
     .hop = Hop
     .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
 stage-count =
-    .item = { $item } bei { stage-honest-peers }
+    .item = Zahlung { $item } bei { stage-honest-peers }
     .versions = Versionen der Zahlung bei { stage-honest-peers }
     .items = alle Zahlungen bei { stage-honest-peers }
     .chains =
@@ -289,8 +289,11 @@ blocks-premined = im Voraus
 blocks-by = Miner { $name }
 blocks-more = +{ $count }
 blocks-pays = zahlt an
+    .version = zahlt { $letter }
     .merchant = Händler
     .attacker = Angreifer
+blocks-draw = Miner { $name } · { $percent }
+    .wins = hat Block { $height } gewonnen
 blocks-next = neuer Block
     .chance = Chance
     .power = Leistung
@@ -307,8 +310,6 @@ blocks-miner =
         [true] seinem geheimen Block { $height }
        *[false] Block { $height }
     }
-blocks-tree = Blockbaum
-    .note = Jeder Miner verlängert die längste Kette, die er kennt.
 blocks-public = Öffentliche Kette
     .note = Alle sehen sie. Die längste Kette zählt.
 blocks-secret = Geheime Kette
@@ -340,10 +341,10 @@ blocks-merchant-shipped = Der Händler hat geliefert
     .note = nach { blocks-confirmations }
 blocks-merchant-lost = Zahlung rückgängig: Der Händler verliert
     .note = Er lieferte nach { blocks-confirmations }.
-blocks-tally = Blöcke in der längsten Kette: { $all }
+blocks-tally =
     .found = Mit Leistung und Glück fand der Angreifer { $count } von { $all } ({ $share })
     .attacker = In der längsten öffentlichen Kette hat er { $count } von { $all } ({ $share })
-blocks-lost = Verwaiste Blöcke, die nicht mehr zählen: { $count }
+blocks-lost =
     .attacker = Verwaist: { $own } seiner Blöcke, { $others } der anderen.
     .ties = Gleichstände: { $won } von { $all } gewonnen.
     .gain = Also wächst sein Anteil.
@@ -410,7 +411,7 @@ stage-layout-network = Netz
 stage-follow = Zeigen
     .all = alle Zahlungen
 
-narration-decide = Entscheide diese Zahlung ({ $payment }):
+narration-decide = Entscheide diese Zahlung (Nr. { $payment }):
     .om = OM
     .majority = Mehrheit
     .neighbours = Nachbarn
@@ -474,3 +475,5 @@ event-payments =
         [one] 1 Zahlung
        *[other] { $count } Zahlungen
     }
+payments-word =
+    .t = { stage-forged }

@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
+import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { fact, note } from '../../views/details/parts.js';
 import { carriedBy, itemsIn } from './messages.js';
 import { blockText, itemName, versionLabel } from './names.js';
@@ -22,7 +22,7 @@ function followedFacts({ state, run }, node) {
   const { header } = run.trace;
   const wave = followedIn({ ...run, options: state.stage });
   if (!wave) return [];
-  const label = t('details-peer.version', { item: itemName(namesIn(header), wave) });
+  const label = t('details-peer.version', { item: itemName(wave) });
   const decided = readersOf(run).network.decided(state.t, node, wave.id);
   const decision = decided !== null && fact(t('details-decision'), versionLabel(decided));
   const stored = wave.by[node];
@@ -62,7 +62,7 @@ function contentFact({ run }, id) {
   if (ids.length === 0) return null;
   const names = ids.slice(0, ITEMS_MAX).map((item, i) => {
     const payment = readersOf(run).items.item(item);
-    return html`${payment ? itemName(namesIn(trace.header), payment) : item}
+    return html`${payment ? itemName(payment) : item}
       ${versions[i] && versionLabel(versions[i].value)} `;
   });
   const more = ids.length > ITEMS_MAX ? `+${ids.length - ITEMS_MAX}` : null;

@@ -133,7 +133,7 @@ details-peer =
     .fork = { $blocks }, not the chain of most nodes
     .region = Place
     .inbox = Unread messages
-    .version = Version of { $item }
+    .version = Version of payment { $item }
     .received = Received
     .source = from { $node } at { $time }, after { details-hops }
     .own = made it itself
@@ -144,7 +144,7 @@ details-content = Contains
     .hop = Hop
     .forged = Forged. A node has changed what the client sent.
 stage-count =
-    .item = { $item } at { stage-honest-peers }
+    .item = payment { $item } at { stage-honest-peers }
     .versions = versions of the payment at { stage-honest-peers }
     .items = all payments at { stage-honest-peers }
     .chains =
@@ -297,8 +297,11 @@ blocks-premined = head start
 blocks-by = miner { $name }
 blocks-more = +{ $count }
 blocks-pays = pays the
+    .version = pays { $letter }
     .merchant = merchant
     .attacker = attacker
+blocks-draw = Miner { $name } · { $percent }
+    .wins = won block { $height }
 blocks-next = next block
     .chance = chance
     .power = of power
@@ -323,8 +326,6 @@ blocks-miner =
         [true] its secret block { $height }
        *[false] block { $height }
     }
-blocks-tree = Block tree
-    .note = Each miner extends the longest chain that it knows.
 blocks-public = Public chain
     .note = Everyone sees it. The longest chain counts.
 blocks-secret = Secret chain
@@ -356,10 +357,10 @@ blocks-merchant-shipped = The merchant has shipped
     .note = after { blocks-confirmations }
 blocks-merchant-lost = Payment reversed: the merchant loses
     .note = It shipped after { blocks-confirmations }.
-blocks-tally = Blocks in the longest chain: { $all }
+blocks-tally =
     .found = By power and luck, the attacker found { $count } of { $all } blocks ({ $share })
     .attacker = In the longest public chain, it has { $count } of { $all } ({ $share })
-blocks-lost = Stale blocks, which no longer count: { $count }
+blocks-lost =
     .attacker = Stale: { $own } of its blocks, { $others } of the others’.
     .ties = Ties: it won { $won } of { $all }.
     .gain = So its share grows.
@@ -432,7 +433,7 @@ stage-follow = Show
 
 ## Narration and events
 
-narration-decide = Decide this payment ({ $payment }):
+narration-decide = Decide this payment (no. { $payment }):
     .om = OM
     .majority = Majority
     .neighbours = Neighbours
@@ -496,3 +497,5 @@ event-payments =
         [one] 1 payment
        *[other] { $count } payments
     }
+payments-word =
+    .t = { stage-forged }

@@ -1,7 +1,7 @@
 // The names of payments, of their versions and of blocks.
 
 import { t } from '../../i18n/index.js';
-import { nodeName, nodeNamesOf } from '../../ui/names.js';
+import { nodeNamesOf } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { VERSION } from './payments.js';
 import { readersOf } from './readers.js';
@@ -9,8 +9,8 @@ import { readersOf } from './readers.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Item } from './payments.js' */
 
-/** @param {string[]} names @param {Item} item @returns {string} such as 26_3 */
-export const itemName = (names, { client, counter }) => `${nodeName(names, client)}_${counter}`;
+/** Payments are numbered in the order in which they are made. @param {Item} item */
+export const itemName = ({ position }) => String(position + 1);
 
 /** @param {number | null | undefined} value a version by number @returns {string | null} */
 export function versionLetter(value) {

@@ -5,7 +5,7 @@ import { algorithmTitle } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
 import { eventText, sentences } from '../../ui/events.js';
-import { namesIn, timeText } from '../../ui/names.js';
+import { timeText } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { participantsOf, recentEvent } from '../../views/narration/narrate.js';
 import { countItems, headsAt, madeBy, settlementOf, shareHeld } from './counts.js';
@@ -90,7 +90,7 @@ function chainsText(run, chain, tick) {
 function spreadText(run, tick, payment) {
   const { header } = run.trace;
   const { items, network } = readersOf(run);
-  const item = itemName(namesIn(header), payment);
+  const item = itemName(payment);
   if (payment.tick > tick) return t('narration-item.future', { item });
   const stored = [...Array(network.peers).keys()].flatMap(
     (node) => items.held(tick, node, payment.position)?.value ?? [],
@@ -124,7 +124,7 @@ function decideButtons({ report: { payments = [] } }, { stage, description }, co
     );
   });
   return html`<div class="decide" role="group" aria-labelledby="decide">
-    <b id="decide">${t('narration-decide', { payment: payment.id })}</b>${buttons}</div>`;
+    <b id="decide">${t('narration-decide', { payment: payments.indexOf(payment) + 1 })}</b>${buttons}</div>`;
 }
 
 /** Here a value is a version of a payment. @type {NonNullable<Family['event']>} */
@@ -134,7 +134,7 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
   const type = message === null ? '' : kindOf(trace, message);
   const isBlock = ABOUT_BLOCK.includes(kind) || ABOUT_BLOCK.includes(type);
   const payment = isBlock ? null : readersOf(run).items.item(about ?? -1);
-  const item = payment ? itemName(namesIn(header), payment) : 'none';
+  const item = payment ? itemName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {

@@ -34,6 +34,8 @@ addStyles({
   'link-attacker': { stroke: 'violated', width: 1.8 },
   'link-secret': { stroke: 'violated', width: 1.6, dash: [5, 4] },
   'link-stale': { stroke: 'ink-2', width: 0.8 },
+  draw: { fill: 'surface', stroke: 'value', width: 1.6 },
+  'title-miner': { fill: 'value', size: 14, weight: 700, anchor: 'middle' },
   'title-attacker': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'title-secret': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'title-stale': { fill: 'ink-2', size: 14, anchor: 'middle' },

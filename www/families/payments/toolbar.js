@@ -2,7 +2,6 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { namesIn } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { itemName } from './names.js';
 import { readersOf, showsBlockTree } from './readers.js';
@@ -31,7 +30,7 @@ function paymentMenu(run, { follow }, choose) {
   if (items.list.length <= (chain ? 0 : 1)) return nothing;
   const options = items.list.map(
     (item) => html`<option value=${item.id} .selected=${String(item.id) === follow}
-      >${itemName(namesIn(run.trace.header), item)}</option>`,
+      >${itemName(item)}</option>`,
   );
   const onChange = (/** @type {Event} */ event) =>
     choose({ follow: inputValue(event) || undefined });

@@ -18,7 +18,6 @@ addStyles({
   event: { fill: 'accent' },
   'tally-chip': { fill: 'held' },
   'tally-missing': { stroke: 'ink-2', width: 0.8, dash: [2, 2] },
-  'tally-shared': { fill: 'accent', opacity: 0.14 },
   'tally-open': { fill: 'ink', weight: 700, anchor: 'end' },
   'tally-reached': { fill: 'held', weight: 700, anchor: 'end' },
   timer: { stroke: 'ink-2' },

@@ -1,15 +1,14 @@
 ### What the page says around a lesson. The lessons themselves are files in www/lessons.
 
 lesson-title = Lektionen
-lesson-intro = In jeder Lektion rätst du zuerst. Dann siehst du, was geschieht und warum.
+lesson-intro = Jede Lektion hat wenige kurze Schritte. Du siehst zu, rätst und probierst aus.
 lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englisch)
 lesson-course =
     .generals = Die byzantinischen Generäle
-    .models = Signaturen, Abstürze und Zufall
-    .networks = Netze und Blockchains
+    .votes = Mehrheiten
+    .payments = Zahlungen und Blockchains
     .replication = Raft, Paxos und PBFT
     .programs = Algorithmen in Python
-lesson-numbered = Lektion { $lesson }
 lesson-step = Schritt { $step } von { $steps }
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen

@@ -1,15 +1,14 @@
-### What the page says around a lesson. The lessons themselves are files in www/lessons.
+### What the page says around a lesson. The lessons themselves are files in www/content/lessons.
 
 lesson-title = Lessons
-lesson-intro = Each lesson lets you guess first. Then you see what happens, and why.
+lesson-intro = Each lesson has a few short steps. You watch, guess and try.
 lesson-tutorial = Tutorial: write and check your first program
 lesson-course =
     .generals = The Byzantine generals
-    .models = Signatures, crashes and randomness
-    .networks = Networks and blockchains
+    .votes = Majorities
+    .payments = Payments and blockchains
     .replication = Raft, Paxos and PBFT
     .programs = Algorithms in Python
-lesson-numbered = Lesson { $lesson }
 lesson-step = Step { $step } of { $steps }
 lesson-finished = Finished
 lesson-close = Close the lesson

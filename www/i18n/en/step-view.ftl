@@ -22,8 +22,6 @@ worlds-verdict =
 
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
-lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
-lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
 lesson-problem-groups = Groups of { $size } need a commander, and three times as many generals in all.

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { exampleOf } from '../../store/examples.js';
-import { remarksOn } from '../../store/lesson-state.js';
+import { shownRemark } from '../../store/lesson-state.js';
 import { coloredText, plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { sentences } from '../../ui/events.js';
@@ -29,16 +29,8 @@ const NOTICES_MAX = 4;
 /** @param {State} state @param {Run | null} run @param {string | null} hint
  * @returns {string} */
 export function narrationOf(state, run, hint) {
-  const narration = ownNarration(state, run, hint);
-  const runs = state.lesson?.runs.length ? state.lesson.runs : run ? [run] : [];
-  const remark = runs
-    .flatMap((one) => remarksOn(state, one))
-    .findLast(({ node, rows }) => node === null && rows.length === 0);
-  return remark && state.phase === 'ready' ? remark.text : narration;
-}
-
-/** Without the remarks of a lesson. @type {typeof narrationOf} */
-function ownNarration(state, run, hint) {
+  const remark = shownRemark(state, run);
+  if (remark) return remark.text;
   const { phase, lesson } = state;
   if (lesson?.runs.length)
     return narrateWorlds(lesson.runs, state.t, state.t > 0 && state.t >= state.ticks);

@@ -9,7 +9,6 @@ import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
 import { drawLinks } from './links.js';
 import { drawDots, locateMessages } from './messages.js';
-import { drawRemarks } from './remarks.js';
 import { faultOf, isCrashed } from './scene.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -54,7 +53,6 @@ export function drawFrame(pen, frame) {
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);
   drawLegend(pen, frame);
-  drawRemarks(pen, frame);
 }
 
 /** @param {Pen} pen @param {Frame} frame */

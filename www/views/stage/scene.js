@@ -2,12 +2,11 @@
 // shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
 // message look like.
 
-import { followedNode, invitesActions, remarksOn, stepShows } from '../../store/lesson-state.js';
+import { followedNode, invitesActions, remarkOn, stepShows } from '../../store/lesson-state.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { namesIn } from '../../ui/names.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
-/** @import { Figure, Remark } from '../../store/lesson-state.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './legend.js' */
@@ -40,7 +39,6 @@ import { namesIn } from '../../ui/names.js';
  *   drawn.
  * @property {(scene: Scene, size: Size) => L} layOut
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
- * @property {(frame: Frame<L>) => Box[]} [occupied] what else remarks must not cover
  * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides nodes
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
@@ -58,7 +56,6 @@ import { namesIn } from '../../ui/names.js';
  *   only this skin draws
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
  *   message carries, if that is not simply its value
- * @property {(scene: Scene, remark: Remark) => Figure | null} [figureOf] a picture in a remark
  */
 
 /** @param {Run} run @param {State} state */
@@ -77,7 +74,8 @@ export function sceneOf(run, state) {
     /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
     past: causalPastOf(run, state.why),
     followedNode: followedNode(state, run),
-    remarks: remarksOn(state, run),
+    /** The node that the remark of a lesson is about. */
+    remarked: remarkOn(state, [run])?.node ?? null,
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */
@@ -101,9 +99,10 @@ export const isMessageShown = (scene, id) =>
  * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id
  * @returns {'selected' | 'hovered' | null} also the name of a style
  */
-export function highlightOf({ selection, hover }, kind, id) {
+export function highlightOf({ selection, hover, remarked }, kind, id) {
   if (selection?.kind === kind && selection.id === id) return 'selected';
-  return hover?.kind === kind && hover.id === id ? 'hovered' : null;
+  const isHovered = hover?.kind === kind && hover.id === id;
+  return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;
 }
 
 /**

@@ -9,7 +9,6 @@ import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
 import { placeActions } from './actions.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
-import { reportUnplaced } from './remarks.js';
 import { sceneOf } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -49,7 +48,6 @@ export const mount = defineView((host, options) => {
       paintCanvas(canvas, pictureOf(frame));
       moveActions(query('.node-actions'), canvas, frame);
     } else canvas.width = 0;
-    reportUnplaced(store, frame && frame.layout.size.width > 1 ? frame : null);
     // Browser tests and benchmarks compare this with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
   }

@@ -9,7 +9,7 @@ import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { along, arrowhead } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
-import { COMMANDER } from '../orders.js';
+import { COMMANDER, tracedGeneral } from '../orders.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -33,11 +33,6 @@ const GENERALS_MAX = 12;
 const LETTERS_MAX = 6;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not compete. */
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
-
-/** The general whose report the arrows follow: that of the first row that a remark marks.
- * @param {Pick<Frame, 'remarks' | 'followedNode'>} scene @returns {number | null} */
-export const tracedGeneral = ({ remarks, followedNode }) =>
-  remarks.flatMap(({ rows }) => rows).find((row) => row !== followedNode) ?? null;
 
 /** Whether a general sends this report of its order, or another passes it on to the followed one.
  * @param {Frame} frame @param {number} id a message @param {number} general */

@@ -8,7 +8,7 @@ import { t, tFor } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../../../views/stage/scene.js';
-import { COMMANDER, isOral, orderHeld } from '../orders.js';
+import { COMMANDER, isOral, orderHeld, tracedGeneral } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import {
   arrowsOf,
@@ -17,7 +17,6 @@ import {
   drawTags,
   hueOf,
   receiptsOf,
-  tracedGeneral,
 } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
@@ -48,7 +47,6 @@ export const camps = {
   detailed: true,
   layOut,
   obstacles,
-  occupied,
   messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
   drawBackground,
   drawNodes,
@@ -126,17 +124,6 @@ function obstacles({ nodes, city, scale, names }) {
     ...names.map(({ text, x, y, size }) =>
       scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2),
     ),
-  ];
-}
-
-/** The name of the city, the receipts, and where the armies end their march. @param {CampFrame} frame */
-function occupied(frame) {
-  const { city, scale, size } = frame.layout;
-  const receipts = !isOral(frame) ? receiptsOf(arrowsOf(frame), scale, size.width) : [];
-  const armies = armiesOf({ ...frame, t: frame.lastTick });
-  return [
-    scaled(city, city.scale, 0, 110, 0, 30),
-    ...[...armies, ...receipts].map(({ box }) => box),
   ];
 }
 

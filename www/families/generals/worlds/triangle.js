@@ -4,16 +4,14 @@
 import { crown, flag, glyph, mask } from '../../../draw/figures.js';
 import { banner, rider, tents } from '../camps/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, wrapText } from '../../../draw/text-layout.js';
+import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { orderHeld } from '../orders.js';
 import { drawArrow, drawTag, wordsOf } from '../camps/arrows.js';
-import { drawBubbles } from '../../../views/stage/remarks.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
-/** @import { Remark } from '../../../store/lesson-state.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
 
@@ -102,8 +100,8 @@ function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
   return straightRoute(ends[0], ends[1], 0, a);
 }
 
-/** @param {Pen} pen @param {Moment} moment @param {Size} size @param {Remark[]} remarks */
-export function drawTriangle(pen, moment, size, remarks) {
+/** @param {Pen} pen @param {Moment} moment @param {Size} size */
+export function drawTriangle(pen, moment, size) {
   const triangle = { ...moment, ...layOut(moment, size) };
   const { merged, nodes, groupSize, corners } = triangle;
   if (merged === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
@@ -115,30 +113,6 @@ export function drawTriangle(pen, moment, size, remarks) {
   nodes.forEach((_, id) => drawGeneral(pen, triangle, id));
   const inFlight = moment.tick === 0 ? [] : moment.run.index.inFlight(moment.tick);
   for (const id of inFlight) drawMessage(pen, triangle, id);
-  drawRemarks(pen, triangle, size, remarks);
-}
-
-/** @param {Pen} pen @param {Triangle} triangle @param {Size} size @param {Remark[]} remarks */
-function drawRemarks(pen, triangle, size, remarks) {
-  const { nodes, scale, corners, half, text: font, groupSize } = triangle;
-  const outlines = nodes.map(({ x, y }) => ({
-    x,
-    y: y - 36 * scale,
-    rx: 32 * scale,
-    ry: 50 * scale,
-  }));
-  const routes = SIDES.map(([from, to]) => routeOf(triangle, from, to));
-  const obstacles = [
-    ...outlines.map((one) => boxAround(one, 46 * scale, 66 * scale)),
-    ...routes.map((route) => boxAround(route.at(0.48), 34, 12)),
-    ...(groupSize > 1 ? corners : []).map(({ x, y }) =>
-      boxAround({ x, y: y + 0.5 * font + 14 * scale }, half, font),
-    ),
-  ];
-  const bubbles = remarks.flatMap(({ text, node }) =>
-    node !== null && node < nodes.length ? { text, node: outlines[node] } : [],
-  );
-  drawBubbles(pen, bubbles, { size, obstacles, routes });
 }
 
 /** The first message from one corner to another, if it has arrived.

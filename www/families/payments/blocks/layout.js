@@ -52,12 +52,15 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const pitch = clamp(width / 11.7, 36, 112);
   const hasShop = readersOf({ trace }).ledger !== null;
   const hasAttacker = trace.header.faulty.length > 0;
-  const hasTally = !(hasShop && secret > 0);
-  const hasLabels = isRoomy || (!hasTally && height >= LABELS_FROM);
-  const above = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
+  const isDoubleSpend = hasShop && secret > 0;
+  const hasTally = hasAttacker && !isDoubleSpend;
+  const hasLabels = isRoomy || (isDoubleSpend && height >= LABELS_FROM);
+  const heading = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
+  const bar = hasAttacker ? 0 : isRoomy ? 40 : 22;
+  const above = heading + (bar && bar + (isRoomy ? 60 : 14));
   const below =
     (secret === 0 ? 6 : isRoomy ? 52 : 18) +
-    (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
+    (hasTally ? (isRoomy ? 150 : 48) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
   const free = Math.max(20, height - above - below - between);
   const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));
@@ -77,6 +80,8 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
     isRoomy,
     hasLabels,
     hasTally,
+    /** Where the bar of the draw is. Beside an attacker, the tally shows the shares. */
+    draw: bar > 0 ? { y: isRoomy ? top - heading - bar : top - bar - 6, height: bar } : null,
     margin,
     minersWidth,
     pitch,

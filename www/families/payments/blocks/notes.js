@@ -60,20 +60,14 @@ function splitText({ scene: { index, names, t: now } }) {
 function drawHeadings(pen, tree) {
   const { grid, lanes, payment, scene, teams } = tree;
   const split = splitText(tree);
-  const open = lanes.secret > 0 ? 'public' : 'tree';
   if (grid.isRoomy) {
     const y = grid.top - (readersOf(scene).ledger ? 88 : 34);
-    pen.text(t(`blocks-${open}`), grid.margin, y, 'lane-honest');
-    pen.text(
-      split || t(`blocks-${open}.note`),
-      grid.margin,
-      y + 20,
-      split ? 'remark-attacker' : 'remark',
-    );
-  } else if (!payment)
-    drawCorner(pen, tree, split || t(`blocks-${open}`), `remark-${split ? 'attacker' : 'honest'}`);
+    const note = split || (lanes.secret > 0 && t('blocks-public.note'));
+    if (lanes.secret > 0) pen.text(t('blocks-public'), grid.margin, y, 'lane-honest');
+    if (note) pen.text(note, grid.margin, y + 20, split ? 'remark-attacker' : 'remark');
+  } else if (!payment && split) drawCorner(pen, tree, split, 'remark-attacker');
   else if (grid.hasLabels)
-    pen.text(t(`blocks-${open}`), grid.margin, grid.top - 2, 'remark-honest', { size: 12 });
+    pen.text(t('blocks-public'), grid.margin, grid.top - 2, 'remark-honest', { size: 12 });
   if (lanes.secret === 0) return;
   const isSecret = teams.some(({ tip, hides }) => hides && tip >= 0 && tree.isSecret(tip));
   const id = isSecret ? 'secret' : 'attacker';
@@ -149,7 +143,7 @@ function drawMerchant(pen, tree, payment) {
   const ship = readersOf(scene).ledger?.ship ?? 0;
   const id = unpaid ? 'lost' : shipped ? 'shipped' : 'waits';
   const isOnly = readersOf(scene).items.list.length === 1;
-  const name = isOnly ? '' : ` (${itemName(scene.names, item)})`;
+  const name = isOnly ? '' : ` (${itemName(item)})`;
   const title = t(`blocks-merchant-${id}`) + name;
   const note = t(`blocks-merchant-${id}.note`, { depth, ship });
   const style = unpaid ? 'remark-attacker' : 'remark-merchant';
@@ -205,7 +199,7 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams, mined }, { entry, bl
     pen.text(t('blocks-twice.note'), x, y + 14, 'remark');
 }
 
-/** How many blocks are in the longest chain, and how many are stale.
+/** How many blocks the attacker has found, how many of them count, and how many are stale.
  * @param {Pen} pen @param {Placed} tree */
 function drawTally(pen, tree) {
   const { scene, grid, chain, mined, best, isStale, isAttacker } = tree;
@@ -214,12 +208,6 @@ function drawTally(pen, tree) {
   const power = sum(minersOf(scene.run).shares.filter((_, node) => isAttacker(node)));
   const [size, step] = grid.isRoomy ? [14, 20] : [11, 14];
   const y = scene.layout.size.height - (grid.isRoomy ? 16 : 6);
-  if (power === 0) {
-    const all = main.length;
-    pen.text(t('blocks-tally', { all }), grid.margin, y - step, 'remark-honest', { size });
-    pen.text(t('blocks-lost', { count: stale.length }), grid.margin, y, 'remark', { size });
-    return;
-  }
   const [kept, lost] = [main, stale].map(
     (all) => all.filter(({ miner }) => isAttacker(miner)).length,
   );

@@ -12,6 +12,7 @@ import { minersOf } from '../miners.js';
 import { nodeName } from '../../../ui/names.js';
 import { versionLetter } from '../names.js';
 import { highlightOf } from '../../../views/stage/scene.js';
+import { drawDraw, hueOf } from './draw.js';
 import { layOut, placeTree } from './layout.js';
 import { drawNotes } from './notes.js';
 import { chainIn } from './tree.js';
@@ -34,7 +35,10 @@ export const blocks = {
   obstacles: () => [],
   messageBox: () => boxAround({ x: 0, y: 0 }, 0),
   drawMessage() {},
-  drawBackground: (pen, frame) => drawLinks(pen, placeTree(frame)),
+  drawBackground(pen, frame) {
+    drawDraw(pen, placeTree(frame));
+    drawLinks(pen, placeTree(frame));
+  },
   drawNodes(pen, frame) {
     const tree = placeTree(frame);
     for (const [position, at] of tree.blocks) drawBlock(pen, tree, position, at);
@@ -107,10 +111,11 @@ function drawBlock(pen, tree, position, at) {
   const kind = kindOf(tree, position);
   const block = position === GENESIS ? null : chain.blocks[position];
   const hasWords = width >= WORDS.width && height >= WORDS.height;
+  const hue = block && kind === 'honest' ? hueOf(tree, block.miner) : null;
   const data = block ? { block: block.id, kind } : undefined;
   pen.group({ ...at, data }, () => {
     roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2, height / 2), width / 8).paint(
-      `block-${kind}`,
+      hue ? `plate.${hue}` : `block-${kind}`,
     );
     if (kind === 'stale') {
       const [x, y] = [0.44 * width, 0.44 * height];
@@ -122,9 +127,9 @@ function drawBlock(pen, tree, position, at) {
     const pays = Boolean(block?.payments.length) && height >= 2 * NUMBER;
     const size = Math.min(14, (1.45 * width) / title.length);
     const y = pays ? -height / 2 + (hasWords ? 18 : 13) : hasWords ? -2 : 4.5;
-    pen.text(title, 0, y, `title-${kind}`, { size });
+    pen.text(title, 0, y, hue ? 'cell-text' : `title-${kind}`, { size });
     if (block && pays) drawPayments(pen, tree, block, y + (hasWords ? 7 : 3), hasWords);
-    else if (hasWords) pen.text(subtitleOf(tree, block, kind), 0, 15, 'axis-text', SMALL);
+    else if (hasWords) pen.text(subtitleOf(tree, block, kind), 0, 15, hue ? 'cell-text' : 'axis-text', SMALL);
   });
 }
 
@@ -156,6 +161,13 @@ function drawPayments(pen, tree, { payments }, top, hasWords) {
       if (payee === 'attacker') pen.group({ y: middle, scale }, () => mask(pen));
       else pen.group({ y: middle + 10 * scale, scale: 0.42 * scale }, () => shop(pen));
     }
+    return;
+  }
+  roundedRect(pen, box, 4).paint('ground-plain');
+  if (payments.length === 1 && box.height >= 14) {
+    const letter = versionLetter(payments[0].value) ?? 'u';
+    const text = hasWords ? t('blocks-pays.version', { letter: valueStyle(letter).letter }) : valueStyle(letter).letter;
+    pen.text(text, 0, middle + 4, `title-miner.${letter}`, { size: 12 });
     return;
   }
   const fits = Math.max(1, Math.floor(box.width / SIGN));
@@ -220,7 +232,8 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
 }
 
 /** @param {Pen} pen @param {Placed} tree @param {Disc} disc */
-function drawMiner(pen, { scene, isAttacker }, { node, count, x, y, r }) {
+function drawMiner(pen, tree, { node, count, x, y, r }) {
+  const [{ scene, isAttacker }, hue] = [tree, hueOf(tree, node)];
   const kind = isAttacker(node) ? 'attacker' : 'honest';
   const name = count > 1 ? `×${count}` : nodeName(scene.names, node);
   const opacity = count === 1 && scene.index.faults.offline(scene.t, node) ? 0.4 : 1;
@@ -228,12 +241,13 @@ function drawMiner(pen, { scene, isAttacker }, { node, count, x, y, r }) {
     const highlight = highlightOf(scene, 'node', node);
     if (highlight) pen.ellipse(0, 0, r + 3).paint(highlight);
     if (count > 1) pen.ellipse(r / 7, -r / 7, r).paint(`block-${kind}`, { width: 1 });
-    pen.ellipse(0, 0, r).paint(`block-${kind}`, { width: Math.min(1.6, r / 4) });
+    const [ring, ink] = hue ? [`draw.${hue}`, `title-miner.${hue}`] : [`block-${kind}`, `title-${kind}`];
+    pen.ellipse(0, 0, r).paint(ring, { width: Math.min(hue ? 2.6 : 1.6, r / 4) });
     const size = Math.min(13, r * 1.2, (2.8 * r) / name.length);
     const figure = kind === 'attacker' ? mask : pickaxe;
     if (r >= 17) {
       pen.group({ y: -0.3 * r, scale: r / 30 }, () => figure(pen));
-      if (size >= 8) pen.text(name, 0, 0.68 * r, `title-${kind}`, { size });
-    } else if (size >= 8) pen.text(name, 0, 0.36 * size, `title-${kind}`, { size });
+      if (size >= 8) pen.text(name, 0, 0.68 * r, ink, { size });
+    } else if (size >= 8) pen.text(name, 0, 0.36 * size, ink, { size });
   });
 }

@@ -20,7 +20,7 @@ const END = 10;
 
 /** The first forgery that was rejected, and the payment that it was made from.
  * @param {DotFrame} frame */
-export function paymentsOf(frame) {
+function paymentsOf(frame) {
   const [{ trace, layout }, followed] = [frame, followedIn(frame)];
   const { from, to, value } = trace.messages;
   const id = rejectedCopies(frame).find((one) => valueName(trace.header, value[one]) === 't');

@@ -177,7 +177,7 @@ export function tallyOf(scene) {
   const nodes = countedNodes(scene);
   const count = nodes.length;
   if (followed) {
-    const item = itemName(scene.names, followed);
+    const item = itemName(followed);
     const title = t(items.list.length === 1 ? 'stage-count.versions' : 'stage-count.item', {
       count,
       item,

@@ -17,7 +17,7 @@ import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
 import { carriedBy, hasControlMessages, isControlMessage, itemsIn } from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
-import { drawPayments, paymentsOf } from './forgery.js';
+import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
 import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
 
@@ -40,10 +40,6 @@ export const network = {
     ];
     return layOut(scene, size, { roles: new Map([[shop ?? -1, t('stage-merchant')]]), marks });
   },
-  occupied: (frame) => [
-    ...(dots.occupied?.(frame) ?? []),
-    ...paymentsOf(frame).map(({ box }) => box),
-  ],
   contentOf,
   messageBox(scene, layout, message) {
     if (message.content === 'block') return boxAround(message, 4.5);

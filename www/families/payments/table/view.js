@@ -133,7 +133,7 @@ function cellSentence({ table, names, t: tick }, run, item) {
   if (!table.cell || table.cell.item !== item.id) return null;
   const { node } = table.cell;
   const who = t('table-node', { name: nodeName(names, node) });
-  const name = itemName(names, item);
+  const name = itemName(item);
   const held = items.held(tick, node, item.position);
   const came = settlementOf(run)?.settled(tick, node, item.position) ?? null;
   const from = held?.from ?? null;
@@ -187,7 +187,7 @@ function details(state, run) {
   const item = items.item(Number(state.stage.follow));
   if (!item || item.position >= items.madeBy(state.t)) return null;
   return html`<section class="part" data-detail aria-live="polite">
-    <h3>${t('table-item', { name: itemName(state.names, item), time: formatTime(item.tick) })}</h3>
+    <h3>${t('table-item', { name: itemName(item), time: formatTime(item.tick) })}</h3>
     ${cellSentence(state, run, item)}
     <ul>${item.versions.map((version) => versionLine(item, version))}</ul>
     ${item.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
@@ -334,7 +334,7 @@ function columnHead(state, { item, made, overdraft }) {
   const chosen = isFollowed(state, item);
   return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
     made ? '' : 'unmade'
-  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(state.names, item)}${
+  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(item)}${
     overdraft && made
       ? html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`
       : null
@@ -395,9 +395,7 @@ function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { item, value, since, differs } = entry;
   const chosen = isFollowed(state, item) ? 'cell-chosen' : '';
-  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(
-    names,
-    item,
+  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(item,
   )}</button></td>
     <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
     <td class="small">${formatTime(since)}</td>
@@ -487,9 +485,7 @@ function verdicts(state, run) {
     </tr></thead><tbody>${found.map(
       (one) => html`<tr data-verdict=${one.state}
       class=${isFollowed(state, one.item) ? 'row-chosen' : ''}>
-      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
-        names,
-        one.item,
+      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(one.item,
       )}</button></th>
       <td>${coloredText(versionCounts(one.before))}</td>
       <td class="verdict-words"><span class="verdict-${one.state}"

@@ -13,7 +13,7 @@ import { drawCausalPast, drawRelayPath } from '../../../views/stage/links.js';
 import { along, crossbar } from '../../../views/stage/route.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
-import { layOut, withTags } from './layout.js';
+import { layOut } from './layout.js';
 import {
   drawArrows,
   drawDots,
@@ -27,7 +27,6 @@ import {
 } from './messages.js';
 import { drawCards, drawTimer, lowerTags } from './nodes.js';
 import { borderLabels, drawBorderLabels, drawBorders } from './partition.js';
-import { quorumsOf, quorumsPicture } from './quorums.js';
 import { tallyText } from './tallies.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -46,12 +45,7 @@ export const cards = {
   detailed: false,
   showsFaults: true,
   layOut: (scene, size) => /** @type {CardLayout} */ (layOut(scene, size)),
-  figureOf(scene, remark) {
-    const quorums = quorumsOf(scene, remark);
-    return quorums && { ...quorumsPicture(quorums), key: JSON.stringify(quorums) };
-  },
   obstacles: ({ boxes }) => boxes,
-  occupied: (frame) => [...withTags(frame.layout), ...boxesOf(borderLabels(frame, frame.layout))],
   reserved: (scene, layout) => [
     ...lowerTags(scene, layout),
     ...boxesOf([...borderLabels(scene, layout), ...lossesOf(scene, layout)]),

@@ -16,10 +16,9 @@ import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
-import { boxesAround } from '../../../views/stage/remarks.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 
-/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
 /** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
 
@@ -36,6 +35,9 @@ const [VOTE, VOTES_MAX] = [24, 12];
 const LINE = 14;
 /** Up to so many arrows have labels. */
 const FEW = 6;
+
+/** How far the bubble may be from its node, in px, and in how many directions. */
+const [GAPS, DIRECTIONS] = [[12, 22, 40, 64, 100, 150], 24];
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const neighbours = {
@@ -248,6 +250,22 @@ function drawCaption(pen, frame, focus) {
   lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
 }
 
+/** Places for a box outside a circle, inside the picture.
+ * @param {Point} center @param {number} r @param {Size} box @param {Size} picture @returns {Box[]} */
+function boxesAround(center, r, { width, height }, picture) {
+  /** @param {number} start @param {number} room */
+  const inside = (start, room) => Math.max(4, Math.min(start, room - 4));
+  return GAPS.flatMap((gap) =>
+    Array.from({ length: DIRECTIONS }, (_, i) => {
+      const angle = (2 * Math.PI * i) / DIRECTIONS;
+      const x = center.x + (r + gap + width / 2) * Math.cos(angle) - width / 2;
+      const y = center.y + (r + gap + height / 2) * Math.sin(angle) - height / 2;
+      const [left, top] = [inside(x, picture.width - width), inside(y, picture.height - height)];
+      return { x: left, y: top, width, height };
+    }),
+  );
+}
+
 /** The place around a node that covers least. Its neighbours and their arrows count most.
  * @param {NeighbourFrame} frame @param {Focus} focus @param {Size} size @returns {Box} */
 function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }, size) {
@@ -261,7 +279,7 @@ function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }
     { points: [...senders, ...arrows], weight: 4 },
     { points: [...nodes, names[node]], weight: 1 },
   ];
-  const boxes = boxesAround({ ...at, rx: 2 * r, ry: 2 * r }, size, table.rest);
+  const boxes = boxesAround(at, 2 * r, size, table.rest);
   const costs = boxes.map((box) =>
     weighted.reduce(
       (cost, { points, weight }) =>

@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { setInput, toggleEdge } from '../../../store/fault-schedule.js';
+import { invitesActions } from '../../../store/lesson-state.js';
 import { valueNames } from '../../../trace/votes.js';
 import { namesIn, nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
@@ -81,9 +82,10 @@ export const mount = defineView((host, { commands }) => {
   const tools = createTools(host, commands);
   return {
     reads: ['phase', 'scenario', 'selection', 'lesson'],
-    render({ lesson }) {
+    render(state) {
       const run = host.store.run();
-      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && !lesson
+      const isAllowed = !state.lesson || invitesActions(state);
+      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && isAllowed
         ? tools(run)
         : nothing;
     },

@@ -31,13 +31,6 @@ export const dots = {
     ...nodes.map((node) => boxAround(node, r)),
     ...names.flatMap(({ box }) => box ?? []),
   ],
-  occupied(frame) {
-    const { size, tally, nodes, r } = frame.layout;
-    return [
-      { x: 0, y: tally.top, ...size },
-      ...frame.trace.header.faulty.map((id) => boxAround(nodes[id], 1.5 * r)),
-    ];
-  },
   messageBox,
   drawBackground() {},
   drawNodes,
