@@ -23,7 +23,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
 }) => {
   await page.goto('./?first');
   const lesson = lessonOf(page);
-  await expect(lesson.getByRole('heading')).toHaveText('Three generals, one traitor');
+  await expect(lesson.getByRole('heading')).toHaveText('One of three lies');
   await expect(page.locator('#stage canvas')).toBeVisible();
   // The run stays at its start, and the keys do not move it.
   await expect(page.locator('#live-region')).toContainText('Answer the question');
@@ -36,11 +36,11 @@ test('on the first visit the reader guesses, and only then sees the run and its 
 
   await lesson.getByRole('button', { name: 'It attacks' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
-  await expect(lesson.getByText('attacks alone')).toBeHidden();
+  await expect(lesson.getByText('enough for a tie')).toBeHidden();
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('Not correct');
   await expect(lesson.locator('[data-answer=r]')).toContainText('the correct answer');
-  await expect(outcomeOf(page)).toContainText('That is a tie, so it retreats');
+  await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
 });
 
 test('a goal is reached with the keyboard, and the next visit continues after it', async ({
@@ -53,7 +53,6 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await more.focus();
   await page.keyboard.press('Enter');
   await expect(lesson.locator('output')).toHaveText('4');
-  await expect(lesson.locator('[data-figure=faulty]')).toContainText(/General \d/);
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('Four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
@@ -63,11 +62,45 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await expect(lesson.getByRole('heading')).toBeFocused();
   await expect(page).toHaveURL(/#lesson=three-generals\.5$/);
   await page.goto('./?again');
-  await expect(lesson.getByRole('heading')).toHaveText('Two traitors');
+  await expect(lesson.getByRole('heading')).toHaveText('The commander lies');
   await page.locator('[data-action=lessons]').click();
-  await expect(page.locator('[data-lesson=three-generals]')).toContainText('Step 5 of 9');
-  await page.locator('[data-lesson=count-sources]').click();
-  await expect(lesson.getByRole('heading')).toHaveText('Count every message');
+  await expect(page.locator('[data-lesson=three-generals]')).toContainText('Step 5 of 6');
+  await page.locator('[data-lesson=oral-messages]').click();
+  await expect(lesson.getByRole('heading')).toHaveText('Two traitors');
+});
+
+test('a link to a lesson of version 1 leads to its successor', async ({ page }) => {
+  await page.goto('./#lesson=selfish-miner.3');
+  await expect(lessonOf(page).getByRole('heading')).toHaveText('Take a payment back');
+  await expect(page).toHaveURL(/#lesson=attacks$/);
+});
+
+test('a step that tells plays by itself, and its sentences come with their events', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('./#lesson=lottery');
+  await expect(page.locator('#narration')).toContainText('Miner 1 wins', { timeout: 60_000 });
+});
+
+test('with less motion, a step waits at its start, and does not tell its end', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#lesson=raft-log.3');
+  await expect(page.locator('#narration')).toContainText('nodes 0 and 1 have y');
+  await expect(page.locator('[data-action=lesson-play]')).toHaveText('Play');
+  await expect(page.locator('[data-action=lesson-again]')).toBeHidden();
+  await page.locator('#timeline [role=slider]').press('End');
+  await expect(page.locator('#narration')).toContainText('have replaced y');
+  await expect(page.locator('[data-action=lesson-again]')).toBeVisible();
+});
+
+test('the reader changes the value of a neighbour, and the lesson stays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#lesson=neighbours.2');
+  await expect(page.locator('#narration')).toContainText('Two of six nodes start with B');
+  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
+  await page.locator('[data-input=b]').click();
+  await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('#narration')).not.toContainText('Two of six');
+  await expect(page).toHaveURL(/#lesson=neighbours\.2$/);
 });
 
 test('a link to a run shows that run, without a lesson', async ({ page }) => {
@@ -111,7 +144,7 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
   await page.goto('./?first');
   await lessonOf(page).getByRole('button', { name: 'It retreats' }).click();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('That is a tie');
+  await expect(outcomeOf(page)).toContainText('enough for a tie');
   await page.locator('[data-action=lesson-next]').click();
   const heading = lessonOf(page).getByRole('heading', { name: 'Who lies?' });
   await expect(page.getByText('The commander lies').first()).toBeVisible();
@@ -126,7 +159,7 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
 for (const [step, steps, text] of /** @type {const} */ ([
   ['three-generals.3', 0, 'One round'],
   ['three-generals.3', 1, 'One round'],
-  ['own-rule.5', 0, 'me.heard = {}'],
+  ['own-rule.1', 0, 'me.heard = {}'],
 ])) {
   test(`${steps} steps after ${step}, “Write your own” has “${text}”`, async ({ page }) => {
     await page.goto(`./#lesson=${step}`);
@@ -164,7 +197,7 @@ test('a reader adds the missing line, and then no run breaks the program', async
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('A node passes the order on');
 
-  await page.goto('./#lesson=own-rule.4');
+  await page.goto('./#lesson=own-rule.3');
   await expect(page.getByRole('heading', { name: 'Every run' })).toBeVisible();
   await expect(line).toHaveValue('me.broadcast(message.value)');
   await tryLine.click();

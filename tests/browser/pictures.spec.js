@@ -60,7 +60,7 @@ test('a lottery opens as its block tree, and the network is one click away', asy
 });
 
 test('after the guess, each of many runs is a square that opens it', async ({ page }) => {
-  await page.goto('./#lesson=longest-chain');
+  await page.goto('./#lesson=attacks.2');
   await expect(page.locator('[data-answer="0"]')).toBeVisible();
   const squares = page.getByRole('radio');
   await expect(squares).toHaveCount(0);

@@ -3,6 +3,9 @@
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 
+// Otherwise a step without a task would play.
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
 test('the reader tries all four rules by keyboard, and each fails in some world', async ({
   page,
 }) => {
@@ -49,30 +52,13 @@ test('the inbox is that of the selected general, and closes with the lesson', as
   await expect(inbox).toBeHidden();
 });
 
-test('a remark without room on the stage stands above the text, with its figure', async ({
-  page,
-}) => {
-  await page.goto('./#lesson=pbft.1');
-  await expect(page.locator('[data-digest]')).toBeAttached();
-  await page.locator('#timeline [role=slider]').press('End');
-  await expect(page.locator('#narration')).toContainText('Node 2 has three prepares');
-  const remarks = page.locator('.lesson-remarks');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(remarks).toContainText('Node 2: Could B get three');
-  await expect(remarks.locator('svg')).toContainText('may lie');
-  await expect(remarks).toBeInViewport({ ratio: 1 });
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await expect(remarks).toBeHidden();
-});
-
 test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
-  await page.goto('./#lesson=crash-or-lie.1');
+  await page.goto('./#lesson=ben-or.2');
   await page.getByRole('button', { name: 'In all' }).click();
   await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
-  await page.locator('#timeline [role=slider]').press('End');
-  await expect(page.locator('#narration')).toContainText('Crashed nodes say nothing wrong');
+  await expect(page.locator('#narration')).toContainText('one of the 100 runs');
   await page.locator('#timeline [role=slider]').press('Home');
-  await expect(page.locator('#narration')).not.toContainText('Crashed nodes say nothing wrong');
+  await expect(page.locator('#narration')).not.toContainText('one of the 100 runs');
 });
 
 test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
@@ -94,11 +80,11 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
   ])) {
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
-      [3, '.world'],
-      [7, '.inbox'],
-      [8, '.inbox'],
+      ['three-generals.3', '.world'],
+      ['three-generals.4', '.inbox'],
+      ['oral-messages.3', '.inbox'],
     ]) {
-      await page.goto(`./${address}#lesson=three-generals.${step}`);
+      await page.goto(`./${address}#lesson=${step}`);
       await expect(page.locator(`${part}`).last()).toBeInViewport({ ratio: 0.99 });
     }
   }
@@ -109,19 +95,20 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
 }) => {
   const stage = page.locator('.stage-canvas');
   const [node, sentence] = [stage.locator('[aria-selected=true]'), page.locator('.narration-text')];
-  await page.goto('./#lesson=raft-election.2');
+  await page.goto('./#lesson=raft-election.1');
   await expect(stage.locator('[role=option]')).toHaveCount(5);
   await stage.press('ArrowRight');
   await expect(node).toContainText('follower');
   await expect(page.locator('.node-actions')).toHaveCount(0);
 
-  await page.goto('./?again#lesson=raft-election.6');
-  await expect(sentence).toContainText('a majority voted for it');
+  await page.goto('./?again#lesson=raft-election.4');
+  await expect(sentence).toContainText('as long as its heartbeats arrive');
   for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
   await page.getByRole('button', { name: 'Crash' }).click();
   await expect(node).toContainText('crashed');
-  await expect(sentence).not.toContainText('a majority voted for it');
-  await expect(page).toHaveURL(/#lesson=raft-election\.6$/);
+  await expect(sentence).not.toContainText('as long as its heartbeats arrive');
+  await expect(page).toHaveURL(/#lesson=raft-election\.4$/);
+  await page.locator('#timeline [role=slider]').press('End');
   await page.locator('[data-action=lesson-again]').click();
   await expect(page.locator('.node-actions')).toHaveCount(0);
   await expect(stage.locator('[role=option]')).toHaveCount(5);

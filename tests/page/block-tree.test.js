@@ -71,6 +71,17 @@ for (const [name, text] of Object.entries(RUNS)) {
   });
 }
 
+test('the draw marks the miner of the last block, and is left out beside an attacker', () => {
+  const run = load('v=2&alg=lottery&n=4&power=40,30,20,10&blocks=8');
+  const winnerAt = (/** @type {number} */ t, shown = run) =>
+    /data-winner="(\d)"/.exec(draw(sceneAt(shown, { t })).text)?.[1];
+  assert.equal(winnerAt(0), undefined);
+  for (const { tick, miner } of readersOf(run).chain?.blocks ?? [])
+    assert.equal(winnerAt(tick), String(miner));
+  assert.match(draw(sceneAt(run)).text, /Miner 0 · 40\s%/);
+  assert.equal(winnerAt(1e7, load(SELFISH)), undefined);
+});
+
 test('a long tree keeps the important heights, and fills up with the latest', () => {
   assert.deepEqual([...columnsOf([3, 2], 4).values()], [0, 1, 2, 3]);
   const columns = [...columnsOf([30, 29, 1, 0], 5.5)];

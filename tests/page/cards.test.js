@@ -13,8 +13,6 @@ import { cardOf, contentOf, entryText } from '../../www/families/programs/cards/
 import { layOut } from '../../www/families/programs/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { committedBy, fateOf } from '../../www/families/programs/cards/logs.js';
-import { quorumsOf } from '../../www/families/programs/cards/quorums.js';
-import { unplacedIn } from '../../www/views/stage/remarks.js';
 import { tallyText } from '../../www/families/programs/cards/tallies.js';
 import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
@@ -234,49 +232,12 @@ function stepOf(name, step) {
 /** @param {string} name @param {number} step */
 const runOf = (name, step) => load(stepOf(name, step).scenario);
 
-/** A step with its remarks. @param {string} name @param {number} step @param {number} [t] */
-function stepAt(name, step, t) {
-  const [{ remarks, show }, run] = [stepOf(name, step), runOf(name, step)];
-  return sceneAt(run, { t: t ?? run.trace.header.ticks, lesson: { remarks, show, phase: 'done' } });
-}
-
 test('a step shows its program only if it asks for it', () => {
   const shows = (/** @type {string} */ directive) => {
     const text = `# A\n\nB\n\n## C\n\n::run{scenario="v=2&alg=two-phase-commit&n=3"}\n${directive}\n\nD\n`;
     return parseLesson(text).steps[0].show.parts.includes('program');
   };
   assert.deepEqual(['', '::show{parts="program"}'].map(shows), [false, true]);
-});
-
-test('two quorums share 2q - n nodes, and in the lessons one of these is honest', () => {
-  const found = [
-    stepAt('pbft', 0),
-    stepAt('pbft', 1),
-    stepAt('pbft', 5),
-    stepAt('raft-election', 5, 230_000),
-  ].map((scene) => {
-    const quorums = scene.remarks.map((remark) => quorumsOf(scene, remark)).find(Boolean);
-    return [quorums?.other.length, quorums?.shared.length, quorums?.liars.length];
-  });
-  assert.deepEqual(found.map(String), ['3,2,1', '3,2,1', '3,2,1', '3,1,0']);
-  const [early, { remarks }] = [stepAt('pbft', 0, 15_000), stepOf('pbft', 0)];
-  assert.ok(remarks.every((remark) => quorumsOf(early, remark) === null));
-});
-
-test('each remark on a node is either a bubble or reported as without room', () => {
-  const scene = stepAt('raft-log', 4);
-  const counts = SIZES.map((size) => {
-    const frame = draw(scene, size);
-    const bubbles = frame.text.split('<text').filter((one) => /font-weight="500"/.test(one));
-    const shown = [
-      bubbles.map((one) => />([^<]*)</.exec(one)?.[1]).join(' '),
-      ...unplacedIn(frame).map(({ text }) => text),
-    ];
-    for (const { text } of scene.remarks.filter(({ node }) => node !== null))
-      assert.equal(shown.filter((one) => one.includes(text)).length, 1, text);
-    return shown.length - 1;
-  });
-  assert.ok(counts[0] === 0 && counts[2] > 0, String(counts));
 });
 
 test('at a partition, labels and crosses cover neither each other nor the tag of a client', () => {
@@ -377,25 +338,20 @@ function summary(run, id) {
 /** The cards at the end of each step, from the texts of the lessons and figure 8 of Raft's paper. */
 const ENDS = {
   'raft-election': [
-    'f 1 1*, f 1 1*, l 1 1*, f 1 1*, f 1 1*',
-    'f 2 1* 2*, f 2 1* 2*, l 1 1*, f 2 1* 2*, l 2 1* 2*',
-    'c 1, f 1, c 1, f 1',
-    'f 2 2*, l 2 2*, f 2 2*, f 2 2*',
+    'f 1 1, f 1 1, l 1 1*, f 1 1, f 1 1',
+    'f 2 2, l 2 2*, f 2 2, f 2 2',
   ],
   'raft-log': [
     'l 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*',
     'l 1 1* 1x* 1y, f 1 1* 1x* 1y, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
     'f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
-    'l 1 1, f 2 1, f 2, f 2, l 2 2',
     'l 3 1 3, f 3 1 3, f 3 1, f 3, l 2 2',
     'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
-    'l 3 1* 3*, f 5 1 3 5, l 5 1* 3* 5*, f 5 1 3 5, f 5 1 3 5',
   ],
-  paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 3, a b, p 8 b', 'p 21, a, p 20'],
+  paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 21, a, p 20'],
   pbft: [
     'p 0, b 0, b 0, b 0',
     'p 0 a, b 0 a, b 0 a, b 0 a',
-    ', p 1 b, b 1 b, b 1 b',
     'b 1 b, p 1 b, b 1 b, b 1 b',
     'p 0 a, p 1 a, b 1 a, b 1 a',
   ],

@@ -8,7 +8,6 @@ import { test } from 'node:test';
 import { recentMessage } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { itemName } from '../../www/families/payments/names.js';
 import { decode } from '../../www/trace/decode.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
@@ -93,7 +92,7 @@ function compareTable(known, t, core, items) {
   const model = tableModel(known, t, DEFAULT_TABLE);
   model.heads.forEach(({ item, made }, column) => {
     if (!made) return;
-    const inputs = core.get(itemName([], item)) ?? new Array(items.peers).fill(null);
+    const inputs = core.get(idOf(item)) ?? new Array(items.peers).fill(null);
     model.rows.forEach(({ node, cells }) => {
       const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
       assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${t}`);
@@ -114,7 +113,7 @@ function compareTable(known, t, core, items) {
   });
   for (const name of core.keys()) {
     assert.ok(
-      model.heads.some(({ item, made }) => made && itemName([], item) === name),
+      model.heads.some(({ item, made }) => made && idOf(item) === name),
       name,
     );
   }

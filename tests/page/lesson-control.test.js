@@ -1,4 +1,5 @@
-// A late answer of the engine does not change a lesson that the reader has left.
+// When the run of a step plays. A late answer of the engine does not change a lesson that the reader
+// has left.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -6,7 +7,7 @@ import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { createControl } from '../../www/lessons/control.js';
+import { createControl, createOpener } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
@@ -40,7 +41,7 @@ function openLesson(schedule = () => {}) {
     });
   const control = createControl(store, {
     commands: /** @type {any} */ ({
-      ask: () => answered,
+      ask: async () => ({ runs: [], ...(await answered) }),
       openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
     }),
     progress: createProgress(createDocuments(null)),
@@ -113,4 +114,21 @@ test('a reader who goes to the end before the answer came stays there', async ()
   reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });
   await guessed;
   assert.deepEqual([store.state().t, store.state().lesson?.phase], [9, 'done']);
+});
+
+test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {
+  const text = readFileSync(new URL('lottery.md', TEXT), 'utf8');
+  /** @param {number} step @param {boolean} reducesMotion */
+  async function plays(step, reducesMotion) {
+    let isPlaying = false;
+    const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
+    await createOpener(createStore(reduce, INITIAL_STATE, () => {}), {
+      commands: /** @type {any} */ ({ openRun }),
+      progress: createProgress(createDocuments(null)),
+      loadLesson: async () => parseLesson(text),
+      reducesMotion: () => reducesMotion,
+    }).open('lottery', step);
+    return isPlaying;
+  }
+  assert.deepEqual([await plays(0, false), await plays(0, true), await plays(3, false)], [true, false, false]);
 });

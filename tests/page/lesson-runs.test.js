@@ -1,17 +1,21 @@
-// The runs behind the questions of lessons, the formulas beside them, and the numbers that the
-// lessons about gossip and the lottery state in their sentences.
+// The runs behind the questions of lessons, the formulas beside them, and what the lessons state
+// about their runs. lessons.test.js checks the answers that the core computes.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { parseLesson } from '../../www/lessons/parse.js';
+import { worldScenario } from '../../www/lessons/show.js';
 import { withSettings } from '../../www/lessons/tasks.js';
-import { remarksOn } from '../../www/store/lesson-state.js';
+import { remarkOn } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { paramsOf, withParams } from '../../www/trace/scenario.js';
+import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { ask, run } from './support/core.js';
 import { load } from './support/store.js';
+import { sceneAt } from './support/stage.js';
+import { cardOf } from '../../www/families/programs/cards/content.js';
+import { versionLetter } from '../../www/families/payments/names.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @param {string} name */
@@ -37,8 +41,8 @@ function assertStates(name, ...numbers) {
 
 const LOSSES = 'percent of 100 runs where shipped_lost=1';
 const BLOCKS = 'mean faulty_blocks in 100 runs';
-const MERCHANT = scenarioOf('longest-chain', 0);
-const SELFISH = scenarioOf('selfish-miner', 0);
+const MERCHANT = scenarioOf('attacks', 1);
+const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
 
 /** @param {string} question @param {string} text @param {Record<string, string>} changes */
 const formulaOf = (question, text, changes) =>
@@ -50,7 +54,6 @@ test('each square opens the run that it stands for', () => {
   const again = seeds.map((seed) => measuresOf(withParams(scenario, { seed })).shipped_lost);
   assert.deepEqual(again.map(String), values);
   assert.equal(again.filter(Boolean).length, Number(answer));
-  assertStates('longest-chain', Number(answer));
 });
 
 test('the formulas give the numbers of their papers', () => {
@@ -74,7 +77,7 @@ test('there is no formula for runs that do not meet its assumptions', () => {
 });
 
 test('the merchant needs three confirmations, by the runs and by the formula', () => {
-  const { goal, scenario } = parseLesson(textOf('longest-chain')).steps[1];
+  const { goal, scenario } = parseLesson(textOf('attacks')).steps[2];
   for (const confirmations of [2, 3]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
     assert.equal(found.answer, confirmations === 3 ? 'yes' : 'no');
@@ -87,97 +90,158 @@ test('the merchant needs three confirmations, by the runs and by the formula', (
   }
 });
 
-test('the shares of selfish miners are as the lessons say, and near the formula', () => {
-  for (const [name, step] of /** @type {const} */ ([
-    ['selfish-miner', 0],
-    ['selfish-miner', 2],
-  ])) {
-    const scenario = scenarioOf(name, step);
-    const { answer, runs } = ask(BLOCKS, scenario);
-    assertStates(name, Number(answer), Number(paramsOf(scenario).power.split(',')[2]));
+test('selfish mining pays from a third of the power on, by the runs and by the formula', () => {
+  const shares = [0.25, 0.3, 0.35, 0.4].map((power) => {
+    const { answer, runs } = ask(BLOCKS, withParams(SELFISH, { power }));
     assert.ok(Math.abs(Number(answer) - (runs[0].formula?.mean_pm ?? NaN) / 1000) < 1.5);
-  }
+    return Number(answer) > 100 * power;
+  });
+  assert.deepEqual(shares, [false, false, true, true]);
 });
 
-/** The run that a question shows, and the remarks that are only about it.
- * @param {string} name @param {number} step from 0 */
-function shownAfter(name, step) {
-  const { question, scenario, remarks } = parseLesson(textOf(name)).steps[step];
-  const shown = ask(question?.ask ?? '', scenario).scenario ?? '';
-  const own = remarks.filter(({ settings }) => settings.seed);
-  assert.deepEqual([...new Set(own.map(({ settings }) => settings.seed))], [paramsOf(shown).seed]);
-  return { ...load(shown), own };
+/** @param {string} name @param {number} step from 0 */
+const runOf = (name, step) => load(withoutMoment(scenarioOf(name, step)).plain);
+
+/** The ticks at which the remarks of a step begin. @param {string} name @param {number} step */
+function momentsOf(name, step) {
+  const { ticks } = runOf(name, step).trace.header;
+  return parseLesson(textOf(name)).steps[step].remarks.map(({ from }) => from ?? ticks);
 }
 
-test('the remarks on the merchant state the luck and the odds of the runs', () => {
-  const { trace, own } = shownAfter('longest-chain', 0);
-  const next = readersOf({ trace }).chain?.blocks.filter(
-    ({ tick }) => tick > 0 && tick <= (own[0].from ?? 0),
-  );
-  const found = next?.filter(({ miner }) => miner === 3).length;
-  assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 18 of 100`));
-  const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
-  const odds = [1, 2, 3].map(
-    (confirmations) => ask(LOSSES, withParams(wait.scenario, { confirmations })).answer,
-  );
-  for (const { text, settings } of [...wait.remarks.slice(1), ...last.remarks]) {
-    const stated = [...text.matchAll(/(\d+) (?:if|of 100|against)/g)].map(([, count]) => count);
-    assert.deepEqual(stated, odds.slice(0, Number(settings.confirmations ?? 3)));
+test('each remark is shown at some moment of a run of its step', () => {
+  const files = readdirSync(new URL('../../www/content/lessons/en/', import.meta.url));
+  const steps = files.flatMap((file) => parseLesson(textOf(file.slice(0, -3))).steps);
+  for (const { scenario, show, remarks, question, heading } of steps) {
+    const { plain } = withoutMoment(scenario);
+    const texts = show.worlds.map((world) => worldScenario(plain, world));
+    const isAboutOneRun = remarks.some(({ settings }) => settings.seed);
+    if (isAboutOneRun) texts.push(ask(question?.ask ?? '', plain).scenario ?? '');
+    const runs = (texts.length > 0 ? texts : [plain]).map((text) => load(text));
+    const last = Math.max(...runs.map(({ trace }) => trace.header.ticks));
+    const ticks = last * (1 + (runs[0].family.epilogue ?? 0));
+    const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
+    for (const remark of remarks) {
+      const t = remark.from ?? last;
+      assert.ok(t <= ticks, `${heading}: the run is over before “${remark.text}”`);
+      assert.equal(remarkOn({ ...INITIAL_STATE, lesson, t, ticks }, runs), remark, heading);
+    }
   }
-  const lost = [2, 3].map(
-    (confirmations) => measuresOf(withParams(last.scenario, { confirmations })).shipped_lost,
+});
+
+/** By lesson and step: for each remark, the blocks that were mined so far, as height and miner. */
+const MINED = /** @type {const} */ ([
+  ['lottery', 0, ['', '1:1']],
+  ['lottery', 2, ['', '1:1 2:3 3:1', '1:1 2:3 3:1 3:3', '1:1 2:3 3:1 3:3']],
+  ['lottery', 4, ['', '1:0 1:2 2:0', '1:0 1:2 2:0']],
+  ['attacks', 0, ['1:3', '1:3 2:3', '1:3 2:3 1:0', '1:3 2:3 1:0 2:1', '1:3 2:3 1:0 2:1 3:3']],
+  ['attacks', 3, ['', '1:1 2:2', '1:1 2:2 3:2', '1:1 2:2 3:2 2:1']],
+]);
+
+test('the blocks that the remarks name are there when they appear', () => {
+  for (const [name, step, expected] of MINED) {
+    const blocks = readersOf(runOf(name, step)).chain?.blocks ?? [];
+    const mined = momentsOf(name, step).map((t) =>
+      blocks.flatMap(({ tick, height, miner }) => (tick <= t ? `${height}:${miner}` : [])).join(' '),
+    );
+    assert.deepEqual(mined, expected, `${name}, step ${step + 1}`);
+  }
+});
+
+test('the chain has six blocks, the fork heals, and version A stays', () => {
+  /** The last block of each miner's chain. @param {number} step @param {number} t */
+  function heads(step, t) {
+    const { chain } = readersOf(runOf('lottery', step));
+    const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(t, miner)]);
+    return blocks.map((block) => `${block?.height}:${block?.miner}`).join(' ');
+  }
+  assert.equal(heads(1, Infinity), '6:1 6:1 6:1 6:1');
+  assert.equal(heads(3, 4_900_000), '4:0 3:1 3:3 3:3');
+  assert.equal(heads(3, Infinity), '4:0 4:0 4:0 4:0');
+  assert.equal(heads(4, momentsOf('lottery', 4)[2]), '2:0 2:0 2:0 2:0');
+  const [a, b, next] = readersOf(runOf('lottery', 4)).chain?.blocks ?? [];
+  assert.deepEqual([a.payments[0].value, b.payments[0].value, next.parent], [0, 1, a.position]);
+});
+
+test('the merchant ships, and the run of the double spend stops at the reversal', () => {
+  const run = runOf('attacks', 0);
+  const entries = momentsOf('attacks', 0).map((t) => readersOf(run).ledger?.entries(t)[0]);
+  assert.deepEqual(
+    entries.map((entry) => (entry?.unpaid ? 'lost' : entry?.shipped ? 'shipped' : 'waits')),
+    ['waits', 'waits', 'waits', 'shipped', 'lost'],
   );
-  assert.deepEqual(lost, [1, 0]);
+  assert.equal(readersOf(run).chain?.blocks.length, 5);
 });
 
-test('the selfish miner loses the tie that the remark speaks of', () => {
-  const { blocks = [] } = readersOf(shownAfter('selfish-miner', 0)).chain ?? {};
-  const [own, honest] = blocks.filter(({ height }) => height === 9);
-  assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
+test('gossip reaches the nodes that the remarks name', () => {
+  /** What the nodes hold at each remark: a version, t for a forgery. @param {number} step */
+  function held(step) {
+    const { items } = readersOf(runOf('gossip', step));
+    const versions = (/** @type {number} */ t) =>
+      Array.from({ length: items.peers }, (_, node) => items.held(t, node, 0)?.value);
+    return momentsOf('gossip', step).map((t) =>
+      versions(t).map((value) => versionLetter(value) ?? '-').join(''),
+    );
+  }
+  assert.deepEqual(held(0), ['-------', 'a------', 'aaaaaaa']);
+  assert.deepEqual(held(1), ['--------', 'aa------', 'aaat----']);
+  assert.deepEqual(held(2), ['--------', 'aa------', 'aaa-----', 'aaaa-aaa']);
+  assert.deepEqual(held(3), ['-------', 'a---b--', 'aaabbba']);
 });
 
-test('the liars withhold and change the messages that the remarks name', () => {
-  const [one, two] = [0, 2].map((step) => shownAfter('own-rule', step).report);
-  assert.equal(paramsOf(one.scenario).schedule, 'drop-0-to-1-msg-1');
-  assert.equal(
-    paramsOf(two.scenario).schedule,
-    'alter-0-to-1-msg-1-says-a,alter-0-to-2-msg-1-says-a,alter-6-to-3-msg-1-says-a',
+test('the neighbours hold the values that the remarks name, and the student can succeed', () => {
+  const { trace, index } = runOf('neighbours', 0);
+  const values = momentsOf('neighbours', 0).map((t) =>
+    [0, 1, 2, 3, 4, 5].map((node) => trace.header.values[index.votes.held(t, node) ?? -1]).join(''),
   );
-  assert.deepEqual(two.decisions.slice(1, 6), ['b', 'b', 'a', 'b', 'b']);
+  assert.deepEqual([values, trace.header.rounds], [['bbaaaa', 'aabaaa', 'aaaaaa'], 2]);
+  const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
+  assert.equal(ask('decision of 5', moreB).answer, 'b');
+  const groups = scenarioOf('neighbours', 3);
+  const joined = withParams(groups, { edges: `${paramsOf(groups).edges},0-3,1-3` });
+  assert.equal(ask('convergence', joined).answer, 'held');
 });
 
-test('the run without the missing line and the run with it end with different remarks', () => {
-  const { scenario, remarks, goal } = parseLesson(textOf('own-rule')).steps[1];
-  const [before, after] = ['', goal?.solution ?? ''].map((settings) => {
-    const shown = load(withSettings(scenario, paramsOf(settings)));
-    const state = /** @type {any} */ ({
-      ...INITIAL_STATE,
-      lesson: { remarks },
-      t: shown.trace.header.ticks,
-    });
-    return remarksOn(state, shown).at(-1)?.text ?? '';
-  });
-  assert.match(before, /Nobody passes/);
-  assert.match(after, /each node passes/);
+test('seven liars are the fewest that keep 25 neighbours apart in half of the runs', () => {
+  const { goal, scenario } = parseLesson(textOf('neighbours')).steps[5];
+  const reached = [3, 4, 5, 6, 7].map((t) => ask(goal?.want ?? '', withParams(scenario, { t })));
+  assert.equal(reached.map(({ answer }) => answer).join(), 'no,no,no,no,yes');
 });
 
-test('a selfish miner with a larger share of the blocks gets no more blocks per hour', () => {
-  const rateOf = (/** @type {string} */ strategy) => {
-    const text = withParams(SELFISH, { power: '0.4', strategy, blocks: '2000' });
-    const { faulty_blocks: own, blocks } = measuresOf(text);
-    // All miners together find blocks at a fixed rate.
-    return own / blocks;
-  };
-  assert.ok(rateOf('selfish') < rateOf('honest'));
+test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () => {
+  const { index } = runOf('ben-or', 0);
+  const nodes = [0, 1, 2, 3, 4];
+  const found = momentsOf('ben-or', 0).map((t) => [
+    nodes.filter((node) => index.faults.crashed(t, node)).join(''),
+    nodes.filter((node) => index.decision(t, node) !== null).join(''),
+  ]);
+  assert.deepEqual(found.map(String), ['3,', '3,', '34,', '34,012']);
+  assert.ok([0, 1, 2].every((node) => index.votes.toss(1, node) !== null));
+  const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local' });
+  assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
 });
 
-test('after gossip all nodes have all payments, and a vote costs what the lesson says', () => {
-  const scenario = scenarioOf('gossip', 0);
-  const { payments, none_pm: missing } = measuresOf(scenario);
-  assert.equal(missing, 0);
-  assert.equal(payments, 1);
-  const vote = run(scenarioOf('gossip', 1)).report;
-  const [{ decide }] = run(scenario).report.payments ?? [];
-  assert.equal(paramsOf(vote.scenario).inputs, paramsOf(decide.majority).inputs);
-  assertStates('gossip', vote.messages.sent);
+test('the generals decide what the remarks say', () => {
+  const decisions = (/** @type {string} */ name, /** @type {number} */ step) =>
+    runOf(name, step).report.decisions.map((one) => one ?? '-').join('');
+  assert.equal(decisions('three-generals', 4), '-rrr');
+  assert.equal(decisions('oral-messages', 0).slice(1, 6), 'arraa');
+  assert.equal(decisions('two-generals', 1), 'ra');
+});
+
+test('two of four nodes of Raft never elect a leader, and three of five do', () => {
+  const { plain } = withoutMoment(scenarioOf('raft-election', 2));
+  /** @param {number} n */
+  function hasLeader(n) {
+    const known = load(withParams(plain, { n }));
+    const scene = sceneAt(known, { t: known.trace.header.ticks });
+    return [...Array(n).keys()].some((node) => cardOf(scene, node).isLeader);
+  }
+  assert.deepEqual([4, 5].map(hasLeader), [false, true]);
+});
+
+test('the liar of the first program withholds the message that the remark names', () => {
+  const { question, scenario } = parseLesson(textOf('own-rule')).steps[0];
+  const { report } = run(ask(question?.ask ?? '', scenario).scenario ?? '');
+  assert.equal(paramsOf(report.scenario).schedule, 'drop-0-to-1-msg-1');
+  assert.deepEqual(report.decisions.slice(1), ['a', 'b', 'b']);
 });

@@ -5,11 +5,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { LIGHT } from '../../www/draw/palette.js';
+import { serialize, svgPen } from '../../www/draw/svg.js';
+import { treePicture } from '../../www/families/generals/tree.js';
 import { readLesson } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { withSettings } from '../../www/lessons/tasks.js';
-import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
+import { remarkOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
 import { UNSURE } from '../../www/trace/votes.js';
@@ -28,7 +31,8 @@ const stepsOf = (name) =>
     readFileSync(new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url), 'utf8'),
   ).steps;
 
-const [, , RULES, , SIX, PAIRS, , SEVEN] = stepsOf('three-generals');
+const [, , RULES] = stepsOf('three-generals');
+const [, SEVEN, GROWING, FLAT, SIX, PAIRS] = stepsOf('oral-messages');
 const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
@@ -81,35 +85,7 @@ test('the inbox has the counts that the lessons name, and no result before it is
   const seven = inboxOf(SEVEN.scenario);
   assert.equal(seven.match(/3 : 2/g)?.length, 3);
   assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
-  const [flat, , ten] = stepsOf('count-sources');
-  assert.match(inboxOf(flat.scenario), /10 × attack, 16 × retreat/);
-  assert.match(inboxOf(ten.scenario), /86 × attack, 315 × retreat/);
-});
-
-test('what the remarks say of other runs is true', () => {
-  const [local, common] = stepsOf('chance');
-  const longest = [local.scenario, `${common.scenario}&coin=common`].map((text) =>
-    ask('greatest rounds in 500 runs', text),
-  );
-  assert.deepEqual(
-    longest.map(({ answer }) => answer),
-    ['16', '5'],
-  );
-  const [slow, fast] = longest.map(
-    ({ scenario }) => load(scenario ?? '').index.votes ?? assert.fail(),
-  );
-  const sevenAgree = (/** @type {number} */ round) =>
-    [0, 1].some(
-      (value) => slow.loyal.filter((id) => slow.heldAfter(round, id) === value).length >= 7,
-    );
-  assert.equal([...Array(17).keys()].find(sevenAgree), 14);
-  const values = (/** @type {number} */ round) =>
-    new Set(fast.loyal.map((id) => fast.heldAfter(round, id))).size;
-  assert.deepEqual([1, 2, 3, 4].map(values), [2, 2, 2, 1]);
-  assert.deepEqual(
-    fast.loyal.map((node) => fast.toss(4, node)),
-    Array(9).fill(0),
-  );
+  assert.match(inboxOf(FLAT.scenario), /10 × attack, 16 × retreat/);
 });
 
 test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
@@ -131,10 +107,11 @@ test('a loyal pair gets the same messages in two worlds, as a general among thre
   );
 });
 
-test('the arrows follow the report of the general whose row is marked', () => {
+test('the arrows follow the report of the general that a remark is about', () => {
   const run = load(SIX.scenario);
-  const lesson = { show: SIX.show, remarks: SIX.remarks, phase: 'done' };
-  const scene = sceneAt(run, { t: run.trace.header.ticks, lesson });
+  const { ticks } = run.trace.header;
+  const lesson = { show: SIX.show, remarks: SIX.remarks.slice(0, 1), phase: 'done' };
+  const scene = sceneAt(run, { t: ticks, ticks, lesson });
   const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
   const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
   assert.equal(
@@ -165,37 +142,17 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
   }
 });
 
-test('each remark of the lessons on generals and votes fits a run that its step shows', () => {
-  const names = [
-    'three-generals',
-    'two-generals',
-    'count-sources',
-    'three-m-plus-one',
-    'signatures',
-    'crash-or-lie',
-    'chance',
-    'neighbours',
-  ];
-  for (const { scenario, show, remarks, question, goal } of names.flatMap(stepsOf)) {
-    if (remarks.length === 0) continue;
-    const { plain } = withoutMoment(scenario);
-    const solved = withSettings(plain, paramsOf(goal?.solution ?? ''));
-    const asked = question?.ask ?? goal?.want;
-    const texts = show.worlds.map((world) => worldScenario(plain, world));
-    if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
-    const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
-    const fitting = texts
-      .map((text) => load(text))
-      .flatMap((run) =>
-        remarks.flatMap(({ from }) =>
-          remarksOn({ ...INITIAL_STATE, lesson, t: from ?? run.trace.header.ticks }, run),
-        ),
-      );
-    assert.deepEqual(
-      remarks.filter((remark) => !fitting.includes(remark)),
-      [],
-    );
-  }
+test('the tree grows by one branch with each remark', () => {
+  const run = load(withoutMoment(GROWING.scenario).plain);
+  const lesson = { show: GROWING.show, remarks: GROWING.remarks, phase: 'done' };
+  const reports = GROWING.remarks.map(({ from }) => {
+    const scene = sceneAt(run, { t: from || 32_000, ticks: Infinity, lesson });
+    const { pen, tree } = svgPen({ width: 400, height: 800 }, LIGHT);
+    treePicture(scene, reportTree(scene.t, 1), { width: 400, height: 800 }).draw(pen);
+    return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
+  });
+  // The order, and five reports in each branch.
+  assert.deepEqual(reports, [11, 16, 21, 26, 26]);
 });
 
 test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
@@ -259,14 +216,6 @@ test('if the receipts stop early, the narration says that both generals retreat'
   );
 });
 
-test('the last step of a lesson shows the solved run', () => {
-  for (const name of ['count-sources', 'three-m-plus-one', 'crash-or-lie']) {
-    const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
-    assert.equal(run.report.verdict.agreement, 'held', name);
-    assert.equal(violationIn(run, Infinity), null, name);
-  }
-});
-
 /** @param {string[]} lines after a run of four generals */
 const read = (...lines) =>
   readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, {
@@ -287,7 +236,7 @@ test('what a step shows holds until the next run', async () => {
   );
 });
 
-test('a remark is shown from its time on, in its runs, after the answer', async () => {
+test('one remark at a time is shown: from its time on, in its runs, after the answer', async () => {
   const { lesson } = await read(
     '::remark[Early]{node="1" from="5us"}',
     '::remark[Gone]{node="3" from="0ms" until="0.004ms"}',
@@ -297,14 +246,12 @@ test('a remark is shown from its time on, in its runs, after the answer', async 
   );
   const [{ remarks }, next] = lesson?.steps ?? [];
   const shown = (/** @type {number} */ n, /** @type {number} */ t, phase = 'done') => {
-    const state = { t, lesson: { show: SHOW_ALL, remarks, phase } };
-    return draw(sceneAt(load(`${OM}&n=${n}`), state))
-      .text.match(/Early|Late|Five|Gone/g)
-      ?.join();
+    const state = { ...INITIAL_STATE, t, ticks: 1e6, lesson: { remarks, phase } };
+    return remarkOn(/** @type {any} */ (state), [load(`${OM}&n=${n}`)])?.text;
   };
   assert.deepEqual(
     [shown(4, 4), shown(4, 5), shown(4, 1e6), shown(5, 1e6), shown(4, 1e6, 'asking')],
-    [undefined, 'Early', 'Early,Late', 'Early,Late,Five', undefined],
+    [undefined, 'Early', 'Late', 'Five', undefined],
   );
   assert.equal(shown(4, 3), 'Gone');
   assert.deepEqual(next.remarks, []);
@@ -322,7 +269,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{from="5"}', /“5”. Allowed: 0ms/],
-    ['::remark[A]{rows="2"}', /Follow a general/],
+    ['::remark[A]{rows="2"}', /“rows”. Allowed: node, with, from, until/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

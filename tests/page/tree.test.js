@@ -27,7 +27,7 @@ function sceneOf(text, node, share = 1) {
 
 /** @param {ReturnType<typeof sceneOf>} scene */
 function draw(scene, room = ROOM) {
-  const picture = treePicture(scene, scene.reportTree, room, []);
+  const picture = treePicture(scene, scene.reportTree, room);
   const { pen, tree } = svgPen(picture.size, LIGHT);
   picture.draw(pen);
   assert.ok(picture.size.height <= room.height);
@@ -118,7 +118,7 @@ test('levels without room are left out, and their majorities stand at the last o
 test('the inbox has a row for each other general, and says what is a lie or missing', () => {
   const inbox = (/** @type {string} */ strategy) => {
     const run = load(`v=2&alg=om&n=4&t=1&strategy=${strategy}`);
-    return wordsOf([inboxTable(run, Infinity, 1, []), resultLine(run, Infinity, 1)]);
+    return wordsOf([inboxTable(run, Infinity, 1), resultLine(run, Infinity, 1)]);
   };
   assert.match(
     inbox('retreat'),

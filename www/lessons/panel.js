@@ -3,13 +3,12 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
-import { formatNumber, t, tFor } from '../i18n/index.js';
+import { formatNumber, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { stepShows } from '../store/lesson-state.js';
-import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
@@ -200,14 +199,6 @@ const choices = ({ key, choices: all }, now, control) =>
     ),
   )}</ul>`;
 
-/** Who is faulty now, because this can change with the settings. @param {State} state */
-function faultyNow(state) {
-  const valid = state.preview?.valid;
-  if (!valid?.faulty.length) return nothing;
-  const names = valid.faulty.map((node) => fullName(state, node)).join(', ');
-  return html`<p class="quiet small" data-figure="faulty">${tFor(valid, 'lesson-faulty', { names })}</p>`;
-}
-
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
  * @param {LessonControl} control @param {unknown} program */
 function goalPart(goal, store, lesson, control, program) {
@@ -220,7 +211,6 @@ function goalPart(goal, store, lesson, control, program) {
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
-    ${tried && !goal.against ? faultyNow(store.state()) : nothing}
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${
       lesson.phase === 'done'

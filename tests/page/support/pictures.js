@@ -39,7 +39,7 @@ function spacetimePicture(store, size) {
 /** @type {Draw} */
 function treeOfGeneral(store, size) {
   const scene = sceneOf(/** @type {Run} */ (store.run()), store.state());
-  return treePicture(scene, reportTree(scene.t, 1), size, []);
+  return treePicture(scene, reportTree(scene.t, 1), size);
 }
 
 /** One moment for each way of drawing that tests of the texts do not cover.

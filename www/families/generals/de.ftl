@@ -110,7 +110,6 @@ generals-world =
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
         }
-generals-lesson-faulty = Verräter in diesem Lauf: { $names }.
 generals-stage-lie-label =
     { $round ->
         [1] plant { $held }, sagt { $value }

@@ -108,7 +108,6 @@ generals-world =
             [held] The loyal commander is obeyed.
            *[other] The loyal commander is not obeyed.
         }
-generals-lesson-faulty = Traitors in this run: { $names }.
 generals-stage-lie-label =
     { $round ->
         [1] plans { $held }, says { $value }

@@ -25,7 +25,6 @@ lesson-wrong = Nicht richtig
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
-lesson-faulty = Fehlerhaft in diesem Lauf: { $names }.
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

@@ -25,7 +25,6 @@ lesson-wrong = Not correct
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
-lesson-faulty = Faulty in this run: { $names }.
 lesson-not-yet = Not yet. Watch what goes wrong.
 lesson-program = The program
 lesson-missing-line = The missing line

@@ -134,7 +134,8 @@ function around({ x, y, scale }) {
 }
 
 /**
- * Places the camps at equal distances along the ring, clockwise from the top.
+ * Places the camps at equal distances along the ring, from the top. General 1 is at the left, as it
+ * is in the worlds of a lesson.
  * @param {number} n
  * @param {Ellipse} ring
  * @returns {Point[]}
@@ -143,7 +144,7 @@ function spread(n, { x, y, rx, ry }) {
   const steps = 1440;
   const pointAt = (/** @type {number} */ i) => {
     const angle = (i / steps) * 2 * Math.PI;
-    return { x: x + rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
+    return { x: x - rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
   };
   const lengths = [0];
   for (let i = 1; i <= steps; i++) {

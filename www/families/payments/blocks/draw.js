@@ -39,7 +39,7 @@ export function drawDraw(pen, tree) {
       roundedRect(pen, box, Math.min(5, box.width / 2)).paint(`${wins ? 'plate' : 'draw'}.${hue}`);
       const style = wins ? 'cell-text' : `title-miner.${hue}`;
       if (text) pen.text(text, x + box.width / 2, y + height / 2 + 0.36 * size, style, { size });
-      if (wins) drawWinner(pen, tree, x + box.width / 2, y, last.height);
+      if (last && wins) drawWinner(pen, tree, x + box.width / 2, y, last.height);
     });
     x += width;
   });

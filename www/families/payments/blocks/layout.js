@@ -49,7 +49,10 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const margin = isRoomy ? 20 : 10;
   const minersWidth = clamp(width * 0.17, 58, 170);
-  const pitch = clamp(width / 11.7, 36, 112);
+  // A short chain has larger blocks. It needs room for the genesis block and the next one.
+  const heights = 2 + (readersOf({ trace }).chain?.blocks ?? []).reduce((most, { height }) => Math.max(most, height), 0);
+  const fitting = (width - 2 * margin - minersWidth - 1) / heights;
+  const pitch = clamp(Math.max(width / 11.7, fitting), 36, 112);
   const hasShop = readersOf({ trace }).ledger !== null;
   const hasAttacker = trace.header.faulty.length > 0;
   const isDoubleSpend = hasShop && secret > 0;

@@ -30,7 +30,7 @@ export function drawNotes(pen, tree) {
   else drawRace(pen, tree);
   if (payment) drawMerchant(pen, tree, payment);
   if (payment && grid.hasLabels) drawDoubleSpend(pen, tree, payment);
-  if (grid.hasTally) drawTally(pen, tree);
+  if (grid.hasTally && tree.mined.length > 0) drawTally(pen, tree);
 }
 
 /** The text in the upper corner of a small stage.
@@ -258,10 +258,8 @@ function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bott
   });
   if (!isRoomy) return;
   const x = margin + widthOf(power);
-  pen
-    .move(x, top - 10)
-    .line(x, bottom)
-    .paint('decision');
+  for (const y of [top, top + pitch]) pen.move(x, y + 4).line(x, y + 24);
+  pen.paint('decision');
   const text = t('blocks-power', { share: formatShortPercent(power) });
-  pen.text(text, Math.min(x, whole - textWidth(text, 11, 700) / 2), top - 16, 'count-strong');
+  pen.text(text, Math.min(x, whole - textWidth(text, 11, 700) / 2), top - 18, 'count-strong');
 }

@@ -167,7 +167,7 @@ function drawPayments(pen, tree, { payments }, top, hasWords) {
   if (payments.length === 1 && box.height >= 14) {
     const letter = versionLetter(payments[0].value) ?? 'u';
     const text = hasWords ? t('blocks-pays.version', { letter: valueStyle(letter).letter }) : valueStyle(letter).letter;
-    pen.text(text, 0, middle + 4, `title-miner.${letter}`, { size: 12 });
+    pen.text(text, 0, middle + 4, `title-miner.${letter}`, { size: hasWords ? 11 : 12 });
     return;
   }
   const fits = Math.max(1, Math.floor(box.width / SIGN));

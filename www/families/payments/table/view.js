@@ -391,7 +391,6 @@ function differenceOf({ differs, there }) {
 
 /** @param {State} state @param {Marked | null} entry */
 function entryCells(state, entry) {
-  const { names } = state;
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { item, value, since, differs } = entry;
   const chosen = isFollowed(state, item) ? 'cell-chosen' : '';
@@ -470,7 +469,7 @@ export function verdictSentence({ item, state, value, held, after }) {
 
 /** @param {State} state @param {Run} run */
 function verdicts(state, run) {
-  const { t: tick, names } = state;
+  const { t: tick } = state;
   const found = itemResults(run, tick);
   if (found.length === 0) return null;
   const agreed = found.filter((one) => one.state === 'agreed');
