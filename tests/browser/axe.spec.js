@@ -96,14 +96,15 @@ const STATES = {
     await page.locator('.same-inboxes li').first().waitFor();
   },
   'in a lesson with an inbox': async (page) => {
-    await page.goto('./?lesson#lesson=three-generals.5');
+    await page.goto('./?lesson#lesson=oral-messages.5');
     await page.locator('[data-answer=a]').click();
     await page.locator('[data-action=to-end]').click();
-    await page.locator('.inbox-total .value-r').nth(1).waitFor();
+    await page.locator('.inbox-total .value-r').last().waitFor();
   },
-  'in a lesson with tables of votes': async (page) => {
-    await page.goto('./?lesson#lesson=crash-or-lie.4');
-    await page.locator('#step-view canvas').first().waitFor();
+  'in a lesson in which nodes can be changed': async (page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('./?lesson#lesson=neighbours.2');
+    await page.locator('.stage-tools').waitFor();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');

@@ -75,7 +75,9 @@ test('a link to a lesson of version 1 leads to its successor', async ({ page }) 
   await expect(page).toHaveURL(/#lesson=attacks$/);
 });
 
-test('a step that tells plays by itself, and its sentences come with their events', async ({ page }) => {
+test('a step that tells plays by itself, and its sentences come with their events', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#lesson=lottery');
   await expect(page.locator('#narration')).toContainText('Miner 1 wins', { timeout: 60_000 });

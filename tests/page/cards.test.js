@@ -270,16 +270,16 @@ test('the narration of a log names the leaders, and how many nodes they reach', 
 
 test('the cards of the library show the quorums that their lessons speak of', () => {
   for (const [name, step, t, node, expected] of /** @type {const} */ ([
-    ['raft-election', 2, 24_000, 0, 'votes 2, needs 3'],
+    ['raft-election', 1, 24_000, 0, 'votes 2, needs 3'],
     ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
-    ['raft-log', 4, 190_000, 0, 'copies of entry 1 3, but term 1'],
+    ['raft-log', 3, 190_000, 0, 'copies of entry 1 3, but term 1'],
     ['paxos', 0, 15_000, 0, 'promises 1, needs 2'],
     ['pbft', 1, 30_000, 1, 'prepares 4×A, needs 3'],
     ['pbft', 1, 30_000, 0, 'prepares 2×A, needs 3'],
     ['pbft', 1, 30_000, 2, 'prepares 2×A, needs 3'],
     ['pbft', 1, 30_000, 3, 'prepares 2×A, needs 3'],
-    ['pbft', 3, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
-    ['pbft', 4, 115_000, 1, 'view-changes 3×A, needs 3'],
+    ['pbft', 2, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
+    ['pbft', 3, 115_000, 1, 'view-changes 3×A, needs 3'],
   ])) {
     const described = describeNode(at(t, runOf(name, step)), node);
     assert.ok(described.includes(expected), described);
@@ -287,7 +287,7 @@ test('the cards of the library show the quorums that their lessons speak of', ()
 });
 
 test('a view change names the value that it proves, if it proves one', () => {
-  const proven = [2, 4].map((step) => {
+  const proven = [2, 3].map((step) => {
     const { trace, index } = runOf('pbft', step);
     return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
   });
@@ -295,11 +295,11 @@ test('a view change names the value that it proves, if it proves one', () => {
 });
 
 test('a promise names the ballot in which its value was accepted', () => {
-  const earlier = [1, 2].map((step) => {
+  const earlier = [15_000, 65_000].map((t, step) => {
     const { trace, index } = runOf('paxos', step);
-    return Array.from(index.inFlight(65_000), (id) => contentOf(trace, id).earlier);
+    return Array.from(index.inFlight(t), (id) => contentOf(trace, id).earlier);
   });
-  assert.deepEqual(earlier, [[{ name: 'accepted', epoch: 3 }], [null]]);
+  assert.deepEqual(earlier, [[null, null], [{ name: 'accepted', epoch: 3 }]]);
 });
 
 test('the command of an isolated leader is open until it is replaced', () => {
@@ -337,10 +337,7 @@ function summary(run, id) {
 
 /** The cards at the end of each step, from the texts of the lessons and figure 8 of Raft's paper. */
 const ENDS = {
-  'raft-election': [
-    'f 1 1, f 1 1, l 1 1*, f 1 1, f 1 1',
-    'f 2 2, l 2 2*, f 2 2, f 2 2',
-  ],
+  'raft-election': ['f 1 1, f 1 1, l 1 1*, f 1 1, f 1 1', 'f 2 2, l 2 2*, f 2 2, f 2 2'],
   'raft-log': [
     'l 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*',
     'l 1 1* 1x* 1y, f 1 1* 1x* 1y, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',

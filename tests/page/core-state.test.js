@@ -86,6 +86,9 @@ function heldByCore(text, t) {
   return new Map(payments.map(({ id, inputs }) => [id, inputs]));
 }
 
+/** What the core calls a payment. @param {{ client: number, counter: number }} payment */
+const idOf = ({ client, counter }) => `${client}_${counter}`;
+
 /** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
  * @param {Items} items */
 function compareTable(known, t, core, items) {

@@ -122,13 +122,19 @@ test('only a step without a task plays by itself, and not if the reader wants le
   async function plays(step, reducesMotion) {
     let isPlaying = false;
     const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
-    await createOpener(createStore(reduce, INITIAL_STATE, () => {}), {
-      commands: /** @type {any} */ ({ openRun }),
-      progress: createProgress(createDocuments(null)),
-      loadLesson: async () => parseLesson(text),
-      reducesMotion: () => reducesMotion,
-    }).open('lottery', step);
+    await createOpener(
+      createStore(reduce, INITIAL_STATE, () => {}),
+      {
+        commands: /** @type {any} */ ({ openRun }),
+        progress: createProgress(createDocuments(null)),
+        loadLesson: async () => parseLesson(text),
+        reducesMotion: () => reducesMotion,
+      },
+    ).open('lottery', step);
     return isPlaying;
   }
-  assert.deepEqual([await plays(0, false), await plays(0, true), await plays(3, false)], [true, false, false]);
+  assert.deepEqual(
+    [await plays(0, false), await plays(0, true), await plays(3, false)],
+    [true, false, false],
+  );
 });

@@ -34,7 +34,10 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
     commands: { ...core, openRun: async () => true },
     progress: createProgress(createDocuments(null)),
   };
-  const control = createControl(store, { ...services, opener: createOpener(store, services) });
+  const control = createControl(store, {
+    ...services,
+    opener: createOpener(store, { ...services, reducesMotion: () => true }),
+  });
   await control.openText(text, 0);
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   return { ...control, store, state };

@@ -7,7 +7,6 @@ import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
-import { withSettings } from '../../www/lessons/tasks.js';
 import { remarkOn } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
@@ -141,7 +140,9 @@ test('the blocks that the remarks name are there when they appear', () => {
   for (const [name, step, expected] of MINED) {
     const blocks = readersOf(runOf(name, step)).chain?.blocks ?? [];
     const mined = momentsOf(name, step).map((t) =>
-      blocks.flatMap(({ tick, height, miner }) => (tick <= t ? `${height}:${miner}` : [])).join(' '),
+      blocks
+        .flatMap(({ tick, height, miner }) => (tick <= t ? `${height}:${miner}` : []))
+        .join(' '),
     );
     assert.deepEqual(mined, expected, `${name}, step ${step + 1}`);
   }
@@ -179,7 +180,9 @@ test('gossip reaches the nodes that the remarks name', () => {
     const versions = (/** @type {number} */ t) =>
       Array.from({ length: items.peers }, (_, node) => items.held(t, node, 0)?.value);
     return momentsOf('gossip', step).map((t) =>
-      versions(t).map((value) => versionLetter(value) ?? '-').join(''),
+      versions(t)
+        .map((value) => versionLetter(value) ?? '-')
+        .join(''),
     );
   }
   assert.deepEqual(held(0), ['-------', 'a------', 'aaaaaaa']);
@@ -222,7 +225,9 @@ test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () =>
 
 test('the generals decide what the remarks say', () => {
   const decisions = (/** @type {string} */ name, /** @type {number} */ step) =>
-    runOf(name, step).report.decisions.map((one) => one ?? '-').join('');
+    runOf(name, step)
+      .report.decisions.map((one) => one ?? '-')
+      .join('');
   assert.equal(decisions('three-generals', 4), '-rrr');
   assert.equal(decisions('oral-messages', 0).slice(1, 6), 'arraa');
   assert.equal(decisions('two-generals', 1), 'ra');

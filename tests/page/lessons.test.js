@@ -79,7 +79,9 @@ function wordsOf({ heading, text, question, goal, trial }) {
   const count = (/** @type {unknown[][]} */ ...texts) =>
     texts.flatMap((nodes) => toString(nodes).match(/\S+/g) ?? []).length;
   const paragraphs = (/** @type {unknown[]} */ nodes = []) => nodes.map((node) => [node]);
-  const settings = goal?.settings.flatMap(({ choices, label }) => choices.length > 0 ? choices : [{ label }]);
+  const settings = goal?.settings.flatMap(({ choices, label }) =>
+    choices.length > 0 ? choices : [{ label }],
+  );
   const labels = (question?.answers ?? trial?.choices ?? settings ?? []).map(({ label }) => label);
   const task = question ?? goal ?? trial;
   return {

@@ -11,7 +11,6 @@ import { treePicture } from '../../www/families/generals/tree.js';
 import { readLesson } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
-import { withSettings } from '../../www/lessons/tasks.js';
 import { remarkOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';

@@ -56,7 +56,12 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
   async function load() {
     const [{ createControl, createOpener }, panel, clicker, list, stepView] = await loadModules();
     if (loaded) return loaded;
-    const opener = createOpener(store, { commands, progress, loadLesson: list.loadLesson, reducesMotion });
+    const opener = createOpener(store, {
+      commands,
+      progress,
+      loadLesson: list.loadLesson,
+      reducesMotion,
+    });
     const control = createControl(store, {
       commands,
       progress,

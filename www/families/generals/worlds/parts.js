@@ -21,8 +21,7 @@ const isTriangle = ({ run, groupSize }) => run.trace.header.n === 3 * groupSize;
 
 /** @type {WorldParts} */
 export const world = {
-  draw: (one, size) =>
-    isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null,
+  draw: (one, size) => (isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null),
   property: (one) =>
     (isTriangle(one) || isOral(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'

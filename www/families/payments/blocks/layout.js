@@ -50,7 +50,12 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const margin = isRoomy ? 20 : 10;
   const minersWidth = clamp(width * 0.17, 58, 170);
   // A short chain has larger blocks. It needs room for the genesis block and the next one.
-  const heights = 2 + (readersOf({ trace }).chain?.blocks ?? []).reduce((most, { height }) => Math.max(most, height), 0);
+  const heights =
+    2 +
+    (readersOf({ trace }).chain?.blocks ?? []).reduce(
+      (most, { height }) => Math.max(most, height),
+      0,
+    );
   const fitting = (width - 2 * margin - minersWidth - 1) / heights;
   const pitch = clamp(Math.max(width / 11.7, fitting), 36, 112);
   const hasShop = readersOf({ trace }).ledger !== null;
@@ -61,9 +66,7 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const heading = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
   const bar = hasAttacker ? 0 : isRoomy ? 40 : 22;
   const above = heading + (bar && bar + (isRoomy ? 60 : 14));
-  const below =
-    (secret === 0 ? 6 : isRoomy ? 52 : 18) +
-    (hasTally ? (isRoomy ? 150 : 48) : 0);
+  const below = (secret === 0 ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? 150 : 48) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
   const free = Math.max(20, height - above - below - between);
   const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));

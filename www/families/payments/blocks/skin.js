@@ -129,7 +129,8 @@ function drawBlock(pen, tree, position, at) {
     const y = pays ? -height / 2 + (hasWords ? 18 : 13) : hasWords ? -2 : 4.5;
     pen.text(title, 0, y, hue ? 'cell-text' : `title-${kind}`, { size });
     if (block && pays) drawPayments(pen, tree, block, y + (hasWords ? 7 : 3), hasWords);
-    else if (hasWords) pen.text(subtitleOf(tree, block, kind), 0, 15, hue ? 'cell-text' : 'axis-text', SMALL);
+    else if (hasWords)
+      pen.text(subtitleOf(tree, block, kind), 0, 15, hue ? 'cell-text' : 'axis-text', SMALL);
   });
 }
 
@@ -166,7 +167,9 @@ function drawPayments(pen, tree, { payments }, top, hasWords) {
   roundedRect(pen, box, 4).paint('ground-plain');
   if (payments.length === 1 && box.height >= 14) {
     const letter = versionLetter(payments[0].value) ?? 'u';
-    const text = hasWords ? t('blocks-pays.version', { letter: valueStyle(letter).letter }) : valueStyle(letter).letter;
+    const text = hasWords
+      ? t('blocks-pays.version', { letter: valueStyle(letter).letter })
+      : valueStyle(letter).letter;
     pen.text(text, 0, middle + 4, `title-miner.${letter}`, { size: hasWords ? 11 : 12 });
     return;
   }
@@ -241,7 +244,9 @@ function drawMiner(pen, tree, { node, count, x, y, r }) {
     const highlight = highlightOf(scene, 'node', node);
     if (highlight) pen.ellipse(0, 0, r + 3).paint(highlight);
     if (count > 1) pen.ellipse(r / 7, -r / 7, r).paint(`block-${kind}`, { width: 1 });
-    const [ring, ink] = hue ? [`draw.${hue}`, `title-miner.${hue}`] : [`block-${kind}`, `title-${kind}`];
+    const [ring, ink] = hue
+      ? [`draw.${hue}`, `title-miner.${hue}`]
+      : [`block-${kind}`, `title-${kind}`];
     pen.ellipse(0, 0, r).paint(ring, { width: Math.min(hue ? 2.6 : 1.6, r / 4) });
     const size = Math.min(13, r * 1.2, (2.8 * r) / name.length);
     const figure = kind === 'attacker' ? mask : pickaxe;

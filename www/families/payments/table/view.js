@@ -394,7 +394,8 @@ function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { item, value, since, differs } = entry;
   const chosen = isFollowed(state, item) ? 'cell-chosen' : '';
-  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(item,
+  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(
+    item,
   )}</button></td>
     <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
     <td class="small">${formatTime(since)}</td>
@@ -484,7 +485,8 @@ function verdicts(state, run) {
     </tr></thead><tbody>${found.map(
       (one) => html`<tr data-verdict=${one.state}
       class=${isFollowed(state, one.item) ? 'row-chosen' : ''}>
-      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(one.item,
+      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
+        one.item,
       )}</button></th>
       <td>${coloredText(versionCounts(one.before))}</td>
       <td class="verdict-words"><span class="verdict-${one.state}"
