@@ -37,10 +37,10 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
   expect(await playhead(page)).toBe(t);
 
-  await page.locator('[data-follow]').selectOption({ label: '26_3' });
+  await page.locator('[data-follow]').selectOption({ label: '3' });
   const got = third?.order.filter((kept) => kept.t <= t).length ?? 0;
   await expect(page.locator('.narration-text')).toContainText(
-    `26_3 has reached ${got} of 25 nodes`,
+    `Payment 3 has reached ${got} of 25 nodes`,
   );
 
   const canvas = page.locator('canvas.stage-canvas');

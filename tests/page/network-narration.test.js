@@ -53,7 +53,7 @@ test('for a followed item the page says who has it, or that it does not exist ye
   assert.match(narrationAt(run, 3000, { ...following(ITEM) }), /2 of 4 nodes: A ×1 · B ×1\.$/);
   assert.match(
     plainText(narrationAt(run, 4500, { ...following(ITEM) })),
-    /^Payment 4_1 has reached 3 of 4 nodes: A ×1 · B ×2\.$/,
+    /^Payment 1 has reached 3 of 4 nodes: A ×1 · B ×2\.$/,
   );
   assert.match(narrationAt(run, 900, { ...following(ITEM) }), /has not made payment/);
 });
@@ -108,7 +108,7 @@ test('events that only long runs have also have sentences', () => {
     assert.match(text, /^[A-Z].*\.$/);
     assert.doesNotMatch(text, /undefined|null|NaN/);
   }
-  assert.match(plainText(textAs('reverse')), /version A of payment 4_1 was final/);
+  assert.match(plainText(textAs('reverse')), /version A of payment 1 was final/);
 });
 
 test('every type and every outcome of a message has a sentence', () => {

@@ -102,7 +102,7 @@ function partsOf(picture) {
       }
       [now, flies] = [before, flew];
       // A mark around a disc does not make the disc larger.
-      if (data?.node === undefined && outer) radius = outer;
+      if (data?.node === undefined) radius = outer;
     },
     cached(key, box, body) {
       if (key.startsWith('rider')) add('messenger', 'a messenger', box);

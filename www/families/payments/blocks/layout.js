@@ -64,8 +64,9 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const hasTally = hasAttacker && !isDoubleSpend;
   const hasLabels = isRoomy || (isDoubleSpend && height >= LABELS_FROM);
   const heading = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
-  const bar = hasAttacker ? 0 : isRoomy ? 40 : 22;
-  const above = heading + (bar && bar + (isRoomy ? 60 : 14));
+  const hasDraw = !hasAttacker && (!hasShop || height >= LABELS_FROM);
+  const bar = hasDraw ? (isRoomy ? 40 : 22) : 0;
+  const above = heading + (bar && bar + (isRoomy ? 60 : hasShop ? 34 : 14));
   const below = (secret === 0 ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? 150 : 48) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
   const free = Math.max(20, height - above - below - between);
