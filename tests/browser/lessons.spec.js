@@ -80,7 +80,7 @@ test('a step that tells plays by itself, and its sentences come with their event
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#lesson=lottery');
-  await expect(page.locator('#narration')).toContainText('Miner 1 wins', { timeout: 60_000 });
+  await expect(page.locator('#narration')).toContainText('Miner 1 wins');
 });
 
 test('with less motion, a step waits at its start, and does not tell its end', async ({ page }) => {
@@ -117,7 +117,7 @@ test('when a lesson closes, its run stays on the page, and the lesson does not r
   await page.goto('./?first');
   await lessonOf(page).locator('[data-action=close-lesson]').click();
   await expect(lessonOf(page)).toBeHidden();
-  await expect(page.locator('#panel')).toContainText('3 generals');
+  await expect(page.locator('#control-n')).toHaveValue('3');
   await page.goto('./?again');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await expect(lessonOf(page)).toBeHidden();
@@ -159,8 +159,8 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
 });
 
 for (const [step, steps, text] of /** @type {const} */ ([
-  ['three-generals.3', 0, 'One round'],
-  ['three-generals.3', 1, 'One round'],
+  ['three-generals.3', 0, 'Node 0 sends an order'],
+  ['three-generals.3', 1, 'Node 0 sends an order'],
   ['own-rule.1', 0, 'me.heard = {}'],
 ])) {
   test(`${steps} steps after ${step}, “Write your own” has “${text}”`, async ({ page }) => {

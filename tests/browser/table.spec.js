@@ -83,7 +83,7 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('tr[data-peer="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
-    /Node 5 received version B of payment 26_\d+/,
+    /Node 5 received version B of payment \d+/,
   );
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-peer="6"] th button').click();
@@ -100,9 +100,8 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   const trace = decode(run(GOSSIP).buffer);
   const items = readersOf({ trace }).items;
   const stores = [2, 16].map((node) =>
-    Array.from(
-      items.arrivals(trace.header.ticks, node),
-      (row) => `26_${items.list[items.positionAt(row)].counter}`,
+    Array.from(items.arrivals(trace.header.ticks, node), (row) =>
+      String(items.positionAt(row) + 1),
     ),
   );
   await expect(page.locator('tr[data-rank]')).toHaveCount(

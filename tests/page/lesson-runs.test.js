@@ -10,6 +10,7 @@ import { worldScenario } from '../../www/lessons/show.js';
 import { remarkOn } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
+import { parseTime } from '../../www/trace/time.js';
 import { ask, run } from './support/core.js';
 import { load } from './support/store.js';
 import { sceneAt } from './support/stage.js';
@@ -217,7 +218,7 @@ test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () =>
     nodes.filter((node) => index.faults.crashed(t, node)).join(''),
     nodes.filter((node) => index.decision(t, node) !== null).join(''),
   ]);
-  assert.deepEqual(found.map(String), ['3,', '3,', '34,', '34,012']);
+  assert.deepEqual(found.map(String), ['3,', '3,', '3,', '34,', '34,012']);
   assert.ok([0, 1, 2].every((node) => index.votes.toss(1, node) !== null));
   const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local' });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
@@ -231,6 +232,24 @@ test('the generals decide what the remarks say', () => {
   assert.equal(decisions('three-generals', 4), '-rrr');
   assert.equal(decisions('oral-messages', 0).slice(1, 6), 'arraa');
   assert.equal(decisions('two-generals', 1), 'ra');
+});
+
+test('a node of Raft leads when a remark on it says so', () => {
+  const found = ['raft-election', 'raft-log'].flatMap((name) =>
+    parseLesson(textOf(name)).steps.flatMap(({ remarks, scenario }, step) =>
+      remarks
+        .filter(({ node, text }) => node !== null && /leads|elected|make node/.test(text))
+        .map(({ node, from, text }) => {
+          const t = Math.max(from ?? 0, parseTime(paramsOf(scenario).at) ?? 0);
+          return [text, cardOf(sceneAt(runOf(name, step), { t }), node ?? 0).isLeader];
+        }),
+    ),
+  );
+  assert.ok(found.length > 5);
+  assert.deepEqual(
+    found.filter(([, leads]) => !leads),
+    [],
+  );
 });
 
 test('two of four nodes of Raft never elect a leader, and three of five do', () => {

@@ -111,18 +111,19 @@ function isRoutine(run, t) {
 }
 
 /**
- * Plays a run for some time. Where nodes only wait for their timers, it hurries to the next event.
+ * Plays a run for some time. Where nodes only wait, as for a timer or a block, it hurries
+ * to the next event.
  * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} real in ms at 1x
  * @returns {number} the tick afterwards
  */
 export function playedFor(run, t, real) {
   const { trace, index } = run;
   const { program, ticks } = trace.header;
-  if (!program?.wake) return t + real * playbackSpeedAt(trace, t);
-  const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
+  const ms = program?.wake && isRoutine(run, t) ? ROUTINE.speed * real : real;
   const usual = t + ms * playbackSpeedAt(trace, t);
   const now = Math.floor(t);
   const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
-  const longest = index.inFlight(now).length === 0 ? IDLE_MS : WAITING_MS;
+  const waiting = program?.wake ? WAITING_MS : Infinity;
+  const longest = index.inFlight(now).length === 0 ? IDLE_MS : waiting;
   return Math.max(usual, Math.min(to, t + (ms * (to - from)) / longest));
 }

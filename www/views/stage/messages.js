@@ -54,7 +54,7 @@ export function formFor(count, { nodesOnly, figuresMax }) {
 
 /** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
-  const isShown = (/** @type {number} */ id) => isMessageShown(scene, id);
+  const isShown = (/** @type {number} */ id) => (skin.isShown ?? isMessageShown)(scene, id);
   const all = scene.index.inFlight(scene.t);
   const inFlight = isFiltered(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {

@@ -43,6 +43,7 @@ import { namesIn } from '../../ui/names.js';
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
+ * @property {(scene: Scene, id: number) => boolean} [isShown] replaces `isMessageShown`
  * @property {boolean} [showsFaults] it draws crashes and partitions itself
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots

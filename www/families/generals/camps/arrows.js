@@ -13,7 +13,7 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
-/** @import { Frame } from '../../../views/stage/scene.js' */
+/** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 
 /**
  * @typedef {object} Arrow
@@ -35,11 +35,19 @@ const LETTERS_MAX = 6;
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /** Whether a general sends this report of its order, or another passes it on to the followed one.
- * @param {Frame} frame @param {number} id a message @param {number} general */
+ * @param {Scene} scene @param {number} id a message @param {number} general */
 function isReportOf({ trace, index, followedNode }, id, general) {
   const [, first, ...relays] = index.path(id);
   const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
   return first === general && (relays.length === 0 || isPassedOn);
+}
+
+/** While a lesson traces a report, only its messages and the orders are shown.
+ * @param {Scene} scene @param {number} id a message */
+export function isShown(scene, id) {
+  const traced = tracedGeneral(scene);
+  if (traced === null) return isMessageShown(scene, id);
+  return scene.trace.messages.from[id] === COMMANDER || isReportOf(scene, id, traced);
 }
 
 /** @param {Frame} frame @returns {Arrow[]} */

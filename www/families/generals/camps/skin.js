@@ -10,7 +10,15 @@ import { progress } from '../../../views/stage/messages.js';
 import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../../../views/stage/scene.js';
 import { COMMANDER, isOral, orderHeld, tracedGeneral } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
-import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf, receiptsOf } from './arrows.js';
+import {
+  arrowsOf,
+  drawArrow,
+  drawReceipts,
+  drawTags,
+  hueOf,
+  isShown,
+  receiptsOf,
+} from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -40,6 +48,7 @@ export const camps = {
   detailed: true,
   layOut,
   obstacles,
+  isShown,
   messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
   drawBackground,
   drawNodes,
