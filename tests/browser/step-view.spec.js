@@ -81,8 +81,8 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
       ['three-generals.3', '.world'],
-      ['three-generals.4', '.inbox'],
-      ['oral-messages.3', '.inbox'],
+      ['three-generals.4', '#step-view .inbox'],
+      ['oral-messages.3', '#step-view .inbox'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await expect(page.locator(`${part}`).last()).toBeInViewport({ ratio: 0.99 });

@@ -9,6 +9,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
 import { recentMessage } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
 import { decode } from '../../www/trace/decode.js';
 import { narrationOf } from '../../www/views/narration/view.js';
@@ -120,10 +121,15 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
     for (const { from, to, pace } of stretches) {
       let ms = 0;
       for (let t = from; playedFor(run, t, 20) <= to && t < to; ms += 20) t = playedFor(run, t, 20);
-      assert.ok(ms >= 2_500 && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
+      // The time in which nodes only connect may be short.
+      const least = to < trace.header.ticks ? 0 : 2_500;
+      assert.ok(ms >= least && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
       assert.equal(playbackSpeedAt(trace, from), pace, name);
     }
   }
+  const mining = open('v=2&alg=lottery&n=4&blocks=1').run;
+  const [mined] = readersOf(mining).chain?.blocks ?? [];
+  assert.equal(playedFor(mining, 1, 1000), mined.tick, 'the wait for a block is short');
   const spread = goldens().find(({ name }) => name === 'crash-gossip')?.scenario ?? '';
   const [prelude, gossip] = playbackSections(open(spread).run.trace);
   assert.ok(prelude.pace > gossip.pace);

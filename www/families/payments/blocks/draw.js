@@ -15,8 +15,10 @@ const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
 
 /** Beside an attacker, red is the only colour.
  * @param {Placed} tree @param {number} miner @returns {string | null} */
-export const hueOf = ({ scene, grid }, miner) =>
-  grid.draw && minersOf(scene.run).shares.length <= HUES.length ? HUES[miner] : null;
+export const hueOf = ({ scene }, miner) =>
+  scene.trace.header.faulty.length === 0 && minersOf(scene.run).shares.length <= HUES.length
+    ? HUES[miner]
+    : null;
 
 /** @param {Pen} pen @param {Placed} tree */
 export function drawDraw(pen, tree) {
