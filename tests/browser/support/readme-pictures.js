@@ -11,7 +11,7 @@ import { serve } from './site.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const README = readFileSync(new URL('README.md', ROOT), 'utf8');
-const PREVIEW = 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=151.5ms';
+const PREVIEW = 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=154ms';
 /** How long the page may need to finish its transitions. */
 const SETTLE_MS = 1000;
 
@@ -47,7 +47,7 @@ async function take(file, link, viewport, steps) {
 
 try {
   for (const [, name, link] of README.matchAll(/^\[(\w+)\]: http:\/\/[^/]+\/(.*)$/gm)) {
-    await take(`docs/${name}.png`, link, { width: 1366, height: 820 }, STEPS[name]);
+    await take(`docs/${name}.png`, link, { width: 1440, height: 900 }, STEPS[name]);
   }
   await take('www/preview.png', PREVIEW, { width: 1200, height: 630 });
 } finally {
