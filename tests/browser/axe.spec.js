@@ -46,7 +46,7 @@ const STATES = {
   },
   'with the tree of a general': async (page) => {
     await page.keyboard.press('End');
-    await page.locator('svg.tree [data-message]').first().waitFor();
+    await page.locator('svg.tree [data-message] path').first().waitFor();
   },
   'with a decision that is asked about, in Events': async (page) => {
     await page.keyboard.press('End');
