@@ -137,7 +137,7 @@ const STATES = {
   'with cards, and the actions of a node': async (page) => {
     await open(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
     await choose(page, 0);
-    await page.locator('[data-fault=partition]').click();
+    await page.locator('[data-fault=isolate]').click();
     await page.locator('[data-action=undo]').waitFor();
   },
   'with the diagram of a vote': async (page) => {

@@ -36,18 +36,19 @@ test('verdicts and sentences still change after the browser has translated them'
   await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity: violated');
 });
 
-for (const [name, address] of [
-  ['details', '#v=2&alg=om&n=7&t=2&rule=flat'],
-  ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2'],
+for (const [name, address, later] of [
+  ['details', '#v=2&alg=om&n=7&t=2&rule=flat', 'ArrowRight'],
+  ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2', 'End'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);
     const panel = page.locator('#panel-body');
-    const focused = panel.locator('button:not(.why-ask)').first();
+    const focused = panel.locator('button').first();
     const text = async () => (await panel.textContent())?.replace(/[[\]\s]/g, '');
     await focused.waitFor();
+    if (name === 'details') await panel.locator('svg.tree path').first().waitFor();
     const atStart = await text();
-    await page.keyboard.press('End');
+    await page.keyboard.press(later);
     await expect.poll(text).not.toBe(atStart);
     await panel.evaluateAll(translate);
     await focused.press('Home');
