@@ -278,3 +278,14 @@ test('mistakes in what a step shows are named', async () => {
     assert.match((await read(text)).problems[0]?.problem ?? '', problem, text);
   }
 });
+
+test('General 1 camps at the left, as it stands in the worlds', () => {
+  const [, one, two] = draw(sceneAt(load(`${OM}&n=3&t=1`))).layout.nodes;
+  assert.ok(one.x < two.x);
+});
+
+test('a sentence about payments has neither their ids nor the letter of a forgery', () => {
+  const run = load(stepsOf('gossip')[1].scenario);
+  const sentence = narrationAt(run, run.trace.header.ticks - 1);
+  assert.match(sentence, /^Payment 1 has reached .*forged ×\d/);
+});
