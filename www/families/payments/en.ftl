@@ -322,7 +322,7 @@ blocks-team =
            *[other] Miners
         }
 blocks-miner =
-    has { $share } of the hash power, mines on { $secret ->
+    has { $share } of the computing power, mines on { $secret ->
         [true] its secret block { $height }
        *[false] block { $height }
     }
@@ -365,7 +365,7 @@ blocks-lost =
     .ties = Ties: it won { $won } of { $all }.
     .gain = So its share grows.
     .loss = So its share shrinks.
-blocks-power = its hash power: { $share }
+blocks-power = its computing power: { $share }
 
 ## Details
 

@@ -13,8 +13,8 @@ about-raft = Raft
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
 example-raft-requests = Raft
-    .text = Fünf Knoten wählen einen Leader, und er repliziert drei Befehle. Wähle den Leader aus,
-        und lass ihn ausfallen.
+    .text = Fünf Knoten wählen einen Leader, und er repliziert drei Befehle. Sobald es einen
+        Leader gibt, wähle ihn aus und lass ihn ausfallen.
 
 example-raft-leader-crashes = Raft: Der Leader fällt aus
     .text = Knoten 0 wird gewählt, repliziert einen Befehl und fällt aus. Die anderen wählen einen

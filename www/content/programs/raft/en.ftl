@@ -12,8 +12,8 @@ about-raft = Raft
     .assumption-2 = Messages may be late, lost or duplicated.
 
 example-raft-requests = Raft
-    .text = Five nodes elect a leader, and it replicates three commands. Select the leader and let
-        it crash.
+    .text = Five nodes elect a leader, and it replicates three commands. Once there is a leader,
+        select it and let it crash.
 
 example-raft-leader-crashes = Raft: the leader crashes
     .text = Node 0 is elected, replicates one command, and crashes. The others elect a new leader,
