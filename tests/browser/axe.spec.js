@@ -99,12 +99,14 @@ const STATES = {
     await page.goto('./?lesson#lesson=oral-messages.5');
     await page.locator('[data-answer=a]').click();
     await page.locator('[data-action=to-end]').click();
-    await page.locator('.inbox-total .value-r').last().waitFor();
+    await page.locator('.inbox-total .value-r:visible').last().waitFor();
   },
   'in a lesson in which nodes can be changed': async (page) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./?lesson#lesson=neighbours.2');
-    await page.locator('.stage-tools').waitFor();
+    await page.locator('[data-digest]').waitFor({ state: 'attached' });
+    await page.locator('#stage canvas').press('ArrowRight');
+    await page.locator('.stage-tools button').first().waitFor();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');
