@@ -144,7 +144,10 @@ test('a private chain is secret until it reverses the payment, which stays in th
   const shipped = milestonesOf(run).find(({ kind }) => kind === 'ship')?.t ?? 0;
   const before = draw(sceneAt(run, { t: shipped - 50_000 }));
   assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
-  assert.match(describeNode(before, 7), /has 40\s% of the computing power, mines on its secret block/);
+  assert.match(
+    describeNode(before, 7),
+    /has 40\s% of the computing power, mines on its secret block/,
+  );
   const end = draw(sceneAt(run, { t: run.trace.header.ticks })).text;
   assert.doesNotMatch(end, /data-kind="secret"/);
   assert.match(end, /data-kind="stale".*>merchant<.*data-merchant="lost"/);

@@ -218,8 +218,13 @@ test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () =>
     nodes.filter((node) => index.faults.crashed(t, node)).join(''),
     nodes.filter((node) => index.decision(t, node) !== null).join(''),
   ]);
-  assert.deepEqual(found.map(String), ['3,', '3,', '3,', '34,', '34,012']);
-  assert.ok([0, 1, 2].every((node) => index.votes.toss(1, node) !== null));
+  assert.deepEqual(found.map(String), ['34,', '34,', '34,', '34,', '34,012']);
+  const coins = [1, 2].map((round) => [0, 1, 2].map((node) => index.votes.toss(round, node)));
+  assert.ok(!coins.flat().includes(null));
+  assert.deepEqual(
+    coins.map((all) => new Set(all).size),
+    [2, 1],
+  );
   const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local' });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
 });

@@ -135,11 +135,12 @@ function stateAfter(scene, node, round) {
 /** A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
  * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
 function drawCells(pen, scene, cells) {
-  const { toss, endOf } = scene.index.votes;
+  const [{ toss, endOf }, { faults }] = [scene.index.votes, scene.index];
   for (const { node, round, box } of cells) {
     const { value, hasDecided } = stateAfter(scene, node, round);
     const name = valueName(scene.trace.header, value) ?? 'u';
-    const isFaulty = scene.index.faults.traitor(Math.min(scene.t, endOf(round)), node);
+    const tick = Math.min(scene.t, endOf(round));
+    const isFaulty = faults.traitor(tick, node) || faults.crashed(tick, node);
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (isFaulty || hasDecided || toss(round, node) === null)
       pen.rect(box.x, box.y, box.width, box.height);
@@ -150,7 +151,8 @@ function drawCells(pen, scene, cells) {
         .rect(box.x, box.y, box.width, box.height)
         .paint('decision', { width: Math.min(2.4, box.width / 6) });
     const { letter } = valueStyle(name);
-    if (box.width >= 10) pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
+    if (box.width >= 10 && value !== null)
+      pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
   }
 }
 
