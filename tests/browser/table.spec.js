@@ -139,12 +139,13 @@ test('one click lets an algorithm decide a contested payment, and there is a way
   await expect(offer).toBeInViewport();
   await expect(offer.getByRole('button')).toHaveCount(5);
   const { report } = run(experiment);
-  const { id = '', decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
-  await page.locator('[data-follow]').selectOption({ label: id });
-  await expect(offer).toContainText(`(${id})`);
+  const { subject, decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
+  await page.locator('[data-follow]').selectOption(String(subject));
+  const number = await page.locator('[data-follow] :checked').textContent();
+  await expect(offer).toContainText(`(no. ${number})`);
   const digest = page.locator('[data-digest]').first();
   for (const name of ['om', 'majority', 'neighbours', 'ben-or', 'program']) {
-    await page.locator('[data-follow]').selectOption({ label: id });
+    await page.locator('[data-follow]').selectOption(String(subject));
     await offer.locator(`[data-decide=${name}]`).click();
     await expect(digest).toHaveAttribute('data-digest', run(decide[name]).report.digest);
     await expect(page).toHaveURL(new RegExp(`alg=${name}&n=25`));
