@@ -5,7 +5,7 @@ import { CLICK, FRAME, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
-const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'timeout'];
+const ACTIONS = ['request', 'isolate', 'request', 'heal', 'crash', 'restart', 'timeout'];
 const FRAMES = 300;
 
 /** In the page: the time from a click to the end of the first frame with another run.
@@ -20,7 +20,6 @@ async function timeOfClick(button) {
     );
     observer.observe(document.body, { subtree: true, attributeFilter: ['data-digest'] });
   });
-  // The stage draws a new run one frame after the other views.
   await new Promise(requestAnimationFrame);
   await new Promise((resolve) => setTimeout(resolve));
   return performance.now() - start;

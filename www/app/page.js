@@ -77,7 +77,7 @@ function mountParts(store, { commands, lessons, scheduler, documents, href, lang
   keys.listen(store, commands);
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
-  stage.mount(byId('stage'), store, { commands, defer: scheduler.paint });
+  stage.mount(byId('stage'), store, { commands });
   stageToolbar.mount(byId('stage-toolbar'), store, { commands });
   placeholder.mount(byId('placeholder'), store, { commands });
   notices.mount(byId('notices'), store, { commands });

@@ -21,7 +21,6 @@ import { sceneOf } from './scene.js';
 
 /**
  * @typedef {object} Options
- * @property {(task: () => void) => void} [defer] postpones the first picture of a run
  * @property {Commands} [commands] without them, a selected node has no actions
  */
 
@@ -30,14 +29,13 @@ const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** @type {Mount<Options & {[service: string]: unknown}>} */
 export const mount = defineView((host, options) => {
-  const { commands, defer } = options;
-  const { el, store, query, signal } = host;
+  const { commands } = options;
+  const { el, store, query } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas. @type {Frame | null} */
   let frame = null;
 
   function repaint() {
-    if (signal.aborted) return;
     const canvas = /** @type {HTMLCanvasElement} */ (query('.stage-canvas'));
     const scene = currentScene(store);
     frame = null;
@@ -61,7 +59,7 @@ export const mount = defineView((host, options) => {
     responsive: true,
     reads: [(state) => state, store.run],
     render: () => [listBox(store, targetAt), commands && actions(store, commands, query)],
-    updated: () => (defer && store.run() !== frame?.run ? defer(repaint) : repaint()),
+    updated: repaint,
   };
 });
 
