@@ -37,7 +37,6 @@ import * as timeline from '../views/timeline.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Scheduler } from './animation-frame.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Engine } from '../worker/index.js' */
@@ -69,9 +68,9 @@ function syncWindowTitle(store) {
 }
 
 /** @param {Store} store
- * @param {PageOptions & { commands: Commands, lessons: Lessons, scheduler: Scheduler,
+ * @param {PageOptions & { commands: Commands, lessons: Lessons,
  *   documents: Documents }} services */
-function mountParts(store, { commands, lessons, scheduler, documents, href, languageMenu }) {
+function mountParts(store, { commands, lessons, documents, href, languageMenu }) {
   const announce = createAnnouncer(byId('live-region'), setTimer);
   mountWarning(byId('unsaved'), documents);
   keys.listen(store, commands);
@@ -137,7 +136,7 @@ export function createPage(options) {
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
-    mountParts(store, { commands, lessons, scheduler, documents, ...options });
+    mountParts(store, { commands, lessons, documents, ...options });
   }
   return { store, commands, lessons, mount };
 }
