@@ -1,5 +1,5 @@
 // A button with a menu below it. The menu is a popover, so the browser opens it, closes it, and
-// leads the keyboard through it.
+// manages the keyboard focus.
 
 import { html } from 'lit';
 

@@ -112,7 +112,7 @@ pub struct PaymentTerms {
     pub balance: u32,
     /// The merchant, in a lottery.
     pub merchant: Option<NodeId>,
-    /// How many blocks deep a payment is confirmed, and the merchant ships; 0 without a lottery.
+    /// How many confirmations a payment needs before the merchant ships; 0 without a lottery.
     pub confirmations: u32,
 }
 

@@ -1,4 +1,4 @@
-// The dialog of the page. The state says what it shows: the lessons, the help, or another content.
+// The dialog of the page. `state.dialog` names its content, such as the lessons or the help.
 // Only the reader closes it, never a run that arrives.
 
 import { html, nothing, render } from 'lit';

@@ -1,4 +1,4 @@
-// An assignment around the editor: its task above, and its cases below.
+// Shows the task of an assignment above the editor, and its test cases below.
 
 import { html } from 'lit';
 import { guard } from 'lit/directives/guard.js';

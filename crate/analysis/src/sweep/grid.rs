@@ -134,8 +134,8 @@ impl Grid {
         pairs.filter_map(|pair| pair.strip_prefix("alg=")).collect()
     }
 
-    /// Whether the runs of an algorithm have their duration. The fast algorithms have evaluators,
-    /// which do not know it.
+    /// Whether the sweep reports how long each run of this algorithm takes. An evaluator computes
+    /// a result without simulating time, so it cannot.
     pub fn has_duration(&self, algorithm: &Algorithm) -> bool {
         self.needs_duration || algorithm.speed != Speed::Fast
     }

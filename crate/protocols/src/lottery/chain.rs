@@ -138,7 +138,7 @@ impl Chain {
         Added::Grown(Some(self.left(old)))
     }
 
-    /// Adds a block to its parent, unless it is invalid, and says whether it did.
+    /// Adds a block after its parent. Returns false if the block is invalid.
     fn attach(&mut self, block: &Rc<Block>) -> bool {
         if !self.fits(block) {
             return false;

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// What a node knows about final and shipped payments.
 #[derive(Clone, Debug)]
 pub(crate) struct Merchant {
-    /// How many blocks deep a payment is final, and whether this node ships then.
+    /// How many confirmations make a payment final, and whether this node then ships the goods.
     confirmations: u32,
     ships: bool,
     /// The final payments and the shipped ones, with their versions.

@@ -29,8 +29,8 @@ pub struct LotteryConfig {
     pub winners: u32,
     /// Who may win.
     pub leader: Leader,
-    /// How many blocks deep a payment is confirmed, and the merchant ships. Its own block is the
-    /// first.
+    /// How many confirmations a payment needs before the merchant ships. The block with the
+    /// payment is the first.
     pub confirmations: u32,
     /// The merchant: the first honest node.
     pub merchant: NodeId,

@@ -71,7 +71,7 @@ impl Transitions {
         self.outcomes[index as usize]
     }
 
-    /// The id of the fields of a node that crashes before it starts, as properties see them.
+    /// The fields that properties read from a node that crashes before it starts. Returns their id.
     pub(super) fn fields_at_start(&mut self, node: NodeId, input: Value) -> Result<u32, Halt> {
         let outcomes = self.of(node, Trigger::Start(input))?;
         let first = |index| {
