@@ -110,7 +110,7 @@ export function drawTable(pen, scene, table, marked) {
   );
   const [over, later] = [true, false].map((is) => cells.filter(({ isOver }) => isOver === is));
   drawCells(pen, scene, over);
-  if (cell.width >= TURNS_FROM) drawTurns(pen, scene, over);
+  if (cell.width >= TURNS_FROM && scene.trace.header.n < 10) drawTurns(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
@@ -172,7 +172,8 @@ function drawCounts(pen, scene, round, x, y) {
   });
 }
 
-/** Where nodes take turns, each cell says when. The order is that of the first round.
+/** Where nodes take turns, each cell says when. The order is that of the first round. A cell has room
+ * for only one digit.
  * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
 function drawTurns(pen, { run }, cells) {
   const ticks = turnTicks(run).map(([first]) => first);
