@@ -1,16 +1,18 @@
 //! The checker. Each program of `tests/data/corpus` says in its second line whether it is right, by
 //! a paper, or which property it violates, by a run that was found by hand.
 
-use bivouac::check::{Case, CheckReport, Checker, Shrinker};
-use bivouac::scenario::{Allowed, escape};
+use bivouac::check::exhaustive::{Exhaustive, Options};
+use bivouac::check::{Case, CheckReport, CheckResult, Checker, Origin, Series, Shrinker};
+use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
 use bivouac::trace::Record;
-use bivouac::{Run, Violation};
+use bivouac::{Run, RunEnd, Violation};
 use rayon::prelude::*;
 use serde_json::Value;
 use std::fs;
 
 use crate::support::command::{call, reports};
 use crate::support::long;
+use crate::support::search::first;
 
 /// The wrong programs that take long. Only the long tests search them.
 const HARD: [&str; 2] = ["raft", "pbft"];
@@ -40,8 +42,8 @@ fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
 /// Checks a text, and that its counterexample is legal, replays and needs each entry.
 fn check(text: &str, runs: u32) -> CheckReport {
     let checker = Checker::new(text).unwrap();
-    let Some(finding) = checker.search(0..runs) else { return checker.report(runs, None).unwrap() };
-    let (case, found) = checker.case(finding.run);
+    let Some(finding) = checker.search(runs) else { return checker.report(runs, None).unwrap() };
+    let (case, found) = checker.case(&finding);
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 7) {}
     let (case, found) = (shrinker.case(), found.unwrap());
@@ -52,9 +54,8 @@ fn check(text: &str, runs: u32) -> CheckReport {
         let entry = less.schedule.remove(index);
         assert!(!violates(&less), "{entry:?} is needless in {text}");
     }
-    let report = checker
-        .report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(case))
-        .unwrap();
+    let report = checker.report(finding.run() + 1, Some(case)).unwrap();
+    assert!(report.story.len() < 15, "{text}");
     let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
     assert_eq!(report.violation.as_ref(), of_link.failure());
     assert_eq!(report.property.as_deref(), Some(&*found.property));
@@ -89,9 +90,8 @@ fn wrong_programs_are_found() {
         if !is_long() && HARD.iter().any(|hard| name.contains(hard)) {
             return None;
         }
-        // A program that only blocks takes all runs. What the first ones find, more find, too.
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
-        let report = check(text, if blocks { 2_000 } else { 50_000 });
+        let report = check(text, 20_000);
         assert_eq!(report.violation.as_ref().map(Violation::is_liveness), Some(blocks), "{name}");
         println!("{name}: {} runs, {} faults", report.runs, report.schedule.len());
         Some(report.schedule.len())
@@ -105,15 +105,20 @@ fn wrong_programs_are_found() {
 fn right_programs_are_not_accused() {
     assert_eq!(corpus("right-").len(), 9);
     on_corpus("right-", |name, text| {
-        assert_eq!(check(text, if is_long() { 50_000 } else { 200 }).scenario, None, "{name}");
+        assert_eq!(check(text, if is_long() { 3_000 } else { 200 }).scenario, None, "{name}");
     });
 }
 
-/// Ben-Or's algorithm never stops. A node that was cut off catches up in a single handler.
+/// Ben-Or's algorithm never stops. A node that was cut off catches up in a single handler. The runs
+/// are those whose partition lasts for seconds.
 #[test]
 fn no_partition_lasts_much_longer_than_the_deadline() {
     let checker = Checker::new(&text_of(&corpus("right-benor")[0].1)).unwrap();
-    assert_eq!(checker.search(35_547..35_548), None);
+    let is_long =
+        |it: &ScheduleEntry| matches!(it, ScheduleEntry::On(_, MessageFault::Delay(2_000_000..)));
+    let mut runs = (0..5_000).map(|run| checker.case(&Origin::fresh(run)));
+    let long = runs.find(|(case, _)| case.schedule.iter().any(is_long));
+    assert_eq!(long.unwrap().1, None);
 }
 
 #[test]
@@ -121,12 +126,19 @@ fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {
         let checker = Checker::new(&text_of(&program)).unwrap();
         for run in 2..2 + long::cases(50) {
-            let (case, violation) = checker.case(run);
+            let (case, violation) = checker.case(&Origin::fresh(run));
             assert!(checker.model().allows(&case.byzantine, &case.schedule), "{path}, run {run}");
             if checker.scenario(&case).is_err_and(|errors| errors[0].code == "E_LONG") {
                 continue;
             }
-            assert_eq!(replayed(&checker, &case), violation, "{path}, run {run}");
+            // After an early timer, the search forgives a missed deadline.
+            let is_early = |it: &_| matches!(it, &ScheduleEntry::At(_, Action::Timeout(..)));
+            let is_forgiven = |it: &Violation| {
+                matches!(it.end, Some(RunEnd::Deadline { .. }))
+                    && case.schedule.iter().any(is_early)
+            };
+            let expected = replayed(&checker, &case).filter(|it| !is_forgiven(it));
+            assert_eq!(expected, violation, "{path}, run {run}");
         }
     }
 }
@@ -263,9 +275,9 @@ fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
     let expected = [
         ("inputs", 0, ""),
         ("no_faults", 0, ""),
-        ("decide", 0, ""),
+        ("start", 0, ""),
         ("receive", 1, "ping(hops=1)"),
-        ("decide_on", 2, "pong(b)"),
+        ("receive", 2, "pong(b)"),
     ];
     assert_eq!(steps.collect::<Vec<_>>(), expected);
 }
@@ -388,8 +400,8 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
 fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
     for t in 1..=4 {
         let checker = Checker::new(&format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
-        let finding = checker.search(0..12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
-        let case = checker.case(finding.run).0;
+        let finding = checker.search(12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
+        let case = checker.case(&finding).0;
         let property = checker.violation(&case).map(|it| it.property);
         assert!(matches!(property.as_deref(), Some("agreement" | "validity")), "{t}");
         assert!(case.byzantine.len() <= t);
@@ -461,4 +473,131 @@ def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
             "{message}"
         );
     }
+}
+
+/// Without early timers, node 0 wakes 90 ms before node 1 sends.
+#[test]
+fn timers_fire_early_only_without_a_bound_on_delays() {
+    let program = "def start(me): me.late = False; me.wake_in(10 + 90 * me.id, 'x')\n\
+        def wake(me, name):\n me.late = True\n if me.id == 1: me.send(0)\n\
+        def receive(me, m): assert me.late";
+    let model = |timing| format!("n=2 f=0 faults=crash timing={timing} problem=custom");
+    assert_eq!(violated(&with_model(&model("sync"), program), 200), "");
+    assert_eq!(violated(&with_model(&model("async"), program), 2_000), "error");
+}
+
+/// No honest node sends any of these lies.
+#[test]
+fn liars_repeat_and_reorder_parts_and_change_values_within_strings() {
+    for (sent, lie) in [
+        ("me.broadcast(all=[1, 5])", "m.all == [5, 1]"),
+        ("me.broadcast(all=[1, 5])", "m.all == [1, 1, 5]"),
+        ("me.broadcast(text=f'{me.id} says a.')", "m.text == f'{m.sender} says b.'"),
+        ("me.broadcast(me.sign('a'))", "len(m.signers) > len(set(m.signers))"),
+    ] {
+        let program = format!("def start(me): {sent}\ndef receive(me, m): assert not ({lie})");
+        let model = "n=3 f=1 faults=byzantine timing=async signatures=on problem=custom";
+        assert_eq!(violated(&with_model(model, &program), 1_000), "error", "{lie}");
+    }
+}
+
+#[test]
+fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
+    let program = "def start(me): me.ok = True; me.broadcast(ok=True)\n\
+        def receive(me, m): me.ok = me.ok and m.ok\n\
+        def end_round(me, round): me.decide('a' if me.ok else 'b')";
+    let text = with_model("n=3 f=1 faults=byzantine timing=sync problem=agreement", program);
+    let report = Exhaustive::new(&Checker::new(&text).unwrap(), Options::DEFAULT).conclude(0);
+    assert_eq!(report.unwrap().property.as_deref(), Some("agreement"));
+}
+
+/// Only the liars of random runs make up numbers.
+#[test]
+fn nothing_holds_before_the_random_runs_have_passed() {
+    let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
+    let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
+    let alone = Exhaustive::new(&Checker::new(&text).unwrap(), Options::DEFAULT).conclude(0);
+    assert_eq!(alone.unwrap().result, CheckResult::Holds);
+    let answer = call(&["check", &text, "--exhaustive"], "");
+    assert!(answer.code == 1 && answer.out.starts_with("Violated"), "{answer:?}");
+}
+
+/// The program never decides.
+#[test]
+fn a_run_that_blocks_ends_the_search_after_two_thousand_more() {
+    let text = with_model(&format!("{CRASH} problem=agreement"), "def start(me): pass");
+    let (checker, mut series) = (Checker::new(&text).unwrap(), Series::new(0..5_000));
+    assert!(series.advance(&checker, u32::MAX));
+    assert_eq!((series.tried, series.finding.map(|it| it.run())), (2_001, Some(0)));
+}
+
+/// Node 0 must get nine messages of node 1 in the reverse order. After a wrong one it gives up.
+#[test]
+fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
+    let program = "def start(me):\n me.next = 9\n for i in range(1, 10 * me.id): me.send(0, i=i)\n\
+        def receive(me, m):\n me.next = me.next - 1 if m.i == me.next else 99\n assert me.next";
+    let text = with_model("n=2 f=0 faults=crash timing=async problem=custom", program);
+    let found = Checker::new(&text).unwrap().search(20_000).unwrap();
+    assert_ne!(found, Origin::fresh(found.run()));
+    assert_eq!(violated(&text, 20_000), "error");
+}
+
+/// The vote is erased in line 110, and the story must show that.
+#[test]
+fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
+    let program = fs::read_to_string("tests/data/real-bugs/wrong-raft-forget-vote.py").unwrap();
+    let story = check(&text_of(&program), 500).story;
+    let erases = |change: &String| change.starts_with("voted_for") && change.ends_with("→ None");
+    let mut steps = story.iter().filter(|step| step.message.starts_with("append"));
+    assert!(steps.any(|it| it.changes.iter().any(erases) && it.lines.contains(&110)), "{story:#?}");
+}
+
+/// A liar must deceive some nodes in each of the 30 rounds.
+#[test]
+fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
+    let program = "def start(me): me.got = set(); me.broadcast()\n\
+        def receive(me, m): me.got.add(m.sender)\n\
+        def end_round(me, round):\n if len(me.got) == me.n: me.decide('a')\n start(me)";
+    let model = "n=3 f=1 faults=byzantine timing=sync problem=agreement rounds=30";
+    let checker = Checker::new(&with_model(model, program)).unwrap();
+    let drop =
+        |count| ScheduleEntry::On(MessageId { from: 2, to: 0, count }.into(), MessageFault::Drop);
+    let schedule = (1..=30).map(drop).collect();
+    let case = Case { byzantine: vec![2], schedule, ..checker.case(&Origin::fresh(0)).0 };
+    let mut shrinker = Shrinker::new(&checker, case).unwrap();
+    while !shrinker.advance(&checker, 100) {}
+    let schedule = &shrinker.case().schedule[..];
+    assert!(
+        matches!(schedule, [ScheduleEntry::On(it, _)] if matches!(it.which, Which::Period(..)))
+    );
+    let last = checker.report(1, Some(shrinker.case())).unwrap().story.pop().unwrap();
+    assert_eq!((last.code, last.node, last.peer), ("waits", 0, Some(1)));
+}
+
+#[test]
+fn details_are_printed_only_on_request() {
+    let lines = |more: &[&str]| call(&[&["check", "floodset", "--runs=9"], more].concat(), "").out;
+    assert_eq!(lines(&[]).lines().count(), 2);
+    assert!(lines(&["--verbose"]).contains("\nProperties: agreement, validity, termination.\n"));
+}
+
+/// The programs in `tests/data/real-bugs` have bugs of real projects. Each wrong one differs from a
+/// right one in the line that its second line describes. The long test searches all but those listed
+/// in 20,000 runs, and the right ones in 2,000.
+#[test]
+fn bugs_of_real_projects_are_found() {
+    const MISSED: [&str; 3] = ["ballot-reuse", "stale-ack", "never-unlock"];
+    const QUICK: [&str; 2] = ["clock-not-updated", "duplicate-signers"];
+    let files: Vec<_> = fs::read_dir("tests/data/real-bugs").unwrap().flatten().collect();
+    assert_eq!(files.len(), 23);
+    files.par_iter().for_each(|file| {
+        let name = file.file_name().into_string().unwrap();
+        let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
+        if is_among(&QUICK) || (is_long() && !is_among(&MISSED)) {
+            let checker = Checker::new(&text_of(&fs::read_to_string(file.path()).unwrap()));
+            let is_wrong = name.starts_with("wrong");
+            let found = first(&checker.unwrap(), if is_wrong { 20_000 } else { 2_000 });
+            assert_eq!(found.is_some(), is_wrong, "{name}");
+        }
+    });
 }

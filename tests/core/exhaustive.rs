@@ -264,9 +264,12 @@ fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<
         Exhaustive::new(&checker, Options { megabytes, ..Options::DEFAULT }).conclude(0).ok()?;
     let covered = report.exhaustive?;
     if report.result == CheckResult::Holds && covered.timers.is_none() && covered.rounds.is_none() {
-        let found = checker.search(0..if is_long() { 2_000 } else { 200 });
+        let found = checker.search(if is_long() { 2_000 } else { 200 });
         let is_judged = covered.properties.iter().any(|it| it == "termination");
-        assert!(found.is_none_or(|it| it.is_liveness && !is_judged), "{settings}\n{program}");
+        assert!(
+            found.is_none_or(|it| checker.case(&it).1.unwrap().is_liveness() && !is_judged),
+            "{settings}\n{program}"
+        );
     }
     Some(report.result)
 }
@@ -392,7 +395,8 @@ fn each_reduction_saves_states_and_changes_no_result() {
 
 #[test]
 fn the_command_names_the_bounds_and_the_lines_that_never_ran() {
-    let call = |more: &[&str]| command::call(&[&["check", "--exhaustive"], more].concat(), "");
+    let call =
+        |more: &[&str]| command::call(&[&["check", "--exhaustive", "--runs=2"], more].concat(), "");
     let answer = call(&["alg=leader", "f=1", "--repeats", "2"]);
     assert!(answer.code == 0 && answer.out.starts_with("Holds"), "{answer:?}");
     assert!(answer.out.contains("(value='b')") && answer.out.contains("arrives: 2."), "{answer:?}");

@@ -380,3 +380,56 @@ fn the_starting_code_gets_the_stored_grades() {
     }
     assert_eq!(grades, fs::read_to_string(path).expect("stored grades"));
 }
+
+/// The programs of a folder whose names begin with that of an assignment, as paths.
+fn submissions(folder: &str, name: &str) -> Vec<String> {
+    let files = fs::read_dir(format!("tests/data/assignments/{folder}")).expect("a folder");
+    let paths = files.flatten().map(|file| file.path().display().to_string());
+    paths.filter(|path| path.contains(&format!("/{name}-"))).collect()
+}
+
+/// With the solution and the cheats above, each assignment has five right programs and at least ten
+/// wrong ones. An ordinary run of the tests tries the right ones only in the first case.
+#[test]
+fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
+    let is_long = long::cases(10) == 10;
+    for (name, _) in bivouac::assignment::SHIPPED {
+        let (right, cheats) = (submissions("solutions", name), submissions("cheats", name));
+        assert!(right.len() == 4 && !cheats.is_empty(), "{name}");
+        let answer = grade(name, &right, if is_long { &[] } else { &["--case=1"] });
+        assert_eq!(answer.code, 0, "{}", answer.out);
+        for line in
+            is_long.then(|| lines(&grade(name, &cheats, &["--format=json"]))).iter().flatten()
+        {
+            assert_ne!(line["points"], 10, "{}", line["file"]);
+        }
+    }
+}
+
+#[test]
+fn even_sizes_lies_in_strings_and_missing_fields_fail() {
+    for (name, file, case) in [
+        ("raft-election", "cheats/raft-election-half", "1"),
+        ("raft-election", "cheats/raft-election-no-leader-field", "1"),
+        ("double-spend", "cheats/double-spend-unsigned", "5"),
+    ] {
+        let files = [format!("tests/data/assignments/{file}.py")];
+        let graded = lines(&grade(name, &files, &["--format=json", "--case", case]));
+        assert_eq!(cases(&graded[0])[0]["result"], "violated", "{file}");
+    }
+}
+
+/// Both programs remove 4,000 entries, and then read the first two 500 times. Gaps at the start take
+/// no time. Those between the two take 250 steps each time, which is too much for one call.
+#[test]
+fn passing_the_gaps_of_a_dictionary_takes_steps() {
+    let passes = |kept: &str| {
+        let program = format!(
+            "def start(me):\n d = dict.fromkeys(range(8000))\n for k in range(1, 4001): del d[{kept}]\n \
+            for _ in range(500): all = iter(d); next(all); next(all)"
+        );
+        let text = format!("alg=program&n=1&py={}", bivouac::scenario::escape(&program));
+        bivouac::Run::begin(&text).expect("a program").finish().report().error().is_none()
+    };
+    assert_eq!([passes("k - 1"), passes("k")], [true, false]);
+}

@@ -24,7 +24,7 @@ fn checker(program: &str, settings: &str) -> Checker {
 
 fn check(program: &str, settings: &str) -> CheckReport {
     let checker = checker(program, settings);
-    checker.conclude(200, checker.search(0..200)).unwrap()
+    checker.conclude(200, checker.search(200)).unwrap()
 }
 
 fn search_all(program: &str, settings: &str) -> CheckReport {

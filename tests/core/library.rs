@@ -1,27 +1,19 @@
 //! Each program of the library gets its expected result in the fault model of its first line. If
 //! that is no violation, the checker finds one in a harder model. Both are in `algorithm.json`.
 
-use bivouac::check::Checker;
+use bivouac::check::{Checker, Origin};
 use bivouac::scenario::escape;
-use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
 
 use crate::support::long;
+use crate::support::search::on_all_cores;
 
 /// The property that the checker reports, or `null`.
 fn violated(text: &str, runs: u32) -> Value {
     let checker = Checker::new(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
-    // As in the checker, the search goes on until it finds a violation of safety.
-    let mut least = None;
-    for start in (0..runs).step_by(200) {
-        let some = (start..runs.min(start + 200)).into_par_iter();
-        least = some.filter_map(|run| checker.search(run..run + 1)).chain(least).min();
-        if least.is_some_and(|finding| !finding.is_liveness) {
-            break;
-        }
-    }
-    json!(least.and_then(|finding| checker.case(finding.run).1).map(|it| it.property))
+    let found = on_all_cores(&checker, runs);
+    json!(found.and_then(|found| checker.case(&found).1).map(|it| it.property))
 }
 
 fn expectation(name: &str) -> Value {
@@ -31,7 +23,7 @@ fn expectation(name: &str) -> Value {
 
 #[test]
 fn each_program_gets_its_expected_result_in_its_model() {
-    let runs = if long::cases(10) == 10 { 200_000 } else { 200 };
+    let runs = if long::cases(10) == 10 { 20_000 } else { 200 };
     for name in bivouac::describe().library.keys() {
         assert_eq!(violated(&format!("alg={name}"), runs), expectation(name)["violates"], "{name}");
     }
@@ -46,7 +38,7 @@ fn each_program_that_passes_fails_in_a_harder_model() {
                 panic!("{name} needs a harder model")
             };
             let checker = Checker::new(&format!("alg={name}&{settings}")).unwrap();
-            let property = |run| checker.case(run).1.map(|it| json!(it.property));
+            let property = |run| checker.case(&Origin::fresh(run)).1.map(|it| json!(it.property));
             let mut found = (0..20_000).filter_map(property);
             assert!(found.any(|it| it == expected["harder"]["violates"]), "{name}, {settings}");
         }

@@ -12,6 +12,7 @@ use std::fs;
 use std::ops::Range;
 
 use crate::support::long;
+use crate::support::search::first;
 
 /// Within so many runs a harmful mutant must be found.
 const RUNS: u32 = 200_000;
@@ -138,7 +139,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
         return Some(0);
     }
     let checker = Checker::new(&text).unwrap();
-    (0..runs).find(|&run| checker.search(run..run + 1).is_some())
+    first(&checker, runs).map(|found| found.run())
 }
 
 /// An ordinary run of the tests tries only the first mutants.

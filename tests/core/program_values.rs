@@ -198,7 +198,7 @@ def receive(me, message): assert {claim}
 def end_round(me, round): me.decide(me.input)"
         );
         let text = format!("alg=program&inputs=a,a,a&py={}", escape(&program));
-        Checker::new(&text).unwrap().search(0..200).is_some()
+        Checker::new(&text).unwrap().search(200).is_some()
     };
     assert!(breaks("message.value.get('term', 1) == 1"));
     assert!(!breaks("isinstance(message.value.get('term', 1), int)"));

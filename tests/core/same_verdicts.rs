@@ -122,7 +122,7 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
     let counterexample = |path| {
         let program = fs::read_to_string(path).unwrap();
         let checker = Checker::new(&format!("alg=program&seed=1&py={}", escape(&program))).unwrap();
-        let finding = (0..50_000).find_map(|run| checker.search(run..run + 1));
+        let finding = crate::support::search::first(&checker, 50_000);
         let report = checker.conclude(50_000, finding).unwrap();
         (report.scenario.unwrap_or_else(|| panic!("nothing found in {program}")), report.violation)
     };
@@ -140,10 +140,12 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
     algorithms.par_iter().for_each(|text| {
         let checker = Checker::new(text).unwrap();
         // Some schedules are too long for a text.
-        let runs = (0..2_000).map(|run| checker.case(run)).filter_map(|(case, violation)| {
-            let has_faults = !case.schedule.is_empty() || !case.byzantine.is_empty();
-            Some((checker.scenario(&case).ok().filter(|_| has_faults)?.text(), violation))
-        });
+        let runs = (0..2_000)
+            .map(|run| checker.case(&bivouac::check::Origin::fresh(run)))
+            .filter_map(|(case, violation)| {
+                let has_faults = !case.schedule.is_empty() || !case.byzantine.is_empty();
+                Some((checker.scenario(&case).ok().filter(|_| has_faults)?.text(), violation))
+            });
         let runs: Vec<Checked> = runs.take(count).collect();
         assert_eq!(runs.len(), count, "{text}");
         compare(text.split('&').next().unwrap(), &runs);

@@ -36,7 +36,8 @@ function textOf(name, scenario) {
 test('tasks find the same run as one search, and its link is checked in the same model', async () => {
   const text = textOf('paxos-own-value', RUN);
   const { runs, scenario } = await runCheck(pool, text, 500);
-  assert.equal(runs - 1, call({ check: { text, from: 0, to: 500 } })?.run);
+  const found = call({ check: { text, from: 0, to: 500 } });
+  assert.equal(runs - 1, found?.forks.at(-1)?.[1] ?? found?.first);
   assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
 });
 

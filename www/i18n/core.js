@@ -80,12 +80,7 @@ export function exhaustiveTexts(report) {
 }
 
 /** @param {StoryStep} step of a counterexample */
-export const storyText = (step) =>
-  t(`core-story.${step.code}`, {
-    ...fieldsOf(step),
-    ms: step.ms,
-    late: step.late_ms,
-  });
+export const storyText = (step) => t(`core-story.${step.code}`, fieldsOf(step));
 
 /** @param {Violation} violation @returns {string} how the property is violated, and by when */
 export function violationText({ property, ms, reason, nodes, values, end, error }) {

@@ -1,14 +1,13 @@
 // Runs the checker in a pool of workers. The result does not depend on their number, and is the
 // same as that of `bivouac check`.
 
-import { WORKERS_MAX } from './pool.js';
-
-/** @import { CheckFinding, CheckReport, ExhaustiveProgress } from '../pkg/types.js' */
+/** @import { CheckReport, ExhaustiveProgress } from '../pkg/types.js' */
 /** @import { Pool } from './pool.js' */
 
-/** Tasks grow until one takes this long, with its time in the queue. Progress is reported as often,
- * because drawing it takes as long as many runs. */
-const TASK_MS = 500;
+/** How many runs a series of the core has. Each is a task. */
+const SERIES_RUNS = 5000;
+/** How often progress is reported. Drawing it takes as long as many runs. */
+const PROGRESS_MS = 500;
 
 /**
  * @param {Pick<Pool, 'run'>} pool @param {string} text a scenario with a fault model
@@ -18,36 +17,35 @@ const TASK_MS = 500;
  * @returns {Promise<CheckReport>}
  */
 export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
-  /** @type {CheckFinding[]} */
-  const findings = [];
-  let [next, end, tried, reported] = [0, runs, 0, -Infinity];
+  const tried = Array.from({ length: Math.ceil(runs / SERIES_RUNS) }, () => 0);
+  const sum = () => tried.reduce((total, count) => total + count);
+  const rest = new AbortController();
+  signal?.addEventListener('abort', () => rest.abort());
+  if (signal?.aborted) rest.abort();
+  let reported = -Infinity;
 
-  /** Runs are taken in order, so all runs before a finding are finished. */
-  async function work() {
-    let chunk = 1;
-    while (next < end) {
-      const [from, to] = [next, Math.min(next + chunk, end)];
-      next = to;
-      const began = performance.now();
-      const [finding] = await pool.run([{ check: { text, from, to } }], { signal });
-      chunk = performance.now() - began < TASK_MS ? 2 * chunk : Math.ceil(chunk / 2);
-      if (finding) findings.push(finding);
-      if (finding && !finding.is_liveness) end = Math.min(end, finding.run + 1);
-      tried += to - from;
-      if (end === 0 || performance.now() - reported < TASK_MS) continue;
+  const series = tried.map((_, index) => {
+    const [from, to] = [index * SERIES_RUNS, Math.min((index + 1) * SERIES_RUNS, runs)];
+    /** @param {number} count */
+    function report(count) {
+      tried[index] = count;
+      if (performance.now() - reported < PROGRESS_MS) return;
       reported = performance.now();
-      onProgress?.({ tried, isShrinking: false });
+      onProgress?.({ tried: sum(), isShrinking: false });
     }
-  }
-  await Promise.all(Array.from({ length: WORKERS_MAX }, work)).catch((cause) => {
-    end = 0;
-    throw cause;
+    return pool.run([{ check: { text, from, to } }], { signal: rest.signal, onProgress: report });
   });
+  // The first series with a finding has the result. The later ones are stopped, which is no error.
+  Promise.allSettled(series);
+  let found = null;
+  try {
+    for (const answers of series) found ??= (await answers)[0] ?? null;
+  } finally {
+    rest.abort();
+  }
 
-  findings.sort((a, b) => Number(a.is_liveness) - Number(b.is_liveness) || a.run - b.run);
-  const found = findings.at(0)?.run ?? null;
-  onProgress?.({ tried, isShrinking: found !== null });
-  const [report] = await pool.run([{ check_report: { text, runs: end, found } }], { signal });
+  onProgress?.({ tried: sum(), isShrinking: found !== null });
+  const [report] = await pool.run([{ check_report: { text, runs, found } }], { signal });
   return report;
 }
 
@@ -63,7 +61,7 @@ export async function runExhaustive(pool, text, runs, { signal, onProgress } = {
   let reported = -Infinity;
   /** @param {ExhaustiveProgress} progress */
   function report({ states, node_states }) {
-    if (performance.now() - reported < TASK_MS) return;
+    if (performance.now() - reported < PROGRESS_MS) return;
     reported = performance.now();
     onProgress?.({ states: states + node_states });
   }

@@ -27,7 +27,7 @@ import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
 /** After these failures the worker was replaced, and another one may succeed. */
 const REPLACED = ['CRASH', 'NO_START', 'SILENT'];
 const TRIES_MAX = 3;
-export const WORKERS_MAX = 8;
+const WORKERS_MAX = 8;
 
 /** @param {{ hardwareConcurrency?: number }} machine @returns {number} how many workers to start */
 export function workerCountFor({ hardwareConcurrency }) {

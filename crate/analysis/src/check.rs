@@ -2,13 +2,13 @@
 //! judges nothing itself: it reads the verdicts of each run. So a counterexample is an ordinary
 //! scenario, with the same verdicts wherever it runs.
 //!
-//! Each run follows from the text and its number. So workers may [`search`](Checker::search) any
-//! ranges in any order: the least [`Finding`] is always the same. A [`Shrinker`] then advances in
-//! slices, too.
+//! The runs of a search are divided into [`Series`], which workers may search in any order. The first
+//! series with a finding has the result. A [`Shrinker`] then advances in slices, too.
 
 pub mod exhaustive;
 mod lies;
 mod report;
+mod series;
 mod setup;
 mod shrink;
 mod story;
@@ -16,6 +16,7 @@ mod swarm;
 mod vocabulary;
 
 pub use report::{CheckReport, CheckResult, ModelReport};
+pub use series::Series;
 pub use setup::complete;
 pub(crate) use setup::of_run;
 pub use shrink::Shrinker;
@@ -29,11 +30,10 @@ use bivouac_protocols::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
 use bivouac_sim::engine::Engine;
-use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
-use bivouac_sim::{NodeId, Value};
+use bivouac_sim::{NodeId, Tick, Value};
 use serde::{Deserialize, Serialize};
-use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
@@ -42,14 +42,27 @@ pub const RUNS: u32 = 20_000;
 /// A message takes about as much time as so many steps of a program.
 const MESSAGE_STEPS: u64 = 20;
 
-/// A run that violates a property. The least one is reported: safety comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CheckFinding"))]
-pub struct Finding {
-    /// Whether it violates only termination. Then the search goes on.
-    pub is_liveness: bool,
+/// Where the random choices of a run come from: all that is needed to repeat it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CheckOrigin"))]
+pub struct Origin {
+    /// It begins like the run with this number.
+    first: u32,
+    /// From each of these ticks on, its faults follow from another number.
+    #[cfg_attr(feature = "types", ts(type = "Array<[number, number]>"))]
+    forks: Vec<(Tick, u32)>,
+}
+
+impl Origin {
+    /// The run with this number, if it learns from no other one.
+    pub fn fresh(run: u32) -> Self {
+        Self { first: run, forks: Vec::new() }
+    }
+
     /// The number of the run, from 0.
-    pub run: u32,
+    pub fn run(&self) -> u32 {
+        self.forks.last().map_or(self.first, |fork| fork.1)
+    }
 }
 
 /// All that a search chooses for one run.
@@ -91,18 +104,12 @@ impl Checker {
         self.steps.load(Relaxed)
     }
 
-    /// The least finding among the runs with these numbers.
-    pub fn search(&self, runs: Range<u32>) -> Option<Finding> {
-        let mut blocked = None;
-        for run in runs {
-            let (case, source) = swarm::draw(self, run);
-            let Some(violation) = self.execute(&case, Some(source)).1 else { continue };
-            if !violation.is_liveness() {
-                return Some(Finding { is_liveness: false, run });
-            }
-            blocked.get_or_insert(Finding { is_liveness: true, run });
-        }
-        blocked
+    /// Searches so many runs, in one thread.
+    pub fn search(&self, runs: u32) -> Option<Origin> {
+        Series::all(runs).find_map(|mut series| {
+            series.advance(self, u32::MAX);
+            series.finding
+        })
     }
 
     /// The result of a search in `runs` runs that has this finding, with its counterexample shrunk.
@@ -115,18 +122,18 @@ impl Checker {
     pub fn conclude(
         &self,
         runs: u32,
-        finding: Option<Finding>,
+        finding: Option<Origin>,
     ) -> Result<CheckReport, Vec<InputError>> {
         let Some(finding) = finding else { return self.report(runs, None) };
-        let shrinker = Shrinker::new(self, self.case(finding.run).0);
+        let shrinker = Shrinker::new(self, self.case(&finding).0);
         let mut shrinker = shrinker.expect("a run follows from its schedule");
         while !shrinker.advance(self, u32::MAX) {}
-        self.report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(shrinker.case()))
+        self.report(finding.run() + 1, Some(shrinker.case()))
     }
 
-    /// The run with this number, with its faults written down, and what it violates.
-    pub fn case(&self, run: u32) -> (Case, Option<Violation>) {
-        let (case, source) = swarm::draw(self, run);
+    /// A run with its faults written down, and what it violates.
+    pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
+        let (case, source) = swarm::draw(self, origin);
         let (run, violation) = self.execute(&case, Some(source));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
         let schedule = entries.filter(|entry| !entry.is_request()).cloned().collect();
@@ -202,10 +209,24 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        let (mut run, scenario) = self.start(case, source);
-        while !run.has_failed() && !run.advance(if self.is_program() { 1 } else { u32::MAX }) {}
+        self.observe(case, source, |_| {})
+    }
+
+    /// Runs a case, and shows the run of a program to an observer after each event.
+    fn observe(
+        &self,
+        case: &Case,
+        source: Option<SourceFactory>,
+        mut observer: impl FnMut(&dyn ProtocolRun),
+    ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
+        let (is_random, (mut run, scenario)) = (source.is_some(), self.start(case, source));
+        let events = if self.is_program() { 1 } else { u32::MAX };
+        while !run.has_failed() && !run.advance(events) {
+            observer(&*run);
+        }
         let violation = run.judge(&scenario).failure().cloned();
         let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
+        let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));
         let messages = u64::from(run.engine().trace().tally().sent);
         self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
         (run, violation)
@@ -230,6 +251,13 @@ impl Checker {
         scenario.fault_source = source;
         (scenario.protocol.start(&scenario, Record::SumsOnly), scenario)
     }
+}
+
+/// Timers that fire early put clocks apart, and the deadline gives nodes no time to make up for that.
+fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
+    let is_early = |entry: &_| matches!(entry, &ScheduleEntry::At(_, Action::Timeout(..)));
+    matches!(violation.end, Some(End::Deadline { .. }))
+        && engine.faults().outcomes().any(|(entry, _)| is_early(entry))
 }
 
 /// A built-in algorithm has no deadline. Its run may end too soon after the last fault to show that

@@ -263,7 +263,7 @@ fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
     let runs = runs.ok_or_else(|| no_question(tries))?;
     let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
-    let report = checker.conclude(runs, checker.search(0..runs))?;
+    let report = checker.conclude(runs, checker.search(runs))?;
     let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }

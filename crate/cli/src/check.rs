@@ -7,14 +7,17 @@ use crate::sentences::{self, filled, visible};
 use crate::style::{BAD, BOLD, paint};
 use crate::threads::Threads;
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
-use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
-use bivouac::{NodeFields, Notice, Source, milliseconds, preview};
+use bivouac::check::{self, CheckReport, CheckResult, Checker, ModelReport, Origin, Series};
+use bivouac::{InputError, NodeFields, Notice, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde_json::{Value, json};
+use signal_hook::consts::SIGINT;
+use signal_hook::flag;
 use std::io::{self, Write};
-use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
+use std::sync::{Arc, LazyLock};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
@@ -22,7 +25,15 @@ Several programs can be checked at once. seed=N chooses other random runs.
 
 Exit codes: 0 no violation was found, 1 a property is violated or has an error,
 2 wrong input, or a file could not be read. With several files, the highest code
-counts.";
+counts. Ctrl+C prints the result so far, and the exit code is then 130.";
+
+const EXIT_INTERRUPTED: u8 = 130;
+
+/// Whether the user has pressed Ctrl+C.
+static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
+
+/// The sentences about an exhaustive search that name no bound.
+const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
 #[derive(clap::Args)]
@@ -34,8 +45,8 @@ pub(crate) struct Arguments {
     runs: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Tries every run of a program within bounds, in place of random ones.
-    #[arg(long, conflicts_with_all = ["runs", "threads"])]
+    /// Tries every run of a program within bounds. If all hold, random runs follow.
+    #[arg(long)]
     exhaustive: bool,
     /// How many timers may fire in a run of the exhaustive search, at all nodes together.
     #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.timers, value_parser = value_parser!(u16).range(..=1_000))]
@@ -47,6 +58,9 @@ pub(crate) struct Arguments {
     /// The most memory of the exhaustive search, in megabytes.
     #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.megabytes, value_parser = value_parser!(u32).range(1..=32_000))]
     memory: u32,
+    /// Also prints what was searched, and the steps that a long story leaves out.
+    #[arg(long)]
+    verbose: bool,
     /// What to print: sentences for people, or one line of JSON for each file.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -61,6 +75,9 @@ enum Format {
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
     arguments.threads.start()?;
+    // A second Ctrl+C ends the process.
+    flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
+    flag::register(SIGINT, INTERRUPTED.clone())?;
     let (mut out, mut worst) = (anstream::stdout(), 0);
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
@@ -68,7 +85,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
             Ok(report) => {
                 worst = worst.max(report.property.as_ref().map_or(0, |_| EXIT_VIOLATED));
                 let mut line = json!(report);
-                line["text"] = visible(&text(&report)).into();
+                line["text"] = visible(&text(&report, arguments.verbose)).into();
                 line
             }
             Err(errors) => {
@@ -91,6 +108,9 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
                 writeln!(out, "To watch it: bivouac open {}", input.replay(scenario))?;
             }
         }
+        if INTERRUPTED.load(Relaxed) {
+            return Ok(EXIT_INTERRUPTED);
+        }
     }
     Ok(worst)
 }
@@ -111,14 +131,21 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text).and_then(|checker| {
-        if arguments.exhaustive {
-            search_all(&checker, arguments).conclude(0)
-        } else {
-            checker.conclude(arguments.runs, search(&checker, arguments.runs))
-        }
-    });
+    let report = Checker::new(&text).and_then(|checker| report(&checker, arguments));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
+}
+
+/// The liars of random runs know more lies. So nothing holds before those runs have passed, too.
+fn report(checker: &Checker, arguments: &Arguments) -> Result<CheckReport, Vec<InputError>> {
+    let of_all = arguments.exhaustive.then(|| search_all(checker, arguments).conclude(0));
+    let of_all = of_all.transpose()?;
+    if let Some(report) = of_all.clone().filter(|it| it.result != CheckResult::Holds) {
+        return Ok(report);
+    }
+    match (of_all, search(checker, arguments.runs)) {
+        (Some(holds), (runs, None)) if runs == arguments.runs => Ok(CheckReport { runs, ..holds }),
+        (_, (runs, finding)) => checker.conclude(runs, finding),
+    }
 }
 
 fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
@@ -127,30 +154,39 @@ fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
     let (mut search, bar) = (Exhaustive::new(checker, options), ProgressBar::new_spinner());
     while !search.advance(100) {
         bar.set_message(filled("exhaustive", "states", &json!(search.progress())));
+        if INTERRUPTED.load(Relaxed) {
+            search.stop();
+        }
     }
     bar.finish_and_clear();
     search
 }
 
-/// The first run that violates safety, or else the first that violates termination.
-fn search(checker: &Checker, runs: u32) -> Option<Finding> {
+/// How many runs were tried, and the finding of the first series that has one.
+fn search(checker: &Checker, runs: u32) -> (u32, Option<Origin>) {
     let bar = progress::bar(runs.into(), "{wide_bar} {human_pos} runs, {eta} left");
-    let blocked = AtomicU32::new(runs);
-    let of_safety = (0..runs).into_par_iter().by_exponential_blocks().find_map_first(|run| {
-        bar.inc(1);
-        let finding = checker.search(run..run + 1)?;
-        if finding.is_liveness {
-            blocked.fetch_min(run, Relaxed);
+    let first = AtomicUsize::new(usize::MAX);
+    let finding = |(index, mut series): (usize, Series)| {
+        let mut is_over = false;
+        while !is_over && index <= first.load(Relaxed) && !INTERRUPTED.load(Relaxed) {
+            is_over = series.advance(checker, 1);
+            bar.inc(1);
+            if series.finding.is_some() {
+                first.fetch_min(index, Relaxed);
+            }
         }
-        (!finding.is_liveness).then_some(finding)
-    });
+        series.finding
+    };
+    // The bridge hands out the series in order.
+    let findings = Series::all(runs).enumerate().par_bridge().filter_map(finding);
+    let (finding, tried) = (findings.min_by_key(Origin::run), bar.position() as u32);
     bar.finish_and_clear();
-    let run = blocked.into_inner();
-    of_safety.or((run < runs).then_some(Finding { is_liveness: true, run }))
+    (tried, finding)
 }
 
-/// The result, the model, and the counterexample in numbered sentences.
-pub(crate) fn text(report: &CheckReport) -> String {
+/// The result, the model, and the counterexample in numbered sentences. An exhaustive search always
+/// names its bounds, or why it has not finished.
+pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     let (mut given, section) = match &report.exhaustive {
         Some(exhaustive) => (parameters(exhaustive), "exhaustive"),
         None => (json!({ "runs": report.runs }), "check"),
@@ -158,15 +194,24 @@ pub(crate) fn text(report: &CheckReport) -> String {
     given["property"] = report.property.as_deref().map(sentences::property).into();
     let result = json!(report.result);
     let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
-    head.push(model(&report.model));
+    head.push(model(&report.model, verbose));
     if let Some(exhaustive) = &report.exhaustive {
         let reason = &given["reason"];
         head.extend(reason["code"].as_str().map(|code| filled("unfinished", code, reason)));
         let codes = exhaustive.sentences.iter().chain(&["states"]);
+        let codes = codes.filter(|code| verbose || !DETAILS.contains(code));
         head.extend(codes.map(|code| filled(section, code, &given)));
     }
     let Some(violation) = &report.violation else { return head.join("\n") };
-    let story = report.story.iter().map(step).chain([sentences::violation(violation)]);
+    let mut steps: Vec<_> = report.story.iter().collect();
+    if verbose {
+        steps.extend(&report.folded);
+        steps.sort_by_key(|step| (step.t, step.row));
+    } else if !report.folded.is_empty() {
+        head.push(filled("check", "folded", &Value::Null));
+    }
+    let story = steps.into_iter().map(|step| filled("story", step.code, &json!(step)));
+    let story = story.chain([sentences::violation(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
     let states = violation.states.iter().map(|NodeFields { node, fields }| {
         let given = json!({ "node": node, "fields": fields.join(", ") });
@@ -182,27 +227,23 @@ fn parameters(report: &ExhaustiveReport) -> Value {
     given
 }
 
-fn model(model: &ModelReport) -> String {
+fn model(model: &ModelReport, verbose: bool) -> String {
     let mut given = json!(model);
     given["properties"] = model.properties.iter().map(|it| sentences::property(it)).collect();
     given["deadline"] = model.deadline.map(milliseconds).into();
     given["grace"] = model.grace.map(milliseconds).into();
-    let codes = [
-        ("model", true),
-        ("trusted", !model.trusted.is_empty()),
-        ("inputs", model.inputs.is_some()),
+    let line = |codes: &[(&str, bool)]| {
+        let codes = codes.iter().filter(|(_, applies)| *applies);
+        codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>()
+    };
+    let (trusted, inputs) = (!model.trusted.is_empty(), model.inputs.is_some());
+    let first = line(&[("model", true), ("trusted", trusted), ("inputs", inputs)]).join(" ");
+    let details = line(&[
         ("problem", model.problem.is_some()),
         ("properties", !model.properties.is_empty()),
         ("deadline", model.deadline.is_some()),
         ("rounds", model.rounds.is_some()),
         ("chance", model.uses_chance),
-    ];
-    let codes = codes.into_iter().filter(|(_, applies)| *applies);
-    codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>().join("\n")
-}
-
-fn step(step: &StoryStep) -> String {
-    let mut given = json!(step);
-    given["late"] = milliseconds(step.ticks).into();
-    filled("story", step.code, &given)
+    ]);
+    details.iter().filter(|_| verbose).fold(first, |all, line| all + "\n" + line)
 }

@@ -166,7 +166,7 @@ fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
     let property = report.and_then(|it| it.property.as_deref()).map(sentences::property);
     let given = json!({ "runs": grade.runs, "budget": case.budget, "property": property });
     let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
-    if let Some(text) = report.map(|report| visible(&check::text(report))) {
+    if let Some(text) = report.map(|report| visible(&check::text(report, false))) {
         let (_, counterexample) = text.split_once('\n').expect("a result, and then the model");
         let is_error = grade.result == GradeResult::PropertyError;
         return if is_error { format!("{head}\n{counterexample}") } else { text };

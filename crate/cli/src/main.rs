@@ -27,6 +27,12 @@ use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 use std::sync::atomic::Ordering::Relaxed;
 
+/// Programs allocate many small objects. The allocator of the system takes a fifth of a check.
+/// Without optimisation, the calls of this one cost more than it saves.
+#[cfg(not(debug_assertions))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
 Exit codes: 0 success, 1 the program or a property has an error, or a file could

@@ -1,5 +1,6 @@
 //! What the page can ask of the core. `crate/wasm` answers.
 
+use crate::check::Origin;
 use serde::Deserialize;
 
 /// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
@@ -15,10 +16,10 @@ pub enum Request {
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// The least finding of the checker in the runs from `from` up to, not including, `to`.
+    /// The finding of the checker in the series of runs from `from` up to, not including, `to`.
     Check { text: String, from: u32, to: u32 },
-    /// The result of a check of so many runs. The run with the number `found` is shrunk for it.
-    CheckReport { text: String, runs: u32, found: Option<u32> },
+    /// The result of a check of so many runs. The run that was `found` is shrunk for it.
+    CheckReport { text: String, runs: u32, found: Option<Origin> },
     /// The result of the exhaustive search, after so many random runs.
     CheckAll { text: String, runs: u32 },
     /// The assignments that come with Bivouac, each with its name.

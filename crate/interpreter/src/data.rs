@@ -108,6 +108,14 @@ impl Data {
     }
 }
 
+/// A text that is cut off after so many characters.
+pub fn shortened(mut text: String, most: usize) -> String {
+    if let Some((end, _)) = text.char_indices().nth(most) {
+        text.replace_range(end.., "…");
+    }
+    text
+}
+
 impl fmt::Display for Data {
     /// As Python writes it.
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {

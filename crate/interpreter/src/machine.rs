@@ -5,7 +5,7 @@ use crate::budget::Budget;
 use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, error, unsupported};
 use crate::evaluator::Evaluator;
-use crate::heap::{Distinctions, Handle, Heap, Object, Revealed, same_name};
+use crate::heap::{Distinctions, Gauge, Handle, Heap, Object, Revealed, same_name};
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -115,6 +115,8 @@ pub enum Argument<'a> {
     Data(Data),
     /// The type and the fields of a [`Data::Record`], which need not be copied for the call.
     Record(&'static str, Vec<(&'a str, &'a Data)>),
+    /// A list of the values that [`Machine::keep`] has put at these indices.
+    Kept(&'a [usize]),
 }
 
 /// A running program: its variables, and those of its node.
@@ -129,6 +131,8 @@ pub struct Machine {
     budget: Budget,
     /// How many bytes of the heap the budget has counted.
     counted: u64,
+    /// Arguments that serve several calls.
+    kept: Vec<Value>,
     /// The lines that ran in the last call, in order. They are recorded only if this is not `None`.
     pub lines: Option<Vec<u32>>,
 }
@@ -172,8 +176,9 @@ impl Machine {
         let slots = vec![None; program.globals().len()];
         let globals = heap.add(Object::Frame(slots, None));
         let me = heap.add(Object::Record("node", Vec::new()));
+        let (seed, kept, lines) = (None, Vec::new(), None);
         let mut machine =
-            Self { program, heap, seed: None, globals, me, budget, counted: 0, lines: None };
+            Self { program, heap, seed, globals, me, budget, counted: 0, kept, lines };
 
         let program = machine.program.clone();
         let mut evaluator = machine.evaluator(&program, host);
@@ -198,7 +203,7 @@ impl Machine {
         let module = self.program.module;
         let constants =
             (0..self.program.constants.len()).map(move |index| Handle::new(module, index));
-        constants.chain([self.globals, self.me]).map(Value::Object)
+        constants.chain([self.globals, self.me]).map(Value::Object).chain(self.kept.clone())
     }
 
     fn evaluator<'a>(&'a mut self, program: &'a Program, host: &'a mut dyn Host) -> Evaluator<'a> {
@@ -231,35 +236,74 @@ impl Machine {
         host: &mut dyn Host,
     ) -> Result<Data, Error> {
         let result = self.try_call(name, arguments, host);
+        let result = result.and_then(|(result, steps)| self.count(steps).map(|()| result));
+        self.located(name, result)
+    }
+
+    /// The same without a host. Also says whether the call was pure: it has changed neither its
+    /// arguments nor anything else that existed before it.
+    ///
+    /// # Errors
+    /// Those of [`Self::call`].
+    pub fn query(&mut self, name: &str, arguments: Vec<Argument>) -> Result<(Data, bool), Error> {
+        let seed = self.seed;
+        self.heap.guard();
+        let result = self.try_call(name, arguments, &mut ());
+        let is_pure = self.heap.end_guard() && self.seed == seed;
+        let result = result.and_then(|(data, steps)| self.count(steps).map(|()| (data, is_pure)));
+        self.located(name, result)
+    }
+
+    /// Copies a value into the memory, for [`Argument::Kept`] in calls of the function `name`.
+    ///
+    /// # Errors
+    /// Those of [`Self::call`].
+    pub fn keep(&mut self, name: &str, index: usize, data: &Data) -> Result<(), Error> {
+        let (program, mut no_host) = (self.program.clone(), ());
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let (value, steps) = (evaluator.import_data(data), STEPS_MAX - evaluator.steps);
+        let result = value.and_then(|value| {
+            self.kept.resize(self.kept.len().max(index + 1), Value::None);
+            self.kept[index] = value;
+            self.count(steps)
+        });
+        self.located(name, result)
+    }
+
+    /// An error without a location is at the start of the function.
+    fn located<T>(&self, name: &str, result: Result<T>) -> Result<T, Error> {
         result.or_else(|error| Err(error).at(self.location_of(name))).map_err(|error| *error)
     }
 
+    /// The result of a call, and its steps.
     fn try_call(
         &mut self,
         name: &str,
         arguments: Vec<Argument>,
         host: &mut dyn Host,
-    ) -> Result<Data> {
+    ) -> Result<(Data, u64)> {
         let program = self.program.clone();
         let function = self.global(name)?;
         if let Some(lines) = &mut self.lines {
             lines.clear();
         }
-        let me = self.me;
+        let (me, kept) = (self.me, self.kept.clone());
         let mut evaluator = self.evaluator(&program, host);
         let arguments = arguments.into_iter().map(|argument| match argument {
             Argument::Me => Ok(Value::Object(me)),
             Argument::Data(data) => evaluator.import_data(&data),
             Argument::Record(kind, fields) => evaluator.import_record(kind, fields),
+            Argument::Kept(indices) => {
+                let list = Object::List(indices.iter().map(|&index| kept[index]).collect());
+                Ok(Value::Object(evaluator.heap.add(list)))
+            }
         });
         let arguments: Result<_> = arguments.collect();
         let result =
             arguments.and_then(|arguments| evaluator.call(function, arguments, Vec::new()));
         let result = evaluator.finish(result)?;
         let result = evaluator.export(result).unwrap_or(Data::None);
-        let steps = STEPS_MAX - evaluator.steps;
-        self.count(steps)?;
-        Ok(result)
+        Ok((result, STEPS_MAX - evaluator.steps))
     }
 
     fn global(&self, name: &str) -> Result<Value> {
@@ -307,14 +351,7 @@ impl Machine {
         steps: &mut u64,
         select: impl FnOnce(&mut Evaluator) -> Result<Vec<(String, Value)>>,
     ) -> Result<Shown, Error> {
-        let mut copy = Self {
-            program: self.program.clone(),
-            heap: self.heap.clone(),
-
-            budget: Budget::default(),
-            lines: None,
-            ..*self
-        };
+        let mut copy = Self { counted: self.counted, ..self.copy(Budget::default()) };
         let mut evaluator = copy.evaluator(&self.program, host);
         let selected = select(&mut evaluator);
         let shown = evaluator.finish(selected).map(|fields| {
@@ -358,7 +395,7 @@ impl Machine {
     #[must_use]
     pub fn copy(&self, budget: Budget) -> Self {
         let (program, heap) = (self.program.clone(), self.heap.clone());
-        Self { program, heap, budget, counted: 0, lines: None, ..*self }
+        Self { program, heap, budget, counted: 0, kept: self.kept.clone(), lines: None, ..*self }
     }
 
     /// Stops the program and frees its memory.
@@ -385,7 +422,7 @@ impl Machine {
 
     /// The string or number that a member of an enumeration equals, such as `Role.LEADER` of a
     /// `StrEnum`. `None` if it equals none.
-    pub fn value_of_member(&mut self, name: &str) -> Option<Data> {
+    pub(crate) fn value_of_member(&mut self, name: &str) -> Option<Data> {
         let (program, mut no_host) = (self.program.clone(), ());
         let mut evaluator = self.evaluator(&program, &mut no_host);
         let member = evaluator.import_data(&Data::Name(name.into())).ok()?;
@@ -449,6 +486,11 @@ impl Machine {
         out.extend(self.seed.iter().flat_map(|seed| seed.to_le_bytes()));
         let roots = [self.globals, self.me].map(Value::Object);
         self.heap.encode(roots, self.program.constants.len(), distinctions, out)
+    }
+
+    /// Appends a gauge for each small part of the node's fields.
+    pub fn gauges(&self, out: &mut Vec<Gauge>) {
+        self.heap.gauges(Value::Object(self.me), (0, 0), out);
     }
 
     /// What the program has seen so far without naming it.

@@ -11,8 +11,6 @@ mod node;
 mod params;
 mod properties;
 mod python;
-mod reachable;
-mod reads;
 mod run;
 mod show;
 mod signatures;
@@ -23,9 +21,9 @@ mod watch;
 
 pub use content::{Content, write_fields};
 pub use params::{ProgramConfig, Stop};
-pub use supervisor::{USUAL_DELAYS, grace};
+pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use table::Table;
-pub use watch::{ProgramCall, Variable, last_call};
+pub use watch::{Handler, History, ProgramCall, Variable, history, last_call};
 
 use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;

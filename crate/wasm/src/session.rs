@@ -6,7 +6,7 @@ use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options};
-use bivouac::check::{Checker, Shrinker};
+use bivouac::check::{Checker, Origin, Series, Shrinker};
 use bivouac::protocols::{om, program};
 use bivouac::questions;
 use bivouac::trace::Record;
@@ -27,7 +27,7 @@ const MEMORY_MAX: usize = 232 << 20;
 /// The most memory of an exhaustive search. It leaves room for tables that are copied as they grow.
 const EXHAUSTIVE_MEGABYTES: u32 = 150;
 
-/// In the size of a step, one run of a shrinker counts as so many events.
+/// In the size of a step, one run of a search counts as so many events.
 const EVENTS_PER_RUN: u32 = 64;
 
 pub(crate) struct Session {
@@ -42,6 +42,7 @@ pub(crate) struct Session {
 enum Work {
     Run,
     Grade(Box<Grader>),
+    Check { checker: Rc<Checker>, series: Series },
     CheckAll { search: Box<Exhaustive>, runs: u32 },
     Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
 }
@@ -64,7 +65,12 @@ impl Session {
     pub(crate) fn begin(&mut self, request: Request) -> Result<Option<JsValue>, Failure> {
         Ok(Some(match request {
             Request::Run { text } => return self.begin_run(&text),
-            Request::Check { text, from, to } => to_js(&self.checker(text)?.search(from..to)),
+            Request::Check { text, from, to } => {
+                self.stop();
+                let (checker, series) = (self.checker(text)?, Series::new(from..to));
+                self.work = Some(Work::Check { checker, series });
+                return Ok(None);
+            }
             Request::CheckReport { text, runs, found } => {
                 return self.begin_report(text, runs, found);
             }
@@ -132,12 +138,12 @@ impl Session {
         &mut self,
         text: String,
         runs: u32,
-        found: Option<u32>,
+        found: Option<Origin>,
     ) -> Result<Option<JsValue>, Failure> {
         self.stop();
         let checker = self.checker(text)?;
-        let Some(run) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
-        let shrinker = Shrinker::new(&checker, checker.case(run).0);
+        let Some(found) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
+        let (shrinker, runs) = (Shrinker::new(&checker, checker.case(&found).0), found.run() + 1);
         let shrinker = shrinker.ok_or_else(|| Failure::misuse("this run violates nothing"))?;
         self.work = Some(Work::Shrink { checker, shrinker: Box::new(shrinker), runs });
         Ok(None)
@@ -172,6 +178,10 @@ impl Session {
                 self.check_memory()?;
                 (to_js(&progress), progress.done)
             }
+            Some(Work::Check { checker, series }) => {
+                let done = series.advance(checker, amount.div_ceil(EVENTS_PER_RUN));
+                (to_js(&series.tried), done)
+            }
             Some(Work::Shrink { checker, shrinker, .. }) => {
                 (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
             }
@@ -190,6 +200,7 @@ impl Session {
 
     fn finish(&mut self) -> Result<Step, Failure> {
         Ok(Step::Done(match self.work.take() {
+            Some(Work::Check { series, .. }) => to_js(&series.finding),
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)
             }

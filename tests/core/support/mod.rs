@@ -6,6 +6,7 @@ pub(crate) mod fuzzed;
 pub(crate) mod long;
 pub(crate) mod program;
 pub(crate) mod scenarios;
+pub(crate) mod search;
 pub(crate) mod statistics;
 pub(crate) mod sweeps;
 pub(crate) mod texts;

@@ -514,6 +514,7 @@ core-check =
             [lossy] verlustbehaftet
            *[reliable] zuverlässig
         }.
+    .folded = Erzählt werden nur die Schritte, die der Verletzung am nächsten sind.
     .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
     .inputs = Die Eingaben aller Läufe sind { $inputs }.
     .problem = Problem: { $problem }. Signaturen: { $signatures }.
@@ -544,6 +545,7 @@ core-exhaustive =
     .values = Eingaben: alle Kombinationen von { $values }.
     .rounds = Schranke: Ein Lauf, in dem ein Knoten nicht fertig ist, wird { $rounds } Runden lang
         verfolgt.
+    .grace = Schranke: Nach der Terminierung wird ein Lauf { $grace } Runden lang verfolgt.
     .timers = Schranke für die Timer, die in einem Lauf an allen Knoten zusammen ablaufen:
         { $timers }.
     .lies = Schranke: Byzantinische Knoten senden nur diese Nachrichten, an jeden Nachbarn und zu jeder
@@ -566,6 +568,7 @@ core-unfinished =
     .grows = Jede wiederholte Nachricht führt zu einem neuen Zustand. Daher kann die vollständige Suche
         nicht enden.
     .memory = Die vollständige Suche hat ihre { $megabytes } MB verbraucht.
+    .stopped = Die vollständige Suche wurde angehalten.
     .unconfirmed = Die vollständige Suche hat eine Reihenfolge von Ereignissen gefunden, die eine
         Eigenschaft verletzt, konnte sie aber in der Simulation nicht wiederholen. Die Laufzeiten der
         Nachrichten schließen sie vielleicht aus.
@@ -596,27 +599,40 @@ core-story =
     .inputs = Die Knoten beginnen mit { $value }.
     .no_faults = Es braucht keinen Fehler.
     .byzantine = Knoten { $node } ist byzantinisch.
-    .strategy = Knoten { $node } ist byzantinisch, mit der Strategie { $value }.
-    .crash = Bei { $ms } ms stürzt Knoten { $node } ab.
-    .crash_before = Bei { $ms } ms stürzt Knoten { $node } ab, kurz bevor er an Knoten { $peer }
-        sendet.
-    .crash_within = Bei { $ms } ms stürzt Knoten { $node } beim Senden ab. Seine Nachricht an
-        Knoten { $peer } und die späteren werden nicht gesendet, außer an: { $value }.
-    .restart = Bei { $ms } ms startet Knoten { $node } neu.
-    .fire = Bei { $ms } ms läuft der Timer { $value } von Knoten { $node } vorzeitig ab.
-    .inject = Bei { $ms } ms sendet Knoten { $node } zusätzlich { $message } an Knoten { $peer }.
-    .alter = Bei { $ms } ms belügt Knoten { $node } Knoten { $peer }: Er sendet { $message }.
-    .duplicate = Bei { $ms } ms wird { $message } von Knoten { $node } an Knoten { $peer }
-        verdoppelt.
-    .delay = Bei { $ms } ms wird { $message } von Knoten { $node } an Knoten { $peer } um { $late }
-        ms verzögert.
-    .drop = Bei { $ms } ms geht { $message } von Knoten { $node } an Knoten { $peer } verloren.
-    .withhold = Bei { $ms } ms hält Knoten { $node } { $message } an Knoten { $peer } zurück.
-    .receive = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer }.
-    .request = Bei { $ms } ms fordert ein Client { $value } bei Knoten { $node } an.
-    .decide = Bei { $ms } ms entscheidet sich Knoten { $node } für { $value }.
-    .decide_on = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer } und
-        entscheidet sich für { $value }.
+    .byzantines = Die Knoten { $value } sind byzantinisch.
+    .strategy = Die byzantinische Strategie ist { $value }.
+    .crash = Knoten { $node } stürzt ab.
+    .crash_before = Knoten { $node } stürzt ab, kurz bevor er an Knoten { $peer } sendet.
+    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine Nachricht an Knoten { $peer } und
+        die späteren werden nicht gesendet, außer an: { $value }.
+    .inject = Knoten { $node } sendet zusätzlich { $message } an Knoten { $peer }.
+    .alter = Knoten { $node } belügt Knoten { $peer }: Er sendet { $message }.
+    .duplicate = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } wird verdoppelt.
+    .delay = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } wird verzögert.
+    .drop = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } geht verloren.
+    .withhold = Knoten { $node } hält { $message } an Knoten { $peer } zurück.
+    .start = Knoten { $node } startet{ core-story.ending }
+    .restart = Knoten { $node } startet nach einem Absturz neu{ core-story.ending }
+    .wake = Der Timer { $value } von Knoten { $node } läuft ab{ core-story.ending }
+    .fire = Der Timer { $value } von Knoten { $node } läuft vorzeitig ab{ core-story.ending }
+    .request = Ein Client fordert { $value } bei Knoten { $node } an{ core-story.ending }
+    .end_round = Knoten { $node } beendet Runde { $value }{ core-story.ending }
+    .receive = Knoten { $node } empfängt { $fault ->
+            [delay] die verzögerte Nachricht { $message }
+            [duplicate] ein Duplikat von { $message }
+            [alter] die Lüge { $message }
+            [inject] die Lüge { $message }
+           *[none] { $message }
+        } von Knoten { $peer }{ core-story.ending }
+    .ending = { $ending ->
+            [changes] : { $changes }.
+            [line] : { $changes } (Zeile { $lines }).
+            [lines] : { $changes } (Zeilen { $lines }).
+           *[none] {"."}
+        }
+    .decide = Knoten { $node } entscheidet sich für { $value }.
+    .waits = Knoten { $node } wartet. Zuletzt hat er { $message } von Knoten { $peer } empfangen.
+    .waits_unheard = Knoten { $node } wartet. Er hat von anderen Knoten nichts empfangen.
 
 core-violation =
     .disagreement = Knoten { $first } hat sich für { $one } entschieden, Knoten { $last } für

@@ -482,6 +482,7 @@ core-check =
             [lossy] lossy
            *[reliable] reliable
         }.
+    .folded = Only the steps nearest to the violation are told.
     .trusted = Nodes that are never faulty: { $trusted }.
     .inputs = The inputs of all runs are { $inputs }.
     .problem = Problem: { $problem }. Signatures: { $signatures }.
@@ -509,6 +510,7 @@ core-exhaustive =
     .covered = Tried: all faults of the model, all orders of delivery and all coins.
     .values = Inputs: all combinations of { $values }.
     .rounds = Bound: a run in which a node is not done is followed for { $rounds } rounds.
+    .grace = Bound: a run is followed for { $grace } rounds after termination.
     .timers = Bound on the timers that fire in a run, at all nodes together: { $timers }.
     .lies = Bound: Byzantine nodes send only these messages, to any neighbour at any time: { $lies }.
     .no_lies = Bound: Byzantine nodes send nothing, because honest nodes never do.
@@ -529,6 +531,7 @@ core-unfinished =
     .too_many_lies = Byzantine nodes could send more than { $most } different messages.
     .grows = Each repeated message leads to a new state, so the exhaustive search cannot finish.
     .memory = The exhaustive search has used up its { $megabytes } MB.
+    .stopped = The exhaustive search was stopped.
     .unconfirmed = The exhaustive search found an order of events that violates a property, but could
         not repeat it in the simulation. The delays of messages may rule it out.
 
@@ -560,25 +563,40 @@ core-story =
     .inputs = The nodes start with { $value }.
     .no_faults = No fault is needed.
     .byzantine = Node { $node } is Byzantine.
-    .strategy = Node { $node } is Byzantine, with the strategy { $value }.
-    .crash = At { $ms } ms, node { $node } crashes.
-    .crash_before = At { $ms } ms, node { $node } crashes just before it sends to node { $peer }.
-    .crash_within = At { $ms } ms, node { $node } crashes while it sends. Its message to node
-        { $peer } and its later ones are not sent, except to: { $value }.
-    .restart = At { $ms } ms, node { $node } restarts.
-    .fire = At { $ms } ms, the timer { $value } of node { $node } fires early.
-    .inject = At { $ms } ms, node { $node } sends an extra { $message } to node { $peer }.
-    .alter = At { $ms } ms, node { $node } lies to node { $peer }: it sends { $message }.
-    .duplicate = At { $ms } ms, { $message } from node { $node } to node { $peer } is duplicated.
-    .delay = At { $ms } ms, { $message } from node { $node } to node { $peer } is delayed by
-        { $late } ms.
-    .drop = At { $ms } ms, { $message } from node { $node } to node { $peer } is lost.
-    .withhold = At { $ms } ms, node { $node } withholds { $message } from node { $peer }.
-    .receive = At { $ms } ms, node { $node } receives { $message } from node { $peer }.
-    .request = At { $ms } ms, a client requests { $value } at node { $node }.
-    .decide = At { $ms } ms, node { $node } decides { $value }.
-    .decide_on = At { $ms } ms, node { $node } receives { $message } from node { $peer } and decides
-        { $value }.
+    .byzantines = The nodes { $value } are Byzantine.
+    .strategy = The Byzantine strategy is { $value }.
+    .crash = Node { $node } crashes.
+    .crash_before = Node { $node } crashes just before it sends to node { $peer }.
+    .crash_within = Node { $node } crashes while it sends. Its message to node { $peer } and its later
+        ones are not sent, except to: { $value }.
+    .inject = Node { $node } sends an extra { $message } to node { $peer }.
+    .alter = Node { $node } lies to node { $peer }: it sends { $message }.
+    .duplicate = The message { $message } from node { $node } to node { $peer } is duplicated.
+    .delay = The message { $message } from node { $node } to node { $peer } is delayed.
+    .drop = The message { $message } from node { $node } to node { $peer } is lost.
+    .withhold = Node { $node } withholds { $message } from node { $peer }.
+    .start = Node { $node } starts{ core-story.ending }
+    .restart = Node { $node } restarts after a crash{ core-story.ending }
+    .wake = The timer { $value } of node { $node } fires{ core-story.ending }
+    .fire = The timer { $value } of node { $node } fires early{ core-story.ending }
+    .request = A client requests { $value } at node { $node }{ core-story.ending }
+    .end_round = Node { $node } ends round { $value }{ core-story.ending }
+    .receive = Node { $node } receives { $fault ->
+            [delay] the delayed message { $message }
+            [duplicate] a duplicate of { $message }
+            [alter] the lie { $message }
+            [inject] the lie { $message }
+           *[none] { $message }
+        } from node { $peer }{ core-story.ending }
+    .ending = { $ending ->
+            [changes] : { $changes }.
+            [line] : { $changes } (line { $lines }).
+            [lines] : { $changes } (lines { $lines }).
+           *[none] {"."}
+        }
+    .decide = Node { $node } decides { $value }.
+    .waits = Node { $node } waits. It has last received { $message } from node { $peer }.
+    .waits_unheard = Node { $node } waits. It has received nothing from other nodes.
 
 # How a property is violated. For one that must hold eventually, one of core-end follows.
 core-violation =

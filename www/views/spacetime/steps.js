@@ -29,13 +29,6 @@ const GAP = { event: 14, most: 130 };
 /** @param {Violation} violation */
 const titleOf = ({ property }) => t('check-violated', { property: titleOfProperty(property) });
 
-/** @param {Run} run @param {number | null} row */
-function messageOf({ trace: { rows, messages } }, row) {
-  // The row of a decision has no message, but its cause may have one.
-  const ids = row === null ? [] : [rows.message[row], rows.message[rows.cause[row]]];
-  return ids.find((id) => id < messages.length) ?? null;
-}
-
 /** @param {State} state @param {Run | null} run
  * @returns {Step[]} none unless the run on the page is the counterexample */
 export function stepsOf(state, run) {
@@ -51,9 +44,9 @@ export function stepsOf(state, run) {
     return {
       text: step ? storyText(step) : titleOf(violation),
       t: tick,
-      node: step && !['inputs', 'no_faults'].includes(step.code) ? step.node : null,
+      node: step && !['inputs', 'byzantines', 'no_faults'].includes(step.code) ? step.node : null,
       row: step?.row ?? null,
-      message: step?.message ? messageOf(run, step.row) : null,
+      message: step?.message && step.row !== null ? run.trace.rows.message[step.row] : null,
       isCurrent: index === current,
     };
   });

@@ -2,7 +2,7 @@
 //! same on the page and in the command, on every machine.
 
 use super::AssignmentCase;
-use crate::check::{CheckReport, CheckResult, Checker, Shrinker};
+use crate::check::{CheckReport, CheckResult, Checker, Origin, Shrinker};
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
 
@@ -45,7 +45,8 @@ pub struct Grade {
     pub errors: Vec<InputError>,
 }
 
-/// A case that is being graded. It tries the runs in order, and stops at the first violation.
+/// A case that is being graded. It tries runs that learn nothing from each other, and stops at the
+/// first violation.
 #[derive(Debug)]
 pub struct Grader {
     case: AssignmentCase,
@@ -101,7 +102,7 @@ impl Grader {
         if self.runs == self.case.runs || self.steps > budget {
             return true;
         }
-        let (case, violation) = checker.case(self.runs);
+        let (case, violation) = checker.case(&Origin::fresh(self.runs));
         (self.runs, self.steps) = (self.runs + 1, checker.steps());
         if violation.is_some() {
             let shrinker = Shrinker::new(checker, case);

@@ -13,6 +13,7 @@ mod transitions;
 
 use super::{CheckReport, CheckResult, Checker, Shrinker};
 use alphabet::{Alphabet, LIES_MAX};
+use bivouac_protocols::program::GRACE_ROUNDS;
 use bivouac_protocols::program::steps::{Refusal, Steps};
 use bivouac_protocols::protocol::monitor::Kind;
 use bivouac_scenario::InputError;
@@ -102,6 +103,8 @@ pub enum Reason {
     },
     /// A run of the search violates a property, but no run of the engine was found that does.
     Unconfirmed,
+    /// The user has stopped it.
+    Stopped,
 }
 
 /// Why a part of the search returns early.
@@ -164,6 +167,8 @@ pub struct ExhaustiveReport {
     pub values: Vec<String>,
     /// The bound on rounds, if it has ended a run.
     pub rounds: Option<Round>,
+    /// For how many rounds a run is followed after termination.
+    pub grace: Round,
     /// The bound on timers, if it has ended a run.
     pub timers: Option<u16>,
     /// The bound on repeats, if there is one.
@@ -338,6 +343,13 @@ impl Exhaustive {
         false
     }
 
+    /// Ends the search with what it has found so far.
+    pub fn stop(&mut self) {
+        if self.is_searching {
+            self.end(Some(Reason::Stopped));
+        }
+    }
+
     fn end(&mut self, reason: Option<Reason>) {
         (self.is_searching, self.reason) = (false, reason.or(self.reason));
         self.shrinker =
@@ -492,6 +504,7 @@ impl Exhaustive {
         own.is_safety_only = has_goal && obstacle.is_some();
         own.values = steps.values().iter().map(ToString::to_string).collect();
         own.rounds = self.cuts.rounds.then(|| self.rounds(steps));
+        own.grace = GRACE_ROUNDS;
         own.timers = self.cuts.timers.then_some(self.options.timers);
         let liars = self.passes.last().filter(|(faults, _)| !faults.byzantine.is_empty());
         if let Some((_, Some(alphabet))) = liars {
@@ -507,6 +520,7 @@ impl Exhaustive {
             (true, "covered"),
             (!self.checker.base.settings.has("inputs"), "values"),
             (own.rounds.is_some(), "rounds"),
+            (has_goal && steps.rounds() > 0, "grace"),
             (own.timers.is_some(), "timers"),
             (liars.is_some(), if own.lies.is_empty() { "no_lies" } else { "lies" }),
             (!own.lie_rounds.is_empty(), "stamps"),

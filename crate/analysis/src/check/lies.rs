@@ -6,7 +6,7 @@
 
 use super::swarm::Random;
 use super::{Case, Checker};
-use bivouac_interpreter::Data;
+use bivouac_interpreter::{Data, is_separator};
 use bivouac_protocols::program::{Content, write_fields};
 use bivouac_protocols::protocol::Family;
 use bivouac_scenario::ValueTable;
@@ -33,6 +33,8 @@ struct Strengths {
     replay: u64,
     /// That a message has the contents of an earlier one of its kind, but its own numbers.
     stale: u64,
+    /// Whether liars that claim a value fill each certificate with their own word.
+    repeats_own: bool,
 }
 
 impl Strengths {
@@ -48,7 +50,7 @@ impl Strengths {
                 late: random.one_of(&[0, 0, 20, 60]),
                 silence: random.one_of(&[0, 0, 0, 20, 60]),
                 replay: random.one_of(&[0, 0, 0, 20]),
-                stale: 0,
+                ..Self::default()
             },
         }
     }
@@ -80,9 +82,9 @@ pub(super) struct Liars {
 }
 
 impl Liars {
-    pub(super) fn new(checker: &Checker, case: &Case) -> Self {
-        let (base, mut random) = (&checker.base, Random::new(case.seed, &[]));
-        let mut choice = Random::new(case.seed, &[0]);
+    pub(super) fn new(checker: &Checker, case: &Case, seed: u64) -> Self {
+        let (base, mut random) = (&checker.base, Random::new(seed, &[]));
+        let mut choice = Random::new(seed, &[0]);
         let is_coherent = checker.is_program() && choice.chance(20);
         let has_twins = checker.is_program() && random.chance(60) && !is_coherent;
         let twin = |&node: &NodeId| {
@@ -101,17 +103,18 @@ impl Liars {
         } else if base.family() == Family::Payments {
             strengths.value = 0;
         } else if is_coherent {
-            strengths = Strengths { stale: choice.one_of(&[0, 100]), ..Strengths::default() };
+            let (stale, repeats_own) = (choice.one_of(&[0, 100]), choice.chance(50));
+            strengths = Strengths { stale, repeats_own, ..Strengths::default() };
         }
         // Some liars begin with what honest nodes say in other runs.
-        let mut seen = Vec::new();
-        if checker.is_program() && Random::new(case.seed, &[1]).chance(10) {
-            seen.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
+        let mut known = Vec::new();
+        if checker.is_program() && Random::new(seed, &[1]).chance(10) {
+            known.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
             strengths.replay = 80;
         }
         let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
         Self {
-            seed: case.seed,
+            seed,
             nodes: case.byzantine.clone(),
             n: base.n,
             twins,
@@ -122,9 +125,16 @@ impl Liars {
             values,
             proposals: base.protocol.algorithm().proposals,
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
-            seen,
+            seen: known,
             random,
         }
+    }
+
+    /// Takes over from the liars of the same run so far.
+    pub(super) fn inherit(&mut self, earlier: Self) {
+        self.splits &= !earlier.twins.is_empty();
+        self.twins = earlier.twins;
+        self.seen.extend(earlier.seen.into_iter().take(SEEN_MAX - self.seen.len()));
     }
 
     /// The lies in place of a message of any node.
@@ -202,7 +212,11 @@ impl Liars {
     }
 
     fn inject(&mut self, beside: &Outgoing, content: Content, delay: Tick) -> Vec<ScheduleEntry> {
-        let Content { value, signers, mut fields } = self.distort(content);
+        let Content { value, mut signers, mut fields } = self.distort(content);
+        // A liar can sign as often as it likes.
+        if !signers.is_empty() && self.random.chance(self.strengths.repeat) {
+            signers.extend(vec![beside.id.from; 1 + self.random.index(self.nodes.len())]);
+        }
         let value = self.name(value, &mut fields).unwrap_or(NO_PROPOSAL);
         if !signers.is_empty() {
             fields.push((
@@ -238,9 +252,21 @@ impl Liars {
     /// Whether it may say what kind of message or tuple this is.
     fn is_tag(&self, data: &Data) -> bool {
         match data {
-            Data::Text(_) => !self.values.contains(data),
+            Data::Text(text) => {
+                !self.values.contains(data)
+                    && !text.split(is_separator).any(|it| self.values.contains(&it.into()))
+            }
             _ => matches!(data, Data::Name(_)),
         }
+    }
+
+    /// The text with one value in place of each word that is a value.
+    fn reworded(&self, text: &str, value: &Data) -> String {
+        let piece = |piece: &str| match piece.trim_end_matches(is_separator) {
+            word if self.values.contains(&word.into()) => piece.replacen(word, &value.to_text(), 1),
+            _ => piece.into(),
+        };
+        text.split_inclusive(is_separator).map(piece).collect()
     }
 
     /// A random earlier message of the same kind.
@@ -288,7 +314,10 @@ impl Liars {
             }
         }
         let mut open: Vec<usize> = (0..content.fields.len()).collect();
-        open.retain(|&index| !self.is_tag(&content.fields[index].1));
+        open.retain(|&index| {
+            let (name, data) = &content.fields[index];
+            !(self.is_tag(data) || (matches!(data, Data::Text(_)) && names_kind(name)))
+        });
         let mut likely = self.strengths.field;
         while !open.is_empty() && self.random.chance(likely) {
             let index = open.swap_remove(self.random.index(open.len()));
@@ -315,6 +344,11 @@ impl Liars {
                 open.for_each(|(_, data)| self.claim(value, data));
             }
             Data::Record(..) => {}
+            Data::List(items) if self.strengths.repeats_own && is_certificate(items) => {
+                let mut own = self.adopted(&items[0]);
+                self.claim(value, &mut own);
+                items.fill(own);
+            }
             _ => data.parts_mut().into_iter().for_each(|part| self.claim(value, part)),
         }
     }
@@ -336,7 +370,7 @@ impl Liars {
             if let Data::Instance(_, state) = data {
                 self.change_members(&mut state.named);
             } else if matches!(data, Data::Name(_))
-                && !["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
+                && !names_kind(name)
                 && self.random.chance(self.strengths.field)
             {
                 let mut found = Vec::new();
@@ -360,10 +394,21 @@ impl Liars {
             _ if is_value => *data = self.random.one_of(&self.values),
             Data::Bool(truth) => *truth = !*truth,
             Data::Float(number) => *number += self.random.one_of(&[-1.0, 1.0]),
-            Data::List(items) if matches!(items.first(), Some(Data::Record(..))) => {
-                self.change_certificate(items);
+            Data::Text(text) => {
+                let value = self.random.one_of(&self.values);
+                *text = self.reworded(text, &value);
             }
-            Data::List(items) | Data::Set(items) if !items.is_empty() && self.random.chance(15) => {
+            // The length of a tuple is part of its type.
+            Data::List(items) if is_certificate(items) => {
+                self.rearrange(items);
+                for item in items {
+                    self.change(item);
+                }
+            }
+            Data::List(items) if !items.is_empty() && self.random.chance(30) => {
+                self.rearrange(items);
+            }
+            Data::Set(items) if !items.is_empty() && self.random.chance(15) => {
                 items.remove(self.random.index(items.len()));
             }
             Data::Dict(pairs) if !pairs.is_empty() && self.random.chance(15) => {
@@ -389,20 +434,33 @@ impl Liars {
         }
     }
 
-    /// What honest nodes have signed can only be left out, repeated or reordered.
-    fn change_certificate(&mut self, items: &mut Vec<Data>) {
+    /// Leaves out, reorders or repeats the parts of a collection. With what honest nodes have
+    /// signed, a liar can do nothing else.
+    fn rearrange(&mut self, items: &mut Vec<Data>) {
         let index = self.random.index(items.len());
-        match self.random.below(5) {
+        let item = items[index].clone();
+        match self.random.below(6) {
             0 => items.truncate(index),
-            1 => items.swap(0, index),
-            2 => *items = vec![items[index].clone(); items.len()],
-            _ => {
-                items.retain(|item| matches!(item, Data::Record(_, fields) if self.is_own(fields)));
+            1 => _ = items.remove(index),
+            2 => items.swap(0, index),
+            3 => items.insert(index, item),
+            4 => items.fill(item),
+            _ => items.fill(self.adopted(&item)),
+        }
+    }
+
+    /// The same as the first liar would have sent and signed it.
+    fn adopted(&self, item: &Data) -> Data {
+        let (mut item, liar) = (item.clone(), Data::from(self.nodes[0]));
+        let Data::Record(_, fields) = &mut item else { return item };
+        for (name, data) in fields {
+            match (name.as_str(), data) {
+                ("sender", data) => data.clone_from(&liar),
+                ("signers", Data::List(ids)) => ids.fill(liar.clone()),
+                _ => {}
             }
         }
-        for item in items {
-            self.change(item);
-        }
+        item
     }
 
     /// Whether only Byzantine nodes have sent and signed a record.
@@ -411,6 +469,16 @@ impl Liars {
         let mut ids = fields.iter().filter(|(name, _)| name == "sender" || name == "signers");
         !ids.any(|(_, data)| data.any(&is_honest))
     }
+}
+
+/// Whether these are messages or signed values.
+fn is_certificate(items: &[Data]) -> bool {
+    !items.is_empty() && items.iter().all(|item| matches!(item, Data::Record(..)))
+}
+
+/// Whether a field with this name says what kind of message it is in.
+fn names_kind(name: &str) -> bool {
+    ["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
 }
 
 /// Fields as an entry writes them; `None` if they are too long.

@@ -2,7 +2,7 @@
 
 use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
-use super::{Case, Checker, swarm};
+use super::{Case, Checker, Origin, swarm};
 use bivouac_interpreter::Problem;
 use bivouac_protocols::program::grace;
 use bivouac_protocols::protocol::monitor::Name;
@@ -71,7 +71,7 @@ pub struct CheckReport {
     pub result: CheckResult,
     /// The name of that property; `error` for an error of the program.
     pub property: Option<String>,
-    /// How many runs were tried.
+    /// The number of the run that has failed, from 1, or else how many were tried.
     pub runs: u32,
     /// The fault model.
     pub model: ModelReport,
@@ -83,6 +83,8 @@ pub struct CheckReport {
     pub violation: Option<Violation>,
     /// What led to it, by time.
     pub story: Vec<StoryStep>,
+    /// Further steps, for which the story has no room.
+    pub folded: Vec<StoryStep>,
     /// What the exhaustive search has covered, if there was one.
     pub exhaustive: Option<ExhaustiveReport>,
 }
@@ -105,6 +107,7 @@ impl Checker {
             scenario: None,
             violation: None,
             story: Vec::new(),
+            folded: Vec::new(),
             exhaustive: None,
         };
         let Some(case) = found else { return Ok(nothing) };
@@ -117,6 +120,7 @@ impl Checker {
         {
             return Err(vec![error.clone()]);
         }
+        let [story, folded] = story(&run, case, &violation);
         Ok(CheckReport {
             result: match violation.reason {
                 Reason::PropertyError => CheckResult::PropertyError,
@@ -125,18 +129,17 @@ impl Checker {
             property: Some(violation.property.to_string()),
             schedule: self.entries(case),
             scenario: Some(run.scenario().text()),
-            story: story(&run, case, &violation),
+            story,
+            folded,
             violation: Some(violation),
             ..nothing
         })
     }
 
     fn uses_chance(&self, runs: u32, found: Option<&Case>) -> bool {
-        let drawn = (0..runs.min(CHANCE_RUNS)).map(|run| swarm::draw(self, run));
-        let mut cases = found
-            .map(|case| (case.clone(), None))
-            .into_iter()
-            .chain(drawn.map(|(case, source)| (case, Some(source))));
+        let drawn = (0..runs.min(CHANCE_RUNS)).map(|run| swarm::draw(self, &Origin::fresh(run)));
+        let drawn = drawn.map(|(case, source)| (case, Some(source)));
+        let mut cases = drawn.chain(found.map(|case| (case.clone(), None)));
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }
 

@@ -2,16 +2,19 @@
 
 use super::{Case, Checker};
 use bivouac_protocols::protocol::violation::Violation;
+use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
 use std::ops::Range;
+
+/// Fewer entries on a link are not joined, because each says more by itself.
+const JOINED_MIN: usize = 3;
 
 /// A way to make a case simpler.
 #[derive(Clone, Debug)]
 enum Reduction {
     Entries(Range<usize>),
-    /// The same, but the later entries on the same link move up. Messages are named by their
-    /// number, and without a fault there may be fewer of them.
-    EntryAndMessage(usize),
+    /// The entry at this index takes the place of all on its link, and lasts until the violation.
+    Link(usize),
     /// The further receivers of a crash within a broadcast.
     Receivers(usize),
     /// The Byzantine node at this index is honest.
@@ -66,7 +69,7 @@ impl Shrinker {
         let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
         all.push(Reduction::Strategy);
         all.extend((0..length).map(Reduction::Receivers));
-        all.extend((0..length).map(Reduction::EntryAndMessage));
+        all.extend((0..length).map(Reduction::Link));
         for size in (0..=length.next_power_of_two().ilog2()).map(|power| 1_usize << power) {
             let starts = (0..length).step_by(size.div_ceil(2));
             all.extend(starts.map(|start| Reduction::Entries(start..start + size)));
@@ -83,18 +86,16 @@ impl Shrinker {
                 schedule.get(range.start)?;
                 schedule.drain(range.start..range.end.min(schedule.len()));
             }
-            Reduction::EntryAndMessage(index) => {
-                let gone = schedule.get(index)?.order().0?;
-                schedule.remove(index);
-                for entry in schedule {
-                    if let ScheduleEntry::On(Selector { from, to, which }, _) = entry
-                        && (*from, *to) == (gone.from, gone.to)
-                        && *which > gone.which
-                        && let Which::Number(number) = which
-                    {
-                        *number -= 1;
-                    }
-                }
+            Reduction::Link(index) => {
+                let ScheduleEntry::On(own, fault) = schedule.get(index)?.clone() else {
+                    return None;
+                };
+                let link = |it: Selector| (it.from, it.to);
+                let is_on_link = |it: &mut ScheduleEntry| it.order().0.map(link) == Some(link(own));
+                (schedule.extract_if(.., is_on_link).count() >= JOINED_MIN).then_some(())?;
+                let which = Which::Period(0, TICKS_MAX.min(self.violation.t + 1));
+                schedule.push(ScheduleEntry::On(Selector { which, ..own }, fault));
+                schedule.sort_by_key(ScheduleEntry::order);
             }
             Reduction::Receivers(index) => match schedule.get_mut(index)? {
                 ScheduleEntry::On(_, MessageFault::Crash(ids)) if !ids.is_empty() => ids.clear(),

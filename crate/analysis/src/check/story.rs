@@ -1,22 +1,40 @@
-//! The story of a counterexample: its faults, and the messages that led to the violation. Sentences
-//! are codes with parameters.
+//! The story of a counterexample: the steps that are nearest to the violation in the chain of its
+//! causes, and the faults that matter. Sentences are codes with parameters.
+
+mod causes;
+mod text;
 
 use super::Case;
+use bivouac_interpreter::Effects;
 use bivouac_protocols::om;
 use bivouac_protocols::protocol::report::as_milliseconds;
 use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::{Reason, Violation};
-use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
-use bivouac_sim::trace::{EventKind, NONE};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Tick, Value};
+use bivouac_protocols::protocol::violation::Violation;
+use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
+use bivouac_sim::trace::{EventKind, NO_VALUE, Outcome};
+use bivouac_sim::{NodeId, Tick, Value};
+use causes::Step;
 use serde::Serialize;
-use serde_json::Value as Json;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
+use text::{joined, message_in, name};
 
-/// The most characters of a message in a sentence.
-const MESSAGE_MAX: usize = 160;
-/// The most messages in the chain that leads to an event. Paxos takes four to decide.
-const CHAIN_MAX: usize = 4;
+/// The most steps of a story. The violation is one more.
+const STEPS_MAX: usize = 14;
+/// The most steps that are folded.
+const FOLDED_MAX: usize = 100;
+/// The distance of a fault on a message that no step receives. It seldom explains why safety is
+/// violated, but often why nodes wait.
+const FAR: u32 = 1_000;
+const NEAR: u32 = 4;
+
+/// The faults on messages, with their codes.
+const FAULTS: [(EventKind, &str); 5] = [
+    (EventKind::DELAY, "delay"),
+    (EventKind::DUPLICATE, "duplicate"),
+    (EventKind::DROP, "drop"),
+    (EventKind::ALTER, "alter"),
+    (EventKind::INJECT, "inject"),
+];
 
 /// A sentence about a counterexample.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -24,7 +42,7 @@ const CHAIN_MAX: usize = 4;
 pub struct StoryStep {
     /// The code of the sentence.
     pub code: &'static str,
-    /// Its row in the trace; `None` before the start.
+    /// Its row in the trace, if it has one.
     pub row: Option<u32>,
     /// Its time.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
@@ -36,94 +54,106 @@ pub struct StoryStep {
     pub peer: Option<NodeId>,
     /// That message, such as `accept(a, ballot=3)`.
     pub message: String,
-    /// The decision, the command, the inputs, the strategy or the last receivers.
+    /// The decision, the timer, the command, the round, the inputs, the strategy or some nodes.
     pub value: String,
-    /// By how much the message is late.
-    #[serde(rename = "late_ms", serialize_with = "as_milliseconds")]
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub ticks: Tick,
+    /// The code of the fault on the message that it receives, or empty.
+    pub fault: &'static str,
+    /// What it changes, such as `term 3 → 4`.
+    pub changes: Vec<String>,
+    /// The lines of the program that make these changes.
+    pub lines: Vec<u32>,
+    /// How the sentence ends: with `changes`, with a `line` or `lines` after them, or with neither.
+    pub ending: &'static str,
 }
 
-pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> Vec<StoryStep> {
+/// The steps that are told, and those that are folded. Both are in the order of time.
+pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
+    let code = |row: usize| FAULTS.iter().find(|it| it.0.0 == run.trace().rows().kind[row]);
+    let messages = run.trace().rows().message.iter().enumerate();
+    let mut faults: BTreeMap<_, _> =
+        messages.filter_map(|(row, &it)| Some((it, (code(row)?.1, row)))).collect();
+    // Each step has its distance, and its place among the rows.
+    let mut all: Vec<(u32, u32, StoryStep)> = Vec::new();
+    for step in causes::steps(run, violation) {
+        if let Some(distance) = step.distance.filter(|&it| it == 0 || !step.is_idle()) {
+            let message = step.trigger.map(|row| run.trace().rows().message[row]);
+            let fault = message.and_then(|it| faults.remove(&it)).map_or("", |it| it.0);
+            let place = step.trigger.map_or(step.handler.rows.unwrap_or(0), |row| row as u32 + 1);
+            all.push((distance, place, StoryStep { fault, ..of_handler(run, step) }));
+        }
+    }
+    let distance = if violation.is_liveness() || all.is_empty() { NEAR } else { FAR };
+    let others = faults.into_values().filter_map(|(code, row)| of_fault(run, code, row));
+    let others = others.map(|it| (distance, it)).chain(outline(run, violation).map(|it| (0, it)));
+    all.extend(others.map(|(distance, it)| (distance, it.row.map_or(u32::MAX, |row| row + 1), it)));
+    all.sort_by_key(|(distance, ..)| *distance);
+    all.truncate(STEPS_MAX + FOLDED_MAX);
+    let opening = opening(run, case);
+    let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
+    [(opening, all), (Vec::new(), folded)].map(|(first, mut steps)| {
+        steps.sort_by_key(|(_, place, step)| (step.t, *place));
+        first.into_iter().chain(steps.into_iter().map(|(.., step)| step)).collect()
+    })
+}
+
+/// The inputs, and the Byzantine nodes.
+fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
     let order = om::config(scenario).map(|om| om.order);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
-    let step = |code, node, value| StoryStep { code, node, value, ..StoryStep::default() };
+    let step = |code, value| StoryStep { code, value, ..StoryStep::default() };
     let mut steps = Vec::new();
     if let Some(input) = order.or_else(|| has_sender.then(|| case.inputs[0])) {
-        steps.push(step("input", 0, name(run, input)));
+        steps.push(step("input", name(run, input)));
     } else if !case.inputs.is_empty() && problem != Some("log") {
-        steps.push(step("inputs", 0, joined(case.inputs.iter().map(|&it| name(run, it)))));
+        steps.push(step("inputs", joined(case.inputs.iter().map(|&it| name(run, it)))));
     }
-    let code = if case.strategy == "honest" { "byzantine" } else { "strategy" };
-    steps.extend(case.byzantine.iter().map(|&node| step(code, node, case.strategy.into())));
-    if case.byzantine.is_empty() && case.schedule.is_empty() {
-        steps.push(step("no_faults", 0, String::new()));
+    if let [node, others @ ..] = &case.byzantine[..] {
+        let code = if others.is_empty() { "byzantine" } else { "byzantines" };
+        steps.push(StoryStep { node: *node, ..step(code, joined(case.byzantine.iter())) });
+        let strategy = StoryStep { node: *node, ..step("strategy", case.strategy.into()) };
+        steps.extend((case.strategy != "honest").then_some(strategy));
+    } else if case.schedule.is_empty() {
+        steps.push(step("no_faults", String::new()));
     }
-    let applied = run.faults().outcomes().filter_map(|(entry, it)| Some((entry, it.ok()?.0)));
-    steps.extend(applied.filter_map(|(entry, row)| of_fault(run, entry, row)));
-    steps.extend(evidence(run, violation));
-    steps.sort_by_key(|step| step.row);
     steps
 }
 
-/// The decisions that show a violation, or else the handler in which it happens. Before each of
-/// them comes the chain of messages that caused it.
-fn evidence(run: &Run, violation: &Violation) -> Vec<StoryStep> {
+/// What is always told: the crashes from which no node recovers, and a node that waits. A built-in
+/// algorithm has no handlers to tell, so its decisions stand alone.
+fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
     let (trace, rows) = (run.trace(), run.trace().rows());
+    let crashes = run.faults().outcomes().filter_map(|(entry, outcome)| {
+        let row = outcome.ok()?.0 as usize;
+        let ScheduleEntry::On(id, MessageFault::Crash(reached)) = entry else {
+            let is_final =
+                entry.makes_faulty().is_some() && !run.faults().is_correct(rows.node[row]);
+            return is_final.then(|| of_row(run, "crash", row));
+        };
+        let code = if reached.is_empty() { "crash_before" } else { "crash_within" };
+        Some(StoryStep {
+            peer: Some(id.to),
+            value: joined(reached.iter()),
+            ..of_row(run, code, row)
+        })
+    });
     let decisions = trace.rows_of(&[EventKind::DECIDE]).map(|(_, row)| row);
-    let mut decisions = decisions.filter(|&row| rows.time.at(row) <= violation.t);
-    if violation.is_liveness() {
-        // If nodes block, it matters whether another one has decided.
-        let first = decisions.find(|&row| run.scenario().is_honest(rows.node[row]));
-        return Vec::from_iter(first.map(|row| of_decision(run, row)));
-    }
-    let shows_it = |row: &usize| violation.nodes.contains(&rows.node[*row]);
-    let by_decisions = !matches!(
-        violation.reason,
-        Reason::Unrequested | Reason::LogsDiffer | Reason::Removed | Reason::Error
-    );
-    let decisions: Vec<usize> =
-        decisions.filter(|it| by_decisions && shows_it(it)).take(2).collect();
-    // The counterexample of a program ends at the tick that violates the property.
-    let last = trace.rows_of(&[EventKind::ARRIVE, EventKind::REQUEST]).map(|(_, row)| row).last();
-    let last = last.filter(|row| {
-        let is_its_node = violation.nodes.last().is_none_or(|&node| node == rows.node[*row]);
-        run.scenario().has_program() && is_its_node && rows.time.at(*row) == violation.t
+    let shows_it =
+        |&row: &usize| rows.value[row] != NO_VALUE && violation.nodes.contains(&rows.node[row]);
+    let decisions = decisions.filter(|_| !run.scenario().has_program()).filter(shows_it);
+    let decide =
+        |row| StoryStep { value: name(run, Value(rows.value[row])), ..of_row(run, "decide", row) };
+    let waiting = violation.nodes.first().filter(|_| violation.is_liveness()).map(|&node| {
+        let arrivals =
+            trace.rows_of(&[EventKind::ARRIVE]).filter(|&(_, row)| rows.node[row] == node);
+        let last = arrivals.last().and_then(|(_, row)| message_in(run, row));
+        let code = if last.is_some() { "waits" } else { "waits_unheard" };
+        let (peer, message) = last.map(|(from, _, message)| (from, message)).unzip();
+        let (t, message) = (violation.t, message.unwrap_or_default());
+        StoryStep { code, t, node, peer, message, ..StoryStep::default() }
     });
-    let causes: Vec<u32> = decisions.iter().map(|&row| rows.cause[row]).collect();
-    let ends = causes.iter().copied().chain(last.map(|row| row as u32));
-    let chains: BTreeSet<u32> = ends.flat_map(|row| chain(run, row).take(CHAIN_MAX)).collect();
-    // The sentence of a decision names the message that caused it.
-    let is_told = |row: &u32| causes.contains(row) && message_in(run, *row).is_some();
-    let chains = chains.into_iter().filter(|row| !is_told(row)).map(|row| of_cause(run, row));
-    chains.chain(decisions.into_iter().map(|row| of_decision(run, row))).collect()
-}
-
-/// The arrivals and the request among a row and its causes, the latest first.
-fn chain(run: &Run, row: u32) -> impl Iterator<Item = u32> {
-    let rows = run.trace().rows();
-    let causes = std::iter::successors(Some(row), |&row| rows.cause.get(row as usize).copied());
-    let kinds = [EventKind::ARRIVE.0, EventKind::REQUEST.0];
-    causes.filter(move |&row| rows.kind.get(row as usize).is_some_and(|it| kinds.contains(it)))
-}
-
-/// An arrival or a request.
-fn of_cause(run: &Run, row: u32) -> StoryStep {
-    if let Some((from, _, message)) = message_in(run, row) {
-        return StoryStep { peer: Some(from), message, ..of_row(run, "receive", row as usize) };
-    }
-    let command = run.faults().outcomes().find_map(|(entry, outcome)| match entry {
-        ScheduleEntry::At(_, Action::Request(_, command)) if outcome.ok()?.0 == row => {
-            Some(command)
-        }
-        _ => None,
-    });
-    StoryStep {
-        value: command.cloned().unwrap_or_default(),
-        ..of_row(run, "request", row as usize)
-    }
+    crashes.chain(decisions.take(2).map(decide)).chain(waiting)
 }
 
 fn of_row(run: &Run, code: &'static str, row: usize) -> StoryStep {
@@ -132,92 +162,55 @@ fn of_row(run: &Run, code: &'static str, row: usize) -> StoryStep {
     StoryStep { code, row: Some(row as u32), t, node, ..StoryStep::default() }
 }
 
-fn of_fault(run: &Run, entry: &ScheduleEntry, row: u32) -> Option<StoryStep> {
-    let step = |code| of_row(run, code, row as usize);
-    let on_message = |code, ticks| {
-        let (node, to, message) = message_in(run, row)?;
-        Some(StoryStep { node, peer: Some(to), message, ticks, ..step(code) })
+/// A fault on a message that no step receives. In a program it matters only if that is missing.
+fn of_fault(run: &Run, code: &'static str, row: usize) -> Option<StoryStep> {
+    let (node, to, message) = message_in(run, row)?;
+    let outcome = run.trace().messages().outcome[run.trace().rows().message[row] as usize];
+    let is_missing = outcome != Outcome::Delivered as u8 && matches!(code, "drop" | "delay");
+    let code = if code == "drop" && !run.scenario().is_honest(node) { "withhold" } else { code };
+    (is_missing || !run.scenario().has_program()).then(|| StoryStep {
+        node,
+        peer: Some(to),
+        message,
+        ..of_row(run, code, row)
+    })
+}
+
+fn of_handler(run: &Run, step: Step) -> StoryStep {
+    let Step { handler, trigger, decision, .. } = step;
+    let code = match (handler.function.as_str(), trigger) {
+        ("receive", _) => "receive",
+        ("wake", Some(_)) => "fire",
+        ("wake", None) => "wake",
+        ("request", _) => "request",
+        ("end_round", _) => "end_round",
+        (_, Some(_)) => "restart",
+        (_, None) => "start",
     };
-    match entry {
-        ScheduleEntry::At(_, Action::Crash(_)) => Some(step("crash")),
-        ScheduleEntry::At(_, Action::Restart(_)) => Some(step("restart")),
-        ScheduleEntry::At(_, Action::Inject(..)) => on_message("inject", 0),
-        ScheduleEntry::At(_, Action::Timeout(_, name)) => {
-            Some(StoryStep { value: name.clone(), ..step("fire") })
-        }
-        ScheduleEntry::At(..) => None,
-        ScheduleEntry::On(id, fault) => match fault {
-            MessageFault::Crash(reached) => Some(StoryStep {
-                peer: Some(id.to),
-                value: joined(reached.iter().map(ToString::to_string)),
-                ..step(if reached.is_empty() { "crash_before" } else { "crash_within" })
-            }),
-            MessageFault::Alter(..) => on_message("alter", 0),
-            MessageFault::Duplicate(ticks) => on_message("duplicate", *ticks),
-            MessageFault::Delay(ticks) => on_message("delay", *ticks),
-            MessageFault::Drop if run.scenario().is_honest(id.from) => on_message("drop", 0),
-            MessageFault::Drop => on_message("withhold", 0),
-        },
+    let Effects { mut changes, lines, .. } =
+        if code == "start" { Effects::default() } else { handler.effects };
+    // A disk mostly repeats the other variables.
+    let has_others = changes.len() > 1;
+    changes.retain(|change| !(has_others && change.starts_with("disk ")));
+    // Two values that are both cut off seldom show how they differ.
+    changes.retain(|change| !(change.ends_with('…') && change.contains("… → ")));
+    let decision = decision.map(|row| name(run, Value(run.trace().rows().value[row])));
+    changes.extend(decision.map(|value| format!("decision → {value}")));
+    let ending =
+        if changes.is_empty() { "" } else { ["changes", "line", "lines"][lines.len().min(2)] };
+    let argument = handler.argument.filter(|_| code != "receive");
+    let received = trigger.and_then(|row| message_in(run, row));
+    StoryStep {
+        code,
+        row: trigger.map(|row| row as u32),
+        t: handler.t,
+        node: handler.node,
+        peer: received.as_ref().map(|it| it.0),
+        message: received.map(|it| it.2).unwrap_or_default(),
+        value: argument.map(|it| it.to_string()).unwrap_or_default(),
+        fault: "",
+        changes,
+        lines: lines.into_iter().collect(),
+        ending,
     }
-}
-
-fn of_decision(run: &Run, row: usize) -> StoryStep {
-    let rows = run.trace().rows();
-    let step = StoryStep { value: name(run, Value(rows.value[row])), ..of_row(run, "decide", row) };
-    match message_in(run, rows.cause[row]) {
-        Some((from, _, message)) => {
-            StoryStep { code: "decide_on", peer: Some(from), message, ..step }
-        }
-        None => step,
-    }
-}
-
-/// The sender, the receiver and the text of the message in a row.
-fn message_in(run: &Run, row: u32) -> Option<(NodeId, NodeId, String)> {
-    let trace = run.trace();
-    let index = *trace.rows().message.get(row as usize).filter(|&&it| it != NONE)? as usize;
-    let (messages, kind) = (trace.messages(), trace.descriptions().kind(index));
-    let fields: Json =
-        serde_json::from_str(trace.descriptions().fields.at(index)).unwrap_or_default();
-    let fields = fields.as_object().into_iter().flatten();
-    let fields = fields.filter(|(name, _)| *name != "kind" || kind.is_empty());
-    let value = Some(Value(messages.value[index])).filter(|&value| value < NO_PROPOSAL);
-    let parts = fields.map(|(name, value)| format!("{name}={}", literal(value)));
-    let mut parts = joined(value.map(|value| name(run, value)).into_iter().chain(parts));
-    if let Some((end, _)) = parts.char_indices().nth(MESSAGE_MAX) {
-        parts.replace_range(end.., "…");
-    }
-    let kind = if kind.is_empty() { "message" } else { kind };
-    Some((messages.from[index], messages.to[index], format!("{kind}({parts})")))
-}
-
-/// A field of a trace, about as Python writes it.
-fn literal(json: &Json) -> String {
-    let Some((tag, inner)) = json.as_object().and_then(|object| object.iter().next()) else {
-        return match json {
-            Json::Null => "None".into(),
-            Json::Bool(truth) => if *truth { "True" } else { "False" }.into(),
-            Json::String(text) => format!("'{text}'"),
-            Json::Array(items) => format!("[{}]", joined(items.iter().map(literal))),
-            other => other.to_string(),
-        };
-    };
-    let items = inner.as_array().into_iter().flatten();
-    let pair = |pair: &Json| format!("{}: {}", literal(&pair[0]), literal(&pair[1]));
-    let is_shown = |pair: &&Json| pair[0] != "round" && pair[0] != "phase";
-    match tag.as_str() {
-        "tuple" => format!("({})", joined(items.map(literal))),
-        "set" => format!("{{{}}}", joined(items.map(literal))),
-        "dict" => format!("{{{}}}", joined(items.map(pair))),
-        "record" => format!("<{}>", joined(items.filter(is_shown).map(pair)).replace('\'', "")),
-        _ => inner.as_str().map_or_else(|| json.to_string(), Into::into),
-    }
-}
-
-fn name(run: &Run, value: Value) -> String {
-    run.scenario().value_name(&run.value_names(), value).into()
-}
-
-fn joined(parts: impl Iterator<Item = String>) -> String {
-    parts.collect::<Vec<_>>().join(", ")
 }

@@ -2,7 +2,7 @@
 //! with a random strength (swarm testing; Groce et al. 2012).
 
 use super::lies::Liars;
-use super::{Case, Checker};
+use super::{Case, Checker, Origin};
 use bivouac_interpreter::Data;
 use bivouac_protocols::program::Content;
 use bivouac_protocols::protocol::Speed;
@@ -21,8 +21,11 @@ const ENTRIES_MAX: usize = 2_000;
 /// The same for slow algorithms, because shrinking takes several runs for each entry.
 const SLOW_ENTRIES_MAX: usize = 100;
 
-/// How many kinds of message a run can single out: the first ones that are sent.
-const KINDS_MAX: usize = 5;
+/// The longest time of which delays are multiples.
+pub(super) const UNIT_MAX: Tick = TICKS_MAX / 200;
+
+/// The most timers that fire early until a fork. Each causes handlers, which would fire further ones.
+const EARLY_MAX: u64 = 8;
 
 /// Random choices. Probabilities are in per cent.
 #[derive(Clone, Debug)]
@@ -86,9 +89,9 @@ pub(super) fn without_faults(checker: &Checker, run: u32) -> Case {
     Case { seed, inputs, byzantine: Vec::new(), strategy: "honest", schedule: Vec::new() }
 }
 
-/// The start of the run with a number, and the source of its further faults.
-pub(super) fn draw(checker: &Checker, run: u32) -> (Case, SourceFactory) {
-    let (base, model) = (&checker.base, checker.model());
+/// The start of a run, and the source of its further faults.
+pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, SourceFactory) {
+    let (base, model, run) = (&checker.base, checker.model(), origin.first);
     let mut case = without_faults(checker, run);
     let mut random = Random::new(base.seed, &[run.into(), 1]);
     let mut faulty =
@@ -104,7 +107,8 @@ pub(super) fn draw(checker: &Checker, run: u32) -> (Case, SourceFactory) {
         case.byzantine.clone_from(&faulty);
         case.strategy = random.one_of(&checker.strategies);
     }
-    let mut swarm = Swarm::new(checker, &case, &faulty, random);
+    let mut swarm = Swarm::new(checker, &case, (0, case.seed), random);
+    swarm.up_from = faulty.iter().map(|&node| (node, 0)).collect();
     if is_plain {
         swarm.stable = 0;
     }
@@ -126,6 +130,10 @@ pub(super) fn draw(checker: &Checker, run: u32) -> (Case, SourceFactory) {
         case.schedule.extend(faulty.into_iter().map(crash));
         case.schedule.sort_by_key(ScheduleEntry::order);
     }
+    for &(start, run) in origin.forks.iter().rev() {
+        let mut random = Random::new(base.seed, &[run.into(), 4]);
+        swarm.forks.push(Swarm::new(checker, &case, (start, random.below(u64::MAX)), random));
+    }
     (case, SourceFactory(Arc::new(move || Box::new(swarm.clone()))))
 }
 
@@ -137,13 +145,13 @@ struct Strengths {
     class: u64,
     /// That a node is cut off when it sends its first message of a class.
     isolation: u64,
-    /// That the first node to decide is cut off, so that the others must decide without it.
-    decider: u64,
     /// That a message that is held up is lost.
     loss: u64,
     duplicate: u64,
     crash: u64,
     restart: u64,
+    /// That after a handler the next timer of some node fires early.
+    early: u64,
 }
 
 impl Strengths {
@@ -154,7 +162,6 @@ impl Strengths {
             single: strength(unreliable, &[0, 0, 10, 40]),
             class: strength(unreliable, &[0, 30, 50, 70]),
             isolation: strength(unreliable, &[0, 0, 15, 40]),
-            decider: strength(unreliable, &[0, 100]),
             loss: if model.asynchronous { strength(model.lossy, &[0, 50, 100]) } else { 100 },
             duplicate: strength(model.lossy, &[0, 0, 20]),
             crash: match model.faults {
@@ -163,6 +170,7 @@ impl Strengths {
                 FaultKind::Byzantine => strength(true, &[0, 0, 0, 0, 0, 0, 0, 10]),
             },
             restart: strength(model.faults == FaultKind::Restart, &[0, 0, 5, 30]),
+            early: strength(model.asynchronous, &[0, 10, 35, 35]),
         }
     }
 }
@@ -174,6 +182,13 @@ struct Swarm {
     n: u32,
     asynchronous: bool,
     strengths: Strengths,
+    /// When it takes over, and those that follow it, the next one last.
+    start: Tick,
+    forks: Vec<Self>,
+    /// Whether it also decides on the messages that are missing when it takes over.
+    redraws: bool,
+    /// How long a message usually takes.
+    delay: Tick,
     /// From this tick on, only Byzantine nodes cause new faults.
     stable: Tick,
     /// The longest delay, and the longest time until a restart.
@@ -182,11 +197,6 @@ struct Swarm {
     /// Whether messages of one class to different receivers have different fates.
     by_receiver: bool,
     classes: BTreeSet<u64>,
-    kinds: Vec<u64>,
-    /// The index of the only kind that is disturbed, if there is one.
-    target: Option<usize>,
-    /// The only node that gets this kind in time, and until when.
-    witness: Option<(NodeId, Tick)>,
     /// The nodes that are cut off from the others, and until when.
     isolated: (Vec<NodeId>, Tick),
     /// The nodes that may still crash, and from when.
@@ -196,69 +206,62 @@ struct Swarm {
     chain: Vec<NodeId>,
     liars: Liars,
     entries_left: usize,
+    early_left: u64,
 }
 
-/// Two hashes of a message. Its kind is its strings. Its class also has its sender, its round and
-/// its whole numbers.
-fn kind_and_class(message: &Outgoing) -> (u64, u64) {
-    let mut kind = DrawState::new(0, 0);
-    let mut class = DrawState::new(message.id.from.into(), message.view.key.round().into());
-    for (_, data) in Content::fields_of(message.message) {
-        match data {
-            Data::Int(int) => class = class.by(&[int.cast_unsigned()]),
-            Data::Text(text) | Data::Name(text) | Data::Instance(text, _) => {
-                kind = text.bytes().fold(kind, |hash, byte| hash.by(&[byte.into()]));
-            }
-            _ => {}
-        }
-    }
-    (kind.bits(), class.by(&[kind.bits()]).bits())
+/// A hash of a message's sender, round, strings and whole numbers, also those in a ballot.
+fn class_of(message: &Outgoing) -> u64 {
+    let start = DrawState::new(message.id.from.into(), message.view.key.round().into());
+    let text =
+        |hash, text: &str| text.bytes().fold(hash, |hash: DrawState, it| hash.by(&[it.into()]));
+    let field = |hash: DrawState, (_, data): &(String, Data)| match data {
+        Data::Int(int) => hash.by(&[int.cast_unsigned()]),
+        Data::Text(name) | Data::Name(name) => text(hash, name),
+        Data::Tuple(_) | Data::Instance(..) => text(hash, &data.to_string()),
+        _ => hash,
+    };
+    Content::fields_of(message.message).iter().fold(start, field).bits()
 }
 
 impl Swarm {
-    fn new(checker: &Checker, case: &Case, faulty: &[NodeId], mut random: Random) -> Self {
+    /// The faults from a tick on. The seed is that of the classes and the liars.
+    fn new(checker: &Checker, case: &Case, (start, seed): (Tick, u64), mut random: Random) -> Self {
         let (model, n) = (checker.model(), checker.base.n);
         let unreliable = model.asynchronous || model.lossy;
         let mut strengths = Strengths::new(model, &mut random);
+        // Only the timers of programs can be fired.
+        strengths.early *= u64::from(checker.is_program());
         let unit = if random.chance(10) { checker.scale.slowest } else { checker.scale.usual };
-        let unit = unit.min(TICKS_MAX / 200);
+        let unit = unit.min(UNIT_MAX);
         let mut stable = unit * random.one_of(&[2, 5, 12]);
-        let mut longest = random.one_of(&[unit.div_ceil(3), 2 * unit, 9 * unit]);
-        // Some runs disturb only one step of the algorithm.
-        let target = (unreliable && random.chance(35)).then(|| random.index(KINDS_MAX));
-        let mut witness = None;
-        if target.is_some() {
-            let isolation = random.one_of(&[0, 0, 35, 60]);
-            witness =
-                (isolation == 0).then(|| (random.below(n.into()) as NodeId, random.below(unit)));
-            strengths = Strengths { single: 0, class: 0, crash: 0, isolation, ..strengths };
-            (stable, longest) = (12 * unit, 9 * unit);
-        }
+        let longest = random.one_of(&[unit.div_ceil(3), 2 * unit, 9 * unit]);
         // Some runs start with a partition, and a few with one that outlasts most time-outs.
         let mut isolated = (Vec::new(), 0);
-        if unreliable && random.chance(5) {
+        if unreliable && random.chance(if start > 0 { 30 } else { 5 }) {
             // That is the deadline. Much later, a node that catches up would use up its steps.
             let deadline = (100 * checker.scale.usual.min(unit)).max(10 * unit);
-            stable = if random.chance(10) { deadline } else { stable };
-            isolated = ((0..n).filter(|_| random.chance(50)).collect(), stable);
+            stable = if random.chance(10) && start == 0 { deadline } else { stable };
+            isolated = ((0..n).filter(|_| random.chance(50)).collect(), start + stable);
         }
         Self {
-            seed: case.seed,
+            seed,
             n,
             asynchronous: model.asynchronous,
             strengths,
-            stable,
+            start,
+            forks: Vec::new(),
+            redraws: model.asynchronous && random.chance(50),
+            delay: checker.base.network.delay,
+            stable: start + stable,
             longest,
             downtime: random.one_of(&[1, 1, longest]),
             by_receiver: random.chance(50),
             classes: BTreeSet::new(),
-            kinds: Vec::new(),
-            target,
-            witness,
             isolated,
-            up_from: faulty.iter().map(|&node| (node, 0)).collect(),
+            up_from: BTreeMap::new(),
             chain: Vec::new(),
-            liars: Liars::new(checker, case),
+            early_left: 1 + seed % EARLY_MAX,
+            liars: Liars::new(checker, case, seed),
             entries_left: match checker.base.protocol.algorithm().speed {
                 Speed::Slow => SLOW_ENTRIES_MAX,
                 _ => ENTRIES_MAX,
@@ -267,10 +270,17 @@ impl Swarm {
         }
     }
 
+    /// Draws entries, unless there are too many. Before, it hands over to the forks that are due.
     fn limited(
         &mut self,
+        now: Tick,
         draw: impl FnOnce(&mut Self) -> Vec<ScheduleEntry>,
     ) -> Vec<ScheduleEntry> {
+        while let Some(next) = self.forks.pop_if(|next| next.start <= now) {
+            let Self { forks, up_from, entries_left, liars, .. } = std::mem::replace(self, next);
+            (self.forks, self.up_from, self.entries_left) = (forks, up_from, entries_left);
+            self.liars.inherit(liars);
+        }
         let entries = if self.entries_left > 0 { draw(self) } else { Vec::new() };
         self.entries_left = self.entries_left.saturating_sub(entries.len());
         entries
@@ -283,20 +293,14 @@ impl Swarm {
     /// For how long the network holds up a message.
     fn delay(&mut self, message: &Outgoing) -> Tick {
         let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
-        let (kind, class) = kind_and_class(message);
-        if self.kinds.len() < KINDS_MAX && !self.kinds.contains(&kind) {
-            self.kinds.push(kind);
-        }
-        let is_target = self.target.is_none_or(|index| self.kinds.get(index) == Some(&kind));
-        if is_target && self.classes.insert(class) && self.random.chance(self.strengths.isolation) {
+        let class = class_of(message);
+        if self.classes.insert(class) && self.random.chance(self.strengths.isolation) {
             self.isolated = (vec![from], now + self.random.below(self.longest));
         }
         let (side, until) = &self.isolated;
         let receiver = if self.by_receiver { to } else { from };
         let mut fate = Random::new(self.seed, &[class, receiver.into()]);
-        if is_target && self.witness.is_some_and(|(node, until)| to != node && now < until) {
-            self.longest
-        } else if now < *until && side.contains(&from) != side.contains(&to) {
+        if now < *until && side.contains(&from) != side.contains(&to) {
             until - now
         } else if fate.chance(self.strengths.class) {
             fate.below(self.longest)
@@ -305,6 +309,11 @@ impl Swarm {
         } else {
             0
         }
+    }
+
+    /// The same, or `None` if it is lost.
+    fn fate(&mut self, message: &Outgoing) -> Option<Tick> {
+        Some(self.delay(message)).filter(|&it| it == 0 || !self.random.chance(self.strengths.loss))
     }
 
     fn message_faults(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
@@ -334,12 +343,31 @@ impl Swarm {
             let latest = if self.asynchronous { self.random.one_of(&[1, self.longest]) } else { 1 };
             entries.push(on(MessageFault::Duplicate(1 + self.random.below(latest))));
         }
-        match self.delay(message) {
-            0 => {}
-            _ if self.random.chance(self.strengths.loss) => entries.push(on(MessageFault::Drop)),
-            ticks => entries.push(on(MessageFault::Delay(ticks))),
+        let mut delay = self.fate(message);
+        // A message that has not arrived when a fork begins may count as sent at that moment.
+        for fork in self.forks.iter_mut().rev().filter(|fork| fork.redraws) {
+            if delay.is_none_or(|ticks| now + ticks >= fork.start) {
+                let again = Outgoing { now: fork.start, ..*message };
+                delay = fork.fate(&again).map(|ticks| fork.start - now + ticks);
+            }
+        }
+        match delay {
+            Some(0) => {}
+            Some(ticks) => entries.push(on(MessageFault::Delay(ticks))),
+            None => entries.push(on(MessageFault::Drop)),
         }
         entries
+    }
+
+    /// Until stabilisation, clocks run at any speed.
+    fn early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
+        let is_allowed = now < self.stable && self.early_left > 0;
+        (is_allowed && self.random.chance(self.strengths.early)).then(|| {
+            self.early_left -= 1;
+            let node = self.random.below(self.n.into()) as NodeId;
+            let tick = now + 1 + self.random.below(2 * self.delay);
+            ScheduleEntry::At(tick, Action::Timeout(node, String::new()))
+        })
     }
 
     /// A node that restarts crashes only between handlers. Within one, the engine does not know
@@ -367,26 +395,20 @@ impl FaultSource for Swarm {
     }
 
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
-        self.limited(|swarm| swarm.message_faults(message))
+        self.limited(message.now, |swarm| swarm.message_faults(message))
     }
 
     fn on_twin_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
-        self.limited(|swarm| {
+        self.limited(message.now, |swarm| {
             let is_slow = swarm.asynchronous && message.now < swarm.stable;
             let delay = if is_slow { swarm.delay(message) } else { 0 };
             swarm.liars.on_twin_send(message, delay)
         })
     }
 
-    fn on_decide(&mut self, now: Tick, node: NodeId) {
-        if now < self.stable && self.random.chance(std::mem::take(&mut self.strengths.decider)) {
-            self.isolated = (vec![node], now + self.random.below(self.longest));
-            self.stable = self.stable.max(self.isolated.1);
-            self.strengths.isolation = 0;
-        }
-    }
-
     fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
-        self.limited(|swarm| swarm.node_faults(now, node))
+        self.limited(now, |swarm| {
+            swarm.node_faults(now, node).into_iter().chain(swarm.early_timer(now)).collect()
+        })
     }
 }

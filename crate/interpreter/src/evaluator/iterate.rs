@@ -125,12 +125,14 @@ impl Evaluator<'_> {
                 Ok(self.item(*of, next))
             }
             Iter::Dict { view, of, indices, version, reversed } => {
-                let dict = self.dict(*of);
+                let (dict, left) = (self.dict(*of), indices.len());
                 if dict.version() != *version {
                     return Err(Problem::Changed.into());
                 }
                 let mut entries = indices.filter_map(|index| dict.entry(index));
                 let entry = if *reversed { entries.next_back() } else { entries.next() };
+                // It takes time to pass the gaps that removed entries have left.
+                self.spend((left - indices.len()) / 16)?;
                 Ok(entry.map(|(key, value)| match view {
                     View::Keys => key,
                     View::Values => value,

@@ -121,6 +121,8 @@ impl From<Builtin> for Key {
 pub(crate) struct Dict {
     /// Removed entries leave a gap until there are many.
     entries: Vec<Option<(Value, Value)>>,
+    /// How many gaps come before the first entry. A queue would pass them at each `pop`.
+    first: usize,
     indices: BTreeMap<Key, usize>,
     key_bytes: usize,
     /// How many keys are not sortable.
@@ -171,13 +173,13 @@ impl Dict {
         self.entries.get(index).copied().flatten()
     }
 
-    /// The positions of all entries and gaps.
+    /// The positions of all entries, and of the gaps between them.
     pub(crate) fn indices(&self) -> Range<usize> {
-        0..self.entries.len()
+        self.first..self.entries.len()
     }
 
     pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = (Value, Value)> {
-        self.entries.iter().flatten().copied()
+        self.entries[self.first..].iter().flatten().copied()
     }
 
     /// The keys with this hash that need `__eq__`, each with the value from which it was made.
@@ -233,6 +235,7 @@ impl Dict {
         while self.entries.last().is_some_and(Option::is_none) {
             self.entries.pop();
         }
+        self.first = self.indices().find(|&index| self.entries[index].is_some()).unwrap_or(0);
         if self.entries.len() > 16 + 2 * self.indices.len() {
             self.close_gaps();
         }
@@ -256,5 +259,6 @@ impl Dict {
             *index = moved[*index] - 1;
         }
         self.entries.retain(Option::is_some);
+        self.first = 0;
     }
 }

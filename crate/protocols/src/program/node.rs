@@ -525,14 +525,19 @@ impl ProgramNode {
         let Some(machine) = &mut self.machine else { return };
         machine.set_field("now", &milliseconds(cx.now));
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
-        machine.lines = (watched || self.shared.borrow().recorder.wants_lines).then(Vec::new);
+        let begun = self.shared.borrow().recorder.begin(name, &arguments);
+        let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
+        machine.lines = wants_lines.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
         self.has_run.set(true);
         arguments.insert(0, Argument::Me);
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         let result = machine.call(name, arguments, &mut host);
         let mut shared = self.shared.borrow_mut();
-        if watched {
+        shared.last = Some(self.outbox.me);
+        if let Some(handler) = begun {
+            shared.recorder.end((self.outbox.me, cx.now), handler, machine);
+        } else if watched {
             let lines = machine.lines.take().unwrap_or_default();
             shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
         }

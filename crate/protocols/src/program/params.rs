@@ -1,10 +1,9 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
 use super::python::{GIVEN, Module, is_eventual};
-use super::reads::Reads;
 use crate::neighbours::ROUNDS_OF_VOTES;
 use crate::protocol::{Config, Members};
-use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
+use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program, Reads};
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Code, Network};
@@ -12,7 +11,7 @@ use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, graph, strategy};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, choice};
 use bivouac_sim::{NodeId, Round, Tick};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -77,6 +76,11 @@ impl PartialEq for ProgramConfig {
 }
 
 impl ProgramConfig {
+    /// The fields of a node that the property in Python with this name may read; `None` for all.
+    pub fn fields_read_by(&self, property: &str) -> Option<BTreeSet<String>> {
+        self.properties.as_ref()?.words_of(property)
+    }
+
     /// Whether its nodes are told when a round ends.
     pub fn has_rounds(&self) -> bool {
         self.program.defines("end_round")

@@ -21,7 +21,7 @@ use std::rc::Rc;
 pub(super) struct NodeState {
     pub(super) committed: Committed,
     /// What properties in Python can read; `None` before the start, and if there are none.
-    pub(super) fields: Option<Fields>,
+    pub(super) fields: Option<Rc<Fields>>,
 }
 
 /// A moment of a run.
@@ -226,15 +226,13 @@ fn in_python(name: &str) -> Property<State> {
         let ids = || state.decisions.roles.iter().enumerate().filter(counts).map(|(id, _)| id);
         let shared = state.shared.borrow();
         let node = |id: usize| {
-            let fields = shared.states[id].fields.clone().unwrap_or_default();
             let decision = state.decisions.values[id].map_or(Data::None, |it| state.data(it));
-            python::node(fields, decision, state.crashed[id])
+            let (fields, crashed) = (shared.states[id].fields.clone()?, state.crashed[id]);
+            Some(python::Node { id, fields, decision, crashed })
         };
-        match &state.python {
+        match (&state.python, ids().map(node).collect::<Option<Vec<_>>>()) {
             _ if ids().next().is_none() => Outcome::Vacuous,
-            Some(python) if ids().all(|id| shared.states[id].fields.is_some()) => {
-                python.borrow_mut().call(&function, &|| ids().map(node).collect(), is_over)
-            }
+            (Some(python), Some(nodes)) => python.borrow_mut().call(&function, &nodes, is_over),
             _ => Outcome::Open,
         }
     };

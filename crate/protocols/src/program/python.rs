@@ -1,17 +1,20 @@
 //! Properties in Python: the functions `invariant_…` and `eventually_…` of the program, or those that
 //! the scenario gives in their place. They run in a machine of their own, with a budget of its own,
 //! and get copies of the nodes. So they cannot change the run, and the program cannot reach them.
+//!
+//! Most properties are pure. As long as they are, a copy serves until its node changes.
 
 use super::params::KEY;
-use super::reachable::words_reached;
 use crate::protocol::monitor::Outcome;
 use crate::protocol::violation::{NodeFields, Reason, Violation};
 use bivouac_interpreter::{
-    Argument, Budget, Data, Distinctions, Error, Host, Machine, Problem, Program,
+    Argument, Budget, Data, Distinctions, Error, Host, Machine, Problem, Program, shortened,
+    words_reached,
 };
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The key of the properties that a scenario gives.
@@ -21,7 +24,7 @@ pub(super) const WORDS: [&str; 2] = ["invariant", "eventually"];
 /// The fields of a node that come from the engine.
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
-const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
+pub(super) const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
 /// The most characters of a field or a result in a violation.
 const TEXT_MAX: usize = 120;
 
@@ -92,14 +95,13 @@ impl Module {
     ) -> Result<Option<Self>, InputError> {
         let names =
             program.properties(&WORDS).map_err(|it| InputError::of_program(key, text, it))?;
-        let words = || words_reached(text, WORDS);
-        Ok((!names.is_empty()).then(|| Self {
-            key,
-            text: text.into(),
-            program,
-            names,
-            words: words(),
-        }))
+        let (words, text) = (words_reached(text, &WORDS), text.into());
+        Ok((!names.is_empty()).then_some(Self { key, text, program, names, words }))
+    }
+
+    /// The words that one of them can reach; `None` if it may read any field.
+    pub(super) fn words_of(&self, name: &str) -> Option<BTreeSet<String>> {
+        words_reached(&self.text, &[name])
     }
 
     /// Whether the scenario gives them.
@@ -115,18 +117,31 @@ impl Module {
                 && !(self.is_given() && OF_THE_ENGINE.contains(&name))
         };
         let fields = node.snapshot(is_read, budget);
-        if self.is_given() { plain_fields(&fields, node) } else { fields }
+        if self.is_given() { node.without_classes(&fields) } else { fields }
     }
 }
 
-/// A node as a property gets it. A variable of the program hides a field of the engine.
-pub(super) fn node(mut fields: Fields, decision: Data, has_crashed: bool) -> Data {
-    for (name, data) in OF_THE_ENGINE.into_iter().zip([decision, Data::Bool(has_crashed)]) {
-        if fields.iter().all(|(own, _)| own != name) {
-            fields.push((name.into(), data));
+/// What properties can know of a node.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Node {
+    pub(super) id: usize,
+    pub(super) fields: Rc<Fields>,
+    pub(super) decision: Data,
+    pub(super) crashed: bool,
+}
+
+impl Node {
+    /// As a property gets it. A variable of the program hides a field of the engine.
+    fn data(&self) -> Data {
+        let mut fields = Fields::clone(&self.fields);
+        let of_the_engine = [self.decision.clone(), Data::Bool(self.crashed)];
+        for (name, data) in OF_THE_ENGINE.into_iter().zip(of_the_engine) {
+            if fields.iter().all(|(own, _)| own != name) {
+                fields.push((name.into(), data));
+            }
         }
+        Data::Record("node", fields)
     }
-    Data::Record("node", fields)
 }
 
 /// The properties of one run. Their global variables last as long, so an invariant can keep a
@@ -137,13 +152,15 @@ pub(super) struct Properties {
     budget: Budget,
     /// `None` before the first call, and after an error.
     machine: Option<Machine>,
+    /// The nodes of which the machine keeps unchanged copies, by id.
+    kept: BTreeMap<usize, Node>,
     /// After it, none of them is called any more.
     pub(super) error: Option<Violation>,
 }
 
 impl Properties {
     pub(super) fn new(module: Arc<Module>, budget: Budget) -> Self {
-        Self { module, budget, machine: None, error: None }
+        Self { module, budget, machine: None, kept: BTreeMap::new(), error: None }
     }
 
     fn machine(&mut self) -> Result<Machine, Error> {
@@ -154,16 +171,11 @@ impl Properties {
 
     /// Calls a property with a list of nodes. Before the run is over, one that must hold eventually
     /// leaves no trace: neither in the global variables, nor as an error.
-    pub(super) fn call(
-        &mut self,
-        name: &str,
-        nodes: &dyn Fn() -> Vec<Data>,
-        is_over: bool,
-    ) -> Outcome {
+    pub(super) fn call(&mut self, name: &str, nodes: &[Node], is_over: bool) -> Outcome {
         if self.error.is_some() {
             return Outcome::Open;
         }
-        let failure = match self.result(name, nodes()) {
+        let failure = match self.result(name, nodes) {
             Ok(true) => return Outcome::Held,
             Ok(false) => None,
             Err(error) => Some(error),
@@ -175,7 +187,7 @@ impl Properties {
             failure.as_ref().is_some_and(|it| !matches!(it.problem, Problem::Assertion { .. }));
         let error =
             failure.map(|it| InputError::of_program(self.module.key, &self.module.text, it));
-        let states = nodes().into_iter().filter_map(state_of).collect();
+        let states = nodes.iter().map(Node::data).filter_map(state_of).collect();
         let violation =
             Violation { error, states, ..Violation::new(Reason::False, vec![], vec![]) };
         if !is_error {
@@ -186,21 +198,32 @@ impl Properties {
         Outcome::Open
     }
 
-    fn result(&mut self, name: &str, nodes: Vec<Data>) -> Result<bool, Error> {
-        let (machine, arguments) = (self.machine()?, vec![Argument::Data(Data::List(nodes))]);
+    fn result(&mut self, name: &str, nodes: &[Node]) -> Result<bool, Error> {
+        let machine = self.machine()?;
         let machine = self.machine.insert(machine);
+        for node in nodes {
+            if self.kept.get(&node.id) != Some(node) {
+                machine.keep(name, node.id, &node.data())?;
+                self.kept.insert(node.id, node.clone());
+            }
+        }
+        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
+        let arguments = vec![Argument::Kept(&ids)];
         let result = if is_eventual(name) {
             let mut copy = machine.duplicate();
-            let result = copy.call(name, arguments, &mut ());
+            let result = copy.query(name, arguments);
             copy.release();
-            result
+            result.map(|(data, _)| (data, true))
         } else {
-            machine.call(name, arguments, &mut ())
+            machine.query(name, arguments)
         };
-        match result? {
+        if !matches!(result, Ok((_, true))) {
+            self.kept.clear();
+        }
+        match result?.0 {
             Data::Bool(holds) => Ok(holds),
             other => {
-                let (name, found) = (name.to_owned(), shortened(other.to_string()));
+                let (name, found) = (name.to_owned(), shortened(other.to_string(), TEXT_MAX));
                 Err(Error::new(machine.location_of(&name), Problem::PropertyResult { name, found }))
             }
         }
@@ -218,13 +241,6 @@ impl Properties {
     }
 }
 
-fn shortened(mut text: String) -> String {
-    if let Some((end, _)) = text.char_indices().nth(TEXT_MAX) {
-        text.replace_range(end.., "…");
-    }
-    text
-}
-
 /// `None` if there is nothing to say about the node.
 fn state_of(node: Data) -> Option<NodeFields> {
     let Data::Record(_, fields) = node else { return None };
@@ -237,44 +253,6 @@ fn state_of(node: Data) -> Option<NodeFields> {
         !is_unset && !CONSTANTS.contains(&&**name)
     };
     let texts = fields.iter().filter(says_something).map(|(name, data)| format!("{name}={data}"));
-    let texts: Vec<String> = texts.map(shortened).collect();
+    let texts: Vec<String> = texts.map(|text| shortened(text, TEXT_MAX)).collect();
     (!texts.is_empty()).then_some(NodeFields { node: *id as NodeId, fields: texts })
-}
-
-fn plain_fields(fields: &[(String, Data)], node: &mut Machine) -> Fields {
-    fields.iter().map(|(name, data)| (name.clone(), plain(data, false, node))).collect()
-}
-
-/// A value of a node without the program's classes. A key of a dictionary or an element of a set
-/// must stay hashable, so there every collection becomes a tuple.
-fn plain(data: &Data, is_key: bool, node: &mut Machine) -> Data {
-    let mut all = |items: &[Data], is_key| items.iter().map(|it| plain(it, is_key, node)).collect();
-    let record = |kind, fields: &[(String, Data)], node: &mut Machine| {
-        if is_key {
-            Data::Tuple(fields.iter().map(|(_, data)| plain(data, true, node)).collect())
-        } else {
-            Data::Record(kind, plain_fields(fields, node))
-        }
-    };
-    match data {
-        Data::List(items) if !is_key => Data::List(all(items, false)),
-        Data::Set(items) if !is_key => Data::Set(all(items, true)),
-        Data::List(items) | Data::Set(items) | Data::Tuple(items) => {
-            Data::Tuple(all(items, is_key))
-        }
-        Data::Name(name) => match node.value_of_member(name) {
-            Some(value @ (Data::Text(_) | Data::Int(_) | Data::Float(_))) => value,
-            _ => Data::Text(name.clone()),
-        },
-        Data::Instance(_, state) => match state.values.first() {
-            Some(value) => plain(value, is_key, node),
-            None => record("object", &state.named, node),
-        },
-        Data::Record(kind, fields) => record(kind, fields, node),
-        Data::Dict(pairs) => {
-            let pair = |(key, value): &_| (plain(key, true, node), plain(value, false, node));
-            Data::Dict(pairs.iter().map(pair).collect())
-        }
-        _ => data.clone(),
-    }
 }

@@ -10,7 +10,7 @@ use crate::neighbours::slot;
 use crate::protocol::monitor::Judgement;
 use crate::protocol::report::{Output, Printed, RunError};
 use crate::protocol::{ProtocolReport, ProtocolRun, Scenario};
-use bivouac_interpreter::{Budget, Error, Machine, Problem};
+use bivouac_interpreter::{Budget, Error, Gauge, Machine, Problem};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
 use bivouac_sim::engine::{Engine, Nodes, Setup};
@@ -40,6 +40,8 @@ pub(super) struct Shared {
     /// Whether a node has tossed a coin or drawn a random number.
     pub(super) uses_chance: bool,
     pub(super) recorder: Recorder,
+    /// The node that has run the last handler, until its gauges are read.
+    pub(super) last: Option<NodeId>,
     /// What properties read of each node; empty if they are not judged.
     pub(super) states: Vec<NodeState>,
     /// Whether one of them has changed since the monitor saw them.
@@ -72,7 +74,8 @@ impl Shared {
             budget,
             timers_set: 0,
             uses_chance: false,
-            recorder: Recorder::new(config.watched),
+            recorder: Recorder::new(&config),
+            last: None,
             config,
             values,
             states: Vec::new(),
@@ -91,11 +94,13 @@ impl Shared {
             } else {
                 Committed::default()
             },
-            fields: module.map(|module| module.fields(machine, &self.judging)),
+            fields: module.map(|module| Rc::new(module.fields(machine, &self.judging))),
         };
         // If the copies have used up the budget, the next call of a property says so.
-        self.has_changed |= new != *state || (module.is_some() && self.judging.spend(0).is_err());
-        *state = new;
+        self.has_changed |= module.is_some() && self.judging.spend(0).is_err();
+        if new != *state {
+            (*state, self.has_changed) = (new, true);
+        }
     }
 
     pub(super) fn fault(&self) -> Option<&RunError> {
@@ -201,6 +206,13 @@ impl ProtocolRun for ProgramRun {
     fn steps(&self) -> u64 {
         let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
         node.shared.borrow().budget.total_steps()
+    }
+
+    fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
+        let nodes = self.engine.nodes();
+        let node = nodes[0].shared.borrow_mut().last.take()?;
+        nodes[node as usize].machine.as_ref()?.gauges(out);
+        Some(node)
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {

@@ -4,7 +4,6 @@
 use super::node::{ProgramMessage, ProgramNode, nodes};
 use super::properties::{self, NodeState};
 use super::python::{self, Module, is_eventual};
-use super::reads::Reads;
 use super::run::Shared;
 use super::supervisor::GRACE_ROUNDS;
 use super::table::Table;
@@ -13,7 +12,7 @@ use crate::protocol::Scenario;
 use crate::protocol::monitor::{Kind, Monitor, Verdict};
 use crate::protocol::properties::Role;
 use crate::protocol::violation::End;
-use bivouac_interpreter::{Budget, Data, Distinctions, Machine};
+use bivouac_interpreter::{Budget, Data, Distinctions, Machine, Reads};
 use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::node::{Context, Effect, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};

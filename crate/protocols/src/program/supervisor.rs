@@ -22,7 +22,7 @@ pub const USUAL_DELAYS: Tick = 2_000;
 /// The same in its longest timers.
 const USUAL_TIMERS: Tick = 100;
 /// With a deadline, a run goes on for so many rounds after termination.
-pub(super) const GRACE_ROUNDS: Round = 2;
+pub const GRACE_ROUNDS: Round = 2;
 
 /// The same in ticks.
 pub fn grace(deadline: Tick) -> Tick {
@@ -57,6 +57,7 @@ pub(super) struct Handle(pub(super) Rc<RefCell<Judge>>);
 impl Supervisor for Handle {
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         let mut judge = self.0.borrow_mut();
+        judge.state.shared.borrow_mut().recorder.close(engine.trace());
         if judge.state.shared.borrow().has_failed() {
             return;
         }

@@ -1,12 +1,15 @@
-//! What a call of a program did. The run is repeated to find out.
+//! What the calls of a program did. The run is repeated to find out.
 
 use super::ProgramConfig;
 use super::node::ProgramNode;
+use super::python::CONSTANTS;
 use crate::protocol::{Config, ProtocolRun, Scenario};
-use bivouac_sim::trace::Record;
+use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine};
+use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::cell::Ref;
+use std::collections::BTreeMap;
 
 /// What a node's program did in its last calls up to a moment: those of one tick.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -38,13 +41,30 @@ pub struct Variable {
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
 
-/// Which calls are recorded. The last one is kept.
+/// A call of a function such as `receive`.
+#[derive(Clone, Debug, Default)]
+pub struct Handler {
+    /// The node.
+    pub node: NodeId,
+    /// When it ran.
+    pub t: Tick,
+    /// The name of the function.
+    pub function: String,
+    /// The sender of the message, the name of the timer, the command or the round.
+    pub argument: Option<Data>,
+    /// What it has done to the variables.
+    pub effects: Effects,
+    /// How many rows the trace had when all was done that it asked for.
+    pub rows: Option<u32>,
+}
+
+/// Which calls are recorded.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Watched {
-    /// Those of this node, or of all.
-    node: Option<NodeId>,
-    /// Those up to this tick.
-    until: Tick,
+pub(super) enum Watched {
+    /// The last one up to a tick, of one node or of any.
+    Last(Tick, Option<NodeId>),
+    /// Each one, as a [`Handler`].
+    All,
 }
 
 /// Records calls of a program.
@@ -54,17 +74,51 @@ pub(super) struct Recorder {
     /// Whether each call leaves its lines in its machine.
     pub(super) wants_lines: bool,
     call: Option<ProgramCall>,
+    handlers: Vec<Handler>,
+    journal: Journal,
 }
 
 type Fields = Vec<(String, String)>;
 
 impl Recorder {
-    pub(super) fn new(watched: Option<Watched>) -> Self {
-        Self { watched, ..Self::default() }
+    pub(super) fn new(config: &ProgramConfig) -> Self {
+        let text = if let Some(Watched::All) = config.watched { &config.text } else { "" };
+        Self { watched: config.watched, journal: Journal::new(text), ..Self::default() }
     }
 
     pub(super) fn watches(&self, node: NodeId, now: Tick) -> bool {
-        self.watched.is_some_and(|it| now <= it.until && it.node.is_none_or(|one| one == node))
+        let Some(Watched::Last(until, wanted)) = self.watched else { return false };
+        now <= until && wanted.is_none_or(|wanted| wanted == node)
+    }
+
+    /// The record of a handler that is about to run, if all are recorded.
+    pub(super) fn begin(&self, function: &str, arguments: &[Argument]) -> Option<Handler> {
+        let Some(Watched::All) = self.watched else { return None };
+        let argument = match arguments.first() {
+            Some(Argument::Data(data)) => Some(data.clone()),
+            Some(Argument::Record(_, fields)) => Some(fields[0].1.clone()),
+            _ => None,
+        };
+        Some(Handler { function: function.into(), argument, ..Handler::default() })
+    }
+
+    /// The handler has run.
+    pub(super) fn end(
+        &mut self,
+        (node, t): (NodeId, Tick),
+        handler: Handler,
+        machine: &mut Machine,
+    ) {
+        let ignored = [&CONSTANTS[..], &["now", "round"]].concat();
+        let effects = self.journal.add(node, machine, &ignored);
+        self.handlers.push(Handler { node, t, effects, ..handler });
+    }
+
+    /// The engine has done what the last handler asked for.
+    pub(super) fn close(&mut self, trace: &Trace) {
+        if let Some(last) = self.handlers.last_mut() {
+            last.rows.get_or_insert(trace.rows().kind.len() as u32);
+        }
     }
 
     /// Records a call. Consecutive calls of one node at the same tick are merged.
@@ -91,11 +145,11 @@ impl Recorder {
 }
 
 /// The same run, with these calls recorded. `None` if no program runs.
-fn begin(scenario: &Scenario, watched: Watched) -> Option<Box<dyn ProtocolRun>> {
+fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
     let program = scenario.config.get::<ProgramConfig>()?.clone();
     scenario.config = Config::new(ProgramConfig { watched: Some(watched), ..program });
-    Some(scenario.protocol.start(&scenario, Record::Sums))
+    Some(scenario.protocol.start(&scenario, record))
 }
 
 /// The recorder of a run; `None` before its program has started.
@@ -107,7 +161,17 @@ fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
 /// The last call of a node's program up to tick `t`, merged with its earlier calls at that tick. If
 /// no node is given, all nodes count. `None` if there was no call, or the run has no program.
 pub fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-    let mut run = begin(scenario, Watched { node, until: t })?;
+    let mut run = begin(scenario, Watched::Last(t, node), Record::Sums)?;
     while run.engine().now() <= t && !run.advance(64) {}
     recorder(&*run)?.call.clone()
+}
+
+/// The handlers of a run, and the index of the last one that has changed each variable of a node.
+pub type History = (Vec<Handler>, BTreeMap<(NodeId, String), usize>);
+
+/// That of a run up to its first error or violation of safety. `None` if it has no program.
+pub fn history(scenario: &Scenario) -> Option<History> {
+    let mut run = begin(scenario, Watched::All, Record::Rows)?;
+    while !run.has_failed() && !run.advance(1) {}
+    recorder(&*run).map(|recorder| (recorder.handlers.clone(), recorder.journal.writers.clone()))
 }

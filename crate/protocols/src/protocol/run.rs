@@ -5,7 +5,9 @@ use super::monitor::Judgement;
 use super::report::{Report, report};
 use super::{ProtocolReport, Scenario};
 use crate::encode::{Sink, encode};
+use bivouac_interpreter::Gauge;
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
+use bivouac_sim::NodeId;
 use bivouac_sim::Tick;
 use bivouac_sim::engine::{Engine, Faults};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
@@ -179,6 +181,11 @@ pub trait ProtocolRun {
     /// How many steps its programs have taken.
     fn steps(&self) -> u64 {
         0
+    }
+    /// Appends the gauges of the node whose program has run last, and names it. `None` if no program
+    /// has run since the last call.
+    fn gauges(&self, _out: &mut Vec<Gauge>) -> Option<NodeId> {
+        None
     }
 }
 

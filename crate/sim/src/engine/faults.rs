@@ -246,11 +246,6 @@ impl Faults {
         in_order(self.toggled.keys().chain(self.crashed.keys()).copied())
     }
 
-    /// The same without those that are still to restart.
-    pub fn permanently_faulty(&self) -> Vec<NodeId> {
-        self.made_faulty().into_iter().filter(|&node| !self.is_correct(node)).collect()
-    }
-
     /// The Byzantine nodes now.
     pub fn byzantine(&self) -> Vec<NodeId> {
         let now = |node: &NodeId| self.is_byzantine_now(*node).unwrap_or(true);

@@ -42,15 +42,19 @@ pub struct Twin {
 /// the message at hand. A restart must come together with its crash.
 pub trait FaultSource: fmt::Debug {
     /// The twins of this run.
-    fn twins(&mut self) -> Vec<Twin>;
+    fn twins(&mut self) -> Vec<Twin> {
+        Vec::new()
+    }
     /// A node sends a message to another one.
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
     /// A twin would send a message.
-    fn on_twin_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
-    /// A node decides.
-    fn on_decide(&mut self, now: Tick, node: NodeId);
+    fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
+        Vec::new()
+    }
     /// A node has run a handler.
-    fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry>;
+    fn on_handler(&mut self, _now: Tick, _node: NodeId) -> Vec<ScheduleEntry> {
+        Vec::new()
+    }
 }
 
 /// Sees each step of a run from outside the nodes. It may act as a client, and end the run.
@@ -201,9 +205,6 @@ impl Engine {
         let Some(hooks) = &mut self.hooks else { return };
         match (effect, &mut hooks.source) {
             (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
-            (Effect::Decide(..), Some(source)) => {
-                source.on_decide(self.now, id);
-            }
             (&Effect::Send(to, slot), Some(source)) if to != id && self.open => {
                 let (now, faults) = (self.now, &mut self.faults);
                 let id = faults.next_message(id, to);

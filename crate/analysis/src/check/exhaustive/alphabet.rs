@@ -13,6 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most messages.
 pub(super) const LIES_MAX: usize = 2_000;
 
+/// A field that has one of these can have the other.
+static TRUTHS: [Data; 2] = [Data::Bool(false), Data::Bool(true)];
+
 /// The value of a message, under that name, and then its fields.
 type Contents = Vec<(String, Data)>;
 
@@ -45,7 +48,8 @@ impl Alphabet {
             seen[0].insert(format!("{:?}", Data::None), &Data::None);
             for (seen, (_, data)) in seen.iter_mut().zip(all) {
                 let alike = values.iter().filter(|_| values.contains(data));
-                seen.extend(alike.chain([data]).map(|it| (format!("{it:?}"), it)));
+                let truths = TRUTHS.iter().filter(|_| TRUTHS.contains(data));
+                seen.extend(alike.chain(truths).chain([data]).map(|it| (format!("{it:?}"), it)));
             }
             if steps.reads_stamps() {
                 alphabet.rounds.extend([step.round, step.round.saturating_add(1)]);

@@ -13,7 +13,7 @@ use bivouac_protocols::program::steps::{Act, Letter, Steps, Trigger};
 use bivouac_protocols::program::write_fields;
 use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
-use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
+use bivouac_sim::engine::{FaultSource, Outgoing};
 use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::network::Network;
 use bivouac_sim::node::Timer;
@@ -184,26 +184,12 @@ fn silence(case: &Case) -> SourceFactory {
 }
 
 impl FaultSource for Silence {
-    fn twins(&mut self) -> Vec<Twin> {
-        Vec::new()
-    }
-
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let withholds = self.left > 0 && self.nodes.contains(&message.id.from);
         self.left -= usize::from(withholds);
         Vec::from_iter(
             withholds.then_some(ScheduleEntry::On(message.id.into(), MessageFault::Drop)),
         )
-    }
-
-    fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
-        Vec::new()
-    }
-
-    fn on_decide(&mut self, _now: Tick, _node: NodeId) {}
-
-    fn on_handler(&mut self, _now: Tick, _node: NodeId) -> Vec<ScheduleEntry> {
-        Vec::new()
     }
 }
 

@@ -1,6 +1,8 @@
 //! What a program may read of the state that the engine keeps for it. What it cannot read need not
 //! keep two states apart in the exhaustive search. In doubt, it is read.
 
+use super::is_separator;
+
 /// With these, code can read a field without naming it.
 const REFLECTION: [&str; 5] = ["getattr", "vars", "__dict__", "attrgetter", "methodcaller"];
 /// With these, code can notice that a field is missing, and go on.
@@ -18,11 +20,11 @@ struct Word<'a> {
 
 /// The words of a program, without most comments.
 #[derive(Debug)]
-pub(super) struct Reads<'a>(Vec<Word<'a>>);
+pub struct Reads<'a>(Vec<Word<'a>>);
 
 impl<'a> Reads<'a> {
-    pub(super) fn of(program: &'a str) -> Self {
-        let is_letter = |it: char| it == '_' || it.is_alphanumeric();
+    /// The words of this text.
+    pub fn of(program: &'a str) -> Self {
         let (mut words, mut is_in_start, mut has_dot) = (Vec::<Word>::new(), false, false);
         for line in program.lines() {
             // Within a string, `#` begins no comment, and braces may hold code.
@@ -33,8 +35,8 @@ impl<'a> Reads<'a> {
                 is_in_start = code.starts_with("def start(");
             }
             let is_imported = code.contains("import");
-            for piece in code.split_inclusive(|it| !is_letter(it)) {
-                let text = piece.trim_end_matches(|it| !is_letter(it));
+            for piece in code.split_inclusive(is_separator) {
+                let text = piece.trim_end_matches(is_separator);
                 if !text.is_empty() {
                     let owner = has_dot.then(|| words.last().map_or("", |word| word.text));
                     words.push(Word { text, owner, is_in_start, is_imported });
@@ -56,30 +58,34 @@ impl<'a> Reads<'a> {
         self.0.iter().filter(move |it| it.text == field && (it.owner.is_some() || has_patterns))
     }
 
-    pub(super) fn field(&self, field: &str) -> bool {
+    /// Whether it may read a field with this name.
+    pub fn field(&self, field: &str) -> bool {
         self.uses(field).next().is_some()
     }
 
-    pub(super) fn field_of_node(&self, field: &str) -> bool {
+    /// The same for a field of `me`.
+    pub fn field_of_node(&self, field: &str) -> bool {
         self.uses(field).any(|word| word.owner == Some("me"))
     }
 
-    pub(super) fn field_of_message(&self, field: &str) -> bool {
+    /// The same for a field of anything else.
+    pub fn field_of_message(&self, field: &str) -> bool {
         self.uses(field).any(|word| word.owner != Some("me"))
     }
 
     /// How it may read the time.
-    pub(super) fn clock(&self) -> Option<&'static str> {
+    pub fn clock(&self) -> Option<&'static str> {
         let imports = self.0.iter().any(|word| word.is_imported && word.text == "time");
         self.field("now").then_some("me.now").or(imports.then_some("time"))
     }
 
-    pub(super) fn reflection(&self) -> Option<&'static str> {
+    /// How it may read a field without naming it.
+    pub fn reflection(&self) -> Option<&'static str> {
         REFLECTION.into_iter().find(|word| self.has(word))
     }
 
     /// Whether `is` may compare two strings or tuples.
-    pub(super) fn identity(&self) -> bool {
+    pub fn identity(&self) -> bool {
         let words: Vec<&str> = self.0.iter().map(|it| it.text).filter(|it| *it != "not").collect();
         let is_singleton = |word| ["None", "True", "False"].contains(&word);
         words.last() == Some(&"is")
@@ -90,7 +96,7 @@ impl<'a> Reads<'a> {
 
     /// The fields of `me` that hold the input and seem to be unused after `start`. They are then
     /// removed. If the guess is wrong, the program fails, and the engine does not confirm that.
-    pub(super) fn dead_fields(&self) -> Vec<&'static str> {
+    pub fn dead_fields(&self) -> Vec<&'static str> {
         let is_dead = |field: &&str| {
             let is_harmless = |it: &Word| it.is_in_start || it.owner == Some("message");
             self.uses(field).all(is_harmless) && !GUARDS.iter().any(|word| self.has(word))

@@ -1,0 +1,161 @@
+//! A series of runs that learn from each other. It remembers how a run has reached something new,
+//! and later runs go on from there with new chance (Go-Explore; Ecoffet et al. 2021).
+//!
+//! Series share nothing. So workers may search them in any order, with the same results.
+
+use super::swarm::{self, Random, UNIT_MAX};
+use super::{Checker, Origin};
+use bivouac_interpreter::Gauge;
+use bivouac_protocols::protocol::ProtocolRun;
+use bivouac_sim::rng::DrawState;
+use bivouac_sim::{NodeId, Tick};
+use std::cmp::Ordering::{Greater, Less};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// How many runs a series has.
+const SERIES_RUNS: u32 = 5_000;
+/// So many runs of a series begin afresh, and after that every second one.
+const FRESH_RUNS: u32 = 100;
+/// After a run that only blocks, a series looks for a violation of safety in so many more.
+const FURTHER_RUNS: u32 = 2_000;
+/// How late a run may get new chance, in usual times of a run. Its faults then end within the limit
+/// on ticks.
+const HORIZON: Tick = 8;
+/// How often a run may get new chance.
+const FORKS_MAX: usize = 8;
+/// Of so many random novelties the least visited is taken.
+const CANDIDATES: u32 = 32;
+/// A run that has a change counts as so many that go on from it. So rare changes get many runs.
+const VISITS_PER_RUN: u32 = 8;
+/// The most novelties that are remembered.
+const NOVELTIES_MAX: usize = 20_000;
+
+/// A kind of change of a node, and when it has happened in the latest of the runs with the fewest forks.
+#[derive(Debug)]
+struct Novelty {
+    origin: Origin,
+    tick: Tick,
+    /// How many runs have had it, or have gone on from it.
+    visits: u32,
+}
+
+/// A search in some runs, which are tried in order.
+#[derive(Debug)]
+pub struct Series {
+    runs: Range<u32>,
+    /// How many it has tried.
+    pub tried: u32,
+    novelties: Vec<Novelty>,
+    /// Their indices, by the hash of the change.
+    indices: BTreeMap<u64, usize>,
+    /// The first violation of safety so far, or else the first one of termination.
+    pub finding: Option<Origin>,
+}
+
+/// The changes in one run.
+#[derive(Default)]
+struct Changes {
+    /// The gauges of each node after its last handler.
+    nodes: BTreeMap<NodeId, Vec<Gauge>>,
+    /// When each kind of change has happened first.
+    first: BTreeMap<u64, Tick>,
+}
+
+impl Changes {
+    /// The kind of a change says which gauge has moved in which direction, whether other nodes now
+    /// have lower and higher levels, and whether a node has decided.
+    fn note(&mut self, run: &dyn ProtocolRun) {
+        let mut gauges = Vec::new();
+        let Some(node) = run.gauges(&mut gauges) else { return };
+        let (before, engine) = (self.nodes.remove(&node).unwrap_or_default(), run.engine());
+        let has_decided = engine.trace().tally().decided.iter().any(Option::is_some);
+        for (_, new) in
+            gauges.iter().enumerate().filter(|&(index, new)| before.get(index) != Some(new))
+        {
+            let order = |all: &Vec<Gauge>| {
+                Some(all.iter().find(|it| it.path == new.path)?.level.cmp(&new.level))
+            };
+            let Some(old) = order(&before).filter(|it| it.is_ne()) else { continue };
+            let has = |wanted| self.nodes.values().any(|other| order(other) == Some(wanted));
+            let facts = [old == Less, has(Less), has(Greater), has_decided].map(u64::from);
+            self.first.entry(DrawState::new(new.path, 0).by(&facts).bits()).or_insert(engine.now());
+        }
+        self.nodes.insert(node, gauges);
+    }
+}
+
+impl Series {
+    /// The series of a search in so many runs. The first one with a finding has the result.
+    pub fn all(runs: u32) -> impl Iterator<Item = Self> + Send {
+        let starts = (0..runs).step_by(SERIES_RUNS as usize);
+        starts.map(move |start| Self::new(start..runs.min(start.saturating_add(SERIES_RUNS))))
+    }
+
+    /// A series of the runs with these numbers.
+    pub fn new(runs: Range<u32>) -> Self {
+        Self { runs, tried: 0, novelties: Vec::new(), indices: BTreeMap::new(), finding: None }
+    }
+
+    /// Tries at most so many runs. Says whether it is over.
+    pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
+        for _ in 0..runs {
+            let Some(run) = self.runs.next() else { return true };
+            self.try_one(checker, run);
+        }
+        self.runs.is_empty()
+    }
+
+    fn try_one(&mut self, checker: &Checker, run: u32) {
+        let origin = self.continuation(checker, run).unwrap_or_else(|| Origin::fresh(run));
+        let (case, source) = swarm::draw(checker, &origin);
+        let (mut changes, horizon) =
+            (Changes::default(), HORIZON * checker.scale.usual.min(UNIT_MAX));
+        let note = |run: &dyn ProtocolRun| {
+            if run.engine().now() <= horizon {
+                changes.note(run);
+            }
+        };
+        let violation = checker.observe(&case, Some(source), note).1;
+        self.tried += 1;
+        self.remember(&origin, changes);
+        let Some(is_liveness) = violation.map(|it| it.is_liveness()) else { return };
+        if !is_liveness || self.finding.is_none() {
+            let further = if is_liveness { FURTHER_RUNS } else { 0 };
+            self.runs.end = self.runs.end.min(self.runs.start.saturating_add(further));
+            self.finding = Some(origin);
+        }
+    }
+
+    /// A run that goes on from a novelty.
+    fn continuation(&mut self, checker: &Checker, run: u32) -> Option<Origin> {
+        if self.tried < FRESH_RUNS || self.novelties.is_empty() || run.is_multiple_of(2) {
+            return None;
+        }
+        let mut random = Random::new(checker.base.seed, &[run.into(), 3]);
+        let some = (0..CANDIDATES).map(|_| random.index(self.novelties.len()));
+        let index = some.min_by_key(|&index| self.novelties[index].visits)?;
+        let Novelty { origin, tick, visits } = &mut self.novelties[index];
+        *visits += 1;
+        let forks = origin.forks.iter().copied().filter(|fork| fork.0 < *tick);
+        Some(Origin { first: origin.first, forks: forks.chain([(*tick, run)]).collect() })
+    }
+
+    /// A run that has a change after its last fork visits it.
+    fn remember(&mut self, origin: &Origin, changes: Changes) {
+        let start = origin.forks.last().map_or(0, |fork| fork.0);
+        let may_fork = origin.forks.len() < FORKS_MAX;
+        for (kind, tick) in changes.first.into_iter().filter(|&(_, tick)| tick > start) {
+            if let Some(&index) = self.indices.get(&kind) {
+                let known = &mut self.novelties[index];
+                known.visits += VISITS_PER_RUN;
+                if origin.forks.len() <= known.origin.forks.len() {
+                    (known.origin, known.tick) = (origin.clone(), tick);
+                }
+            } else if may_fork && self.novelties.len() < NOVELTIES_MAX {
+                self.indices.insert(kind, self.novelties.len());
+                self.novelties.push(Novelty { origin: origin.clone(), tick, visits: 0 });
+            }
+        }
+    }
+}

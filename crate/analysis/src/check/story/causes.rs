@@ -1,0 +1,106 @@
+//! Which handlers have led to a violation: a dynamic slice (Korel, Laski 1988). A handler depends on
+//! the one that sent its message, and on those that last changed the variables that it uses.
+
+use bivouac_interpreter::Data;
+use bivouac_protocols::program::{Handler, ProgramConfig, history};
+use bivouac_protocols::protocol::run::Run;
+use bivouac_protocols::protocol::violation::{Reason, Violation};
+use bivouac_sim::NodeId;
+use bivouac_sim::trace::EventKind;
+use std::collections::BTreeMap;
+
+/// How far a step is from the sender of its message, and from the writer of a variable.
+const BY_MESSAGE: u32 = 2;
+const BY_VARIABLE: u32 = 3;
+/// The kinds of row that start a handler.
+const TRIGGERS: [EventKind; 4] =
+    [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
+
+/// A handler, together with those for its messages to itself.
+#[derive(Debug, Default)]
+pub(super) struct Step {
+    pub(super) handler: Handler,
+    /// The row that has started it, and that of its decision.
+    pub(super) trigger: Option<usize>,
+    pub(super) decision: Option<usize>,
+    /// The indices of the steps on which it depends, each with its distance.
+    causes: Vec<(usize, u32)>,
+    /// How far it is from the violation, if it has led to it.
+    pub(super) distance: Option<u32>,
+}
+
+impl Step {
+    /// Whether it only passes something on, as a heartbeat does, or sets the first values.
+    pub(super) fn is_idle(&self) -> bool {
+        let Handler { effects, function, .. } = &self.handler;
+        (effects.changes.is_empty() || function == "start")
+            && self.decision.or(self.trigger).is_none()
+    }
+}
+
+/// The steps of a run in their order, with their distances. There are none without a program.
+pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
+    let Some((handlers, writers)) = history(run.scenario()) else { return Vec::new() };
+    let (mut steps, indices) = linked(run, handlers);
+    let read = run.scenario().config::<ProgramConfig>().fields_read_by(&violation.property);
+    let is_read = |(node, name): &(NodeId, String)| match violation.reason {
+        Reason::False | Reason::PropertyError => read.as_ref().is_none_or(|it| it.contains(name)),
+        // It is enough to explain why the first one waits.
+        Reason::Undecided | Reason::Uncommitted => violation.nodes.first() == Some(node),
+        _ => name == "committed" && violation.nodes.contains(node),
+    };
+    for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
+        steps[indices[handler]].distance = Some(1);
+    }
+    let decides =
+        |step: &Step| step.decision.is_some() && violation.nodes.contains(&step.handler.node);
+    let has_error = violation.reason == Reason::Error;
+    let last = indices.iter().copied().rfind(|&index| has_error || !steps[index].is_idle());
+    let last =
+        last.filter(|_| has_error || !(violation.is_liveness() || steps.iter().any(decides)));
+    for index in (0..steps.len()).rev() {
+        let step = &mut steps[index];
+        step.distance = if decides(step) || last == Some(index) { Some(0) } else { step.distance };
+        // What a Byzantine node does has no cause.
+        step.distance.take_if(|_| !run.scenario().is_honest(step.handler.node));
+        let Some(own) = step.distance else { continue };
+        for (cause, further) in std::mem::take(&mut step.causes) {
+            let cause = &mut steps[cause];
+            let distance = own + if cause.is_idle() { 1 } else { further };
+            cause.distance = Some(cause.distance.map_or(distance, |it| it.min(distance)));
+        }
+    }
+    steps
+}
+
+/// The steps with their causes, and the index of each handler's step.
+fn linked(run: &Run, handlers: Vec<Handler>) -> (Vec<Step>, Vec<usize>) {
+    let (rows, mut steps, mut indices) = (run.trace().rows(), Vec::<Step>::new(), Vec::new());
+    let (mut senders, mut start) = (BTreeMap::new(), 0);
+    for handler in handlers {
+        let (node, end) = (handler.node, handler.rows.map_or(start, |it| it as usize));
+        let own = (std::mem::replace(&mut start, end)..end).filter(|&row| rows.node[row] == node);
+        let of = |kinds: &'static [EventKind]| {
+            own.clone().filter(|&row| kinds.contains(&EventKind(rows.kind[row])))
+        };
+        let mut causes: Vec<_> =
+            handler.effects.causes.iter().map(|&it| (indices[it], BY_VARIABLE)).collect();
+        let is_own = handler.function == "receive" && handler.argument == Some(Data::from(node));
+        let earlier = is_own.then(|| steps.iter().rposition(|it| it.handler.node == node));
+        let index = earlier.flatten().unwrap_or(steps.len());
+        if let Some(Step { handler: first, .. }) = steps.get_mut(index) {
+            first.effects.changes.extend(handler.effects.changes);
+            first.effects.lines.extend(handler.effects.lines);
+        } else {
+            let trigger = of(&TRIGGERS).next_back().filter(|_| handler.function != "end_round");
+            let sender = trigger.and_then(|row| senders.get(&rows.message[row]));
+            causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));
+            steps.push(Step { handler, trigger, ..Step::default() });
+        }
+        steps[index].causes.extend(causes);
+        steps[index].decision = steps[index].decision.or(of(&[EventKind::DECIDE]).next());
+        senders.extend(of(&[EventKind::SEND]).map(|row| (rows.message[row], index)));
+        indices.push(index);
+    }
+    (steps, indices)
+}

@@ -1,0 +1,69 @@
+//! A value as a few numbers, by which a search compares states. Unlike the encoding it is cheap,
+//! and loses information.
+
+use super::{Heap, Instance, Object};
+use crate::value::Value;
+
+/// The most gauges of a value, how deep they lie within it, and the most of one tuple or dictionary.
+const GAUGES_MAX: usize = 64;
+const DEPTH_MAX: u32 = 4;
+const PARTS_MAX: usize = 8;
+/// So many bytes of a string count.
+const BYTES_MAX: usize = 32;
+
+/// A part of a value as a number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Gauge {
+    /// A hash of the names and indices that lead to it. It is the same on every machine.
+    pub path: u64,
+    /// An integer, the length of a collection, the hash of a string, or else the least number.
+    pub level: i64,
+}
+
+/// FNV-1a.
+fn hashed(start: u64, bytes: &[u8]) -> u64 {
+    let step = |hash: u64, &byte: &u8| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
+    bytes.iter().take(BYTES_MAX).fold(start.rotate_left(7) ^ 0xcbf2_9ce4_8422_2325, step)
+}
+
+impl Heap {
+    /// Appends the gauges of a value that has this path and depth.
+    pub(crate) fn gauges(&self, value: Value, (path, depth): (u64, u32), out: &mut Vec<Gauge>) {
+        if depth > DEPTH_MAX || out.len() >= GAUGES_MAX {
+            return;
+        }
+        let object = value.as_handle().map(|handle| self.get(handle));
+        let level = match object {
+            Some(Object::Str(text)) => hashed(0, text.as_bytes()) as i64,
+            Some(Object::List(items) | Object::Tuple(items)) => items.len() as i64,
+            Some(Object::Dict(dict) | Object::Set(dict)) => dict.len() as i64,
+            Some(_) => 0,
+            None => value.as_int().unwrap_or(i64::MIN),
+        };
+        out.push(Gauge { path, level });
+        let mut part = |name: &[u8], it| self.gauges(it, (hashed(path, name), depth + 1), out);
+        match object {
+            Some(Object::Instance(Instance { plain: Some(plain), .. })) => part(&[], *plain),
+            // The only record that counts is the node. The others are messages.
+            Some(Object::Record(..)) if depth > 0 => {}
+            Some(Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) => {
+                for (name, value) in attributes {
+                    part(name.as_bytes(), *value);
+                }
+            }
+            Some(Object::Tuple(items)) => {
+                (0..).zip(items).take(PARTS_MAX).for_each(|(index, it)| part(&[index], *it));
+            }
+            // A list tends to grow at its end.
+            Some(Object::List(items)) if let Some(last) = items.last() => part(&[], *last),
+            Some(Object::Dict(dict)) if dict.indices().len() <= PARTS_MAX => {
+                for (key, value) in dict.entries() {
+                    if let Some(Object::Str(name)) = key.as_handle().map(|it| self.get(it)) {
+                        part(name.as_bytes(), value);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+}
