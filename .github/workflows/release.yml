@@ -1,4 +1,4 @@
-# A tag such as v1.0.0 makes a release with the files that `cargo xtask release` packs.
+# A tag such as v2.0.0 makes a release with the files that `cargo xtask release` packs.
 name: Release
 
 on:
