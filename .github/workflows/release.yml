@@ -1,4 +1,5 @@
-# A tag such as v2.0.0 makes a release with the files that `cargo xtask release` packs.
+# A tag such as v2.0.0 makes a release with the files that `cargo xtask release` packs, if they
+# pass their tests. These use the Python and the Chromium of the runner.
 name: Release
 
 on:

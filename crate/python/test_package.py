@@ -10,6 +10,7 @@ import sys
 import tempfile
 import tomllib
 import unittest
+import urllib.request
 from concurrent.futures import ProcessPoolExecutor
 from datetime import timedelta
 from pathlib import Path
@@ -181,11 +182,58 @@ class ThePackage(unittest.TestCase):
             if me.id == 1:
                 me.send(0, 7, kind="ask", term=2, tip=(1, {"x"}), ms="late")
 
-        trace = bivouac.run(bivouac.program(start, n=2)).trace
+        trace = bivouac.run(bivouac.program(start, n=2, inputs=[1, 2])).trace
         [sent] = trace[trace.kind == "send"].itertuples()
         self.assertEqual((sent.node, sent.peer, sent.value, sent.message_kind), (1, 0, 7, "ask"))
-        self.assertEqual((sent.term, sent.tip, sent.message_ms), (2, (1, {"x"}), "late"))
+        self.assertEqual((sent.term, sent.tip, sent.message_ms), (2, "(1, ['x'])", "late"))
         self.assertEqual({str(trace[name].dtype) for name in ("node", "peer", "term")}, {"Int64"})
+
+    def test_states_have_a_row_for_each_change_and_a_column_for_each_field(self):
+        def start(me):
+            me.state = {"term": 1, "role": "candidate", "node": 9}
+            me.wake_in(2 + me.id)
+
+        def wake(me, name):
+            me.state = {"term": 2, "role": "candidate", "log": [(2, "x")]}
+
+        def show(me):
+            return me.state
+
+        states = bivouac.run(bivouac.program(start, wake, show, n=2)).states
+        self.assertEqual(
+            states.to_csv(index=False, sep=";").splitlines(),
+            [
+                "ms;node;term;role;state_node;log",
+                "0.0;0;1;candidate;9;",
+                "0.0;1;1;candidate;9;",
+                "2.0;0;2;candidate;;[(2, 'x')]",
+                "3.0;1;2;candidate;;[(2, 'x')]",
+            ],
+        )
+        self.assertEqual(states.term.dtype, "Int64")
+
+    def test_states_that_are_too_large_to_record_give_a_warning(self):
+        def start(me):
+            me.log = ["x" * 20_000, me.now]
+            if me.now < 1000:
+                me.wake_in(1)
+
+        run = bivouac.run(bivouac.program(start, "def wake(me, name): start(me)", n=1))
+        with self.assertWarnsRegex(bivouac.BivouacWarning, r"the states end at \d+"):
+            self.assertLess(run.states.ms.max(), 1000)
+
+    def test_a_link_names_the_page_the_scenario_and_the_digest(self):
+        run = bivouac.run("om", n=4, t=1)
+        page, fragment = run.link.split("#")
+        self.assertIn(b"<title>Bivouac", urllib.request.urlopen(page).read())
+        self.assertEqual(fragment, "v=2&alg=om&n=4&t=1&d=85f17a052067e5a1")
+        self.assertEqual(bivouac.run(run.link).digest, run.digest)
+
+    def test_a_sweep_has_no_columns_of_other_algorithms(self):
+        own = {"om": "heard_attack", "ben-or": "tosses", "lottery": "forks", "raft": "error"}
+        for name in [*own, "gossip"]:
+            columns = set(bivouac.sweep(name, seeds=1)) & set(own.values())
+            self.assertEqual(columns, {own[name]} if name in own else set())
 
     def test_the_examples_of_the_readme_run(self):
         blocks = re.findall(r"```python\n(.*?)```", README.read_text(), re.DOTALL)
@@ -272,6 +320,40 @@ class ThePackage(unittest.TestCase):
     def test_a_refusal_says_what_is_allowed(self):
         with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 4"):
             bivouac.run("v=2&alg=om&n=4&t=9")
+
+
+class Parquet(unittest.TestCase):
+    def assert_is_read_as_written(self, table):
+        pandas.testing.assert_frame_equal(
+            pandas.read_parquet(io.BytesIO(table.to_parquet())), table
+        )
+
+    def test_the_tables_of_every_algorithm(self):
+        for name in [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]:
+            with self.subTest(name):
+                run = bivouac.run(name, n=5)
+                for table in (run.trace, run.states, bivouac.sweep(run, seeds=2)):
+                    self.assert_is_read_as_written(table)
+
+    def test_values_of_different_types_become_texts(self):
+        def start(me):
+            me.value = me.input
+            me.send(1 - me.id, me.input, large=2**70, half=me.id / 2, first=me.id == 0)
+
+        run = bivouac.run(bivouac.program(start, n=2, inputs=[3, (1, "x")]))
+        sent = run.trace.loc[run.trace.kind == "send", ["value", "large", "half", "first"]]
+        rows = [["3", str(2**70), 0, True], ["(1, 'x')", str(2**70), 0.5, False]]
+        self.assertEqual(sent.to_numpy().tolist(), rows)
+        self.assertEqual(run.states.value.tolist(), ["3", "(1, 'x')"])
+        self.assert_is_read_as_written(run.trace)
+        self.assert_is_read_as_written(run.states)
+
+    def test_a_sweep_with_refused_runs_and_with_values_of_different_types(self):
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "first.py"
+        path.write_text("def start(me): me.decide(me.input)")
+        vary = {"t": [0, 9], "loss": [0, "5%"], "faulty": [0, [0, 1], []], "py": [path]}
+        with self.assertWarnsRegex(UserWarning, "were refused"):
+            self.assert_is_read_as_written(bivouac.sweep(alg="program", n=4, vary=vary, seeds=1))
 
 
 class ChangedDecision(Exception):

@@ -1,4 +1,4 @@
-"""The files of a release: the wheel by itself, on Dask and in JupyterLab, and the zip of the site."""
+"""The files of a release as people use them: the wheel, the command in it, and the zips."""
 
 import io
 import logging
@@ -28,6 +28,8 @@ from nbclient import NotebookClient
 from playwright.sync_api import expect, sync_playwright
 
 ROOT = Path(__file__).parents[2]
+RELEASE = Path(os.environ["RELEASE"])
+JUPYTERLAB = "jupyterlab==4.7.0"
 NOTEBOOK = ROOT / "docs" / "notebooks" / "agreement.ipynb"
 SCRIPTS = Path(sysconfig.get_path("scripts"))
 PORT = 8920
@@ -37,40 +39,141 @@ SERVER = ["lab", "--no-browser", "--allow-root", "--ip=127.0.0.1", "--IdentityPr
 
 def new_page(test):
     playwright = test.enterContext(sync_playwright())
-    program = os.environ.get("CHROMIUM") or shutil.which("chromium")
     flags = ["--disable-background-networking", "--disable-component-update"]
-    browser = playwright.chromium.launch(executable_path=program, args=flags)
+    browser = playwright.chromium.launch(executable_path=os.environ["CHROMIUM"], args=flags)
     test.addCleanup(browser.close)
     page = browser.new_page()
     page.set_default_timeout(60_000)
     return page
 
 
-class TheWheelAlone(unittest.TestCase):
-    def test_it_checks_a_wrong_program_and_opens_the_counterexample(self):
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        venv.create(folder, with_pip=True)
-        [wheel] = Path(os.environ["RELEASE"]).glob("*.whl")
-        subprocess.run([folder / "bin/pip", "install", "-q", "--no-compile", wheel], check=True)
-        shutil.copy(ROOT / "tests/data/corpus/wrong-paxos-own-value.py", folder / "paxos.py")
-        # Neither Rust nor Node is on this path. The browser writes down which address it gets.
-        browser = folder / "browser"
+def notebook_of(*cells):
+    notebook = nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, cells)))
+    notebook.metadata.kernelspec = {"name": "python3", "display_name": "Python 3"}
+    return notebook
+
+
+def see_the_end(page, verdict):
+    """Plays a run to its end, and waits for this verdict on agreement."""
+    page.get_by_role("button", name="To the end").click(timeout=60_000)
+    page.locator(f"[data-verdict-name=agreement][data-verdict={verdict}]").first.wait_for()
+
+
+class WithoutRustAndNode(unittest.TestCase):
+    """The wheel and JupyterLab are installed in a new environment, and nothing else is on the path."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        venv.create(cls.folder / "venv", with_pip=True)
+        own = dict.fromkeys(["JUPYTER_DATA_DIR", "JUPYTER_CONFIG_DIR"], str(cls.folder))
+        cls.env = {**os.environ, **own, "PATH": str(cls.folder / "venv/bin")}
+        [wheel] = RELEASE.glob("*.whl")
+        cls.printed("pip", "install", "--no-compile", wheel, JUPYTERLAB)
+        shutil.copy(ROOT / "tests/data/corpus/wrong-paxos-own-value.py", cls.folder / "paxos.py")
+        cls.start_jupyterlab()
+
+    @classmethod
+    def printed(cls, *words, code=0):
+        """The output of a program of the environment, which must end with this code."""
+        done = subprocess.run(words, cwd=cls.folder, env=cls.env, capture_output=True, text=True)
+        assert done.returncode == code, done.stderr
+        return done.stdout
+
+    @classmethod
+    def start_jupyterlab(cls):
+        words = ["jupyter", *SERVER, f"--port={PORT}", "--ServerApp.port_retries=0"]
+        server = subprocess.Popen(words, cwd=cls.folder, env=cls.env, stderr=subprocess.DEVNULL)
+        cls.addClassCleanup(server.wait)
+        cls.addClassCleanup(server.terminate)
+        while server.poll() is None:
+            try:
+                return urllib.request.urlopen(f"{ADDRESS}/api").close()
+            except OSError:
+                time.sleep(0.2)
+        raise AssertionError("JupyterLab ended before it answered")
+
+    def open_notebook(self, name):
+        """Opens it alone, in a workspace of its own."""
+        page = new_page(self)
+        page.goto(f"{ADDRESS}/lab/workspaces/{Path(name).stem}/tree/{name}")
+        page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
+        return page
+
+    def run_cell(self, name, code):
+        nbformat.write(notebook_of(f"import bivouac\n{code}"), self.folder / name)
+        page = self.open_notebook(name)
+        cell = page.locator(".jp-Notebook .jp-Cell").first
+        cell.locator(".cm-content").click()
+        page.keyboard.press("Shift+Enter")
+        return cell
+
+    def test_neither_rust_nor_node_is_found(self):
+        for tool in ("cargo", "rustc", "node", "npm"):
+            self.assertRaises(FileNotFoundError, self.printed, tool, "--version")
+
+    def test_a_run_that_is_the_last_value_of_a_cell_plays(self):
+        cell = self.run_cell("run.ipynb", "bivouac.run(alg='om', n=7, t=2)")
+        frame = cell.frame_locator("iframe")
+        expect(frame.get_by_role("heading", level=1)).to_contain_text("7 generals", timeout=60_000)
+        see_the_end(frame, "held")
+        expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
+
+    def test_a_notebook_checks_a_wrong_program_and_plays_its_counterexample(self):
+        code = "found = bivouac.check('paxos.py')\nprint(found)\nfound.counterexample"
+        cell = self.run_cell("check.ipynb", code)
+        cell.get_by_text("Violated: agreement").wait_for()
+        see_the_end(cell.frame_locator("iframe"), "violated")
+
+    def test_the_link_of_a_counterexample_opens(self):
+        script = "import bivouac; print(bivouac.check('paxos.py').counterexample.link)"
+        page = new_page(self)
+        page.goto(self.printed("python", "-c", script).strip())
+        see_the_end(page, "violated")
+
+    def test_the_command_checks_a_wrong_program_and_opens_its_counterexample(self):
+        # This browser writes down which address it gets.
+        browser, address = self.folder / "browser", self.folder / "address"
         browser.write_text('#!/bin/sh\necho "$1" > address.tmp && /bin/mv address.tmp address\n')
         browser.chmod(0o755)
-        env = {"PATH": str(folder / "bin"), "BROWSER": str(browser)}
-        within = {"cwd": folder, "env": env, "stdout": subprocess.PIPE, "text": True}
-        script = "import bivouac; print(bivouac.check('paxos.py').violation.property)"
-        self.assertEqual(subprocess.run(["python", "-c", script], **within).stdout, "agreement\n")
-        checked = subprocess.run(["bivouac", "check", "paxos.py"], **within)
-        command = shlex.split(re.search("To watch it: (.*)", checked.stdout)[1])
-        server = self.enterContext(subprocess.Popen(command, **within))
+        checked = self.printed("bivouac", "check", "paxos.py", code=1)
+        command = shlex.split(re.search("To watch it: (.*)", checked)[1])
+        env = {**self.env, "BROWSER": str(browser)}
+        server = self.enterContext(subprocess.Popen(command, cwd=self.folder, env=env))
         self.addCleanup(server.terminate)
-        while server.poll() is None and not (folder / "address").exists():
+        while server.poll() is None and not address.exists():
             time.sleep(0.05)
         page = new_page(self)
-        page.goto((folder / "address").read_text().strip())
-        page.get_by_role("button", name="To the end").click()
-        page.locator("[data-verdict-name=agreement][data-verdict=violated]").first.wait_for()
+        page.goto(address.read_text().strip())
+        see_the_end(page, "violated")
+
+    def test_a_saved_notebook_shows_the_picture_without_its_kernel(self):
+        notebook = notebook_of("import bivouac\nbivouac.run(alg='om', n=7, t=2)")
+        saved = NotebookClient(notebook, store_widget_state=False).execute()
+        for name in ("untrusted.ipynb", "trusted.ipynb"):
+            with self.subTest(name):
+                nbformat.write(saved, self.folder / name)
+                if name == "trusted.ipynb":
+                    self.printed("jupyter-trust", name)
+                picture = self.open_notebook(name).locator(".jp-OutputArea-output img")
+                expect(picture).to_be_visible(timeout=60_000)
+                expect(picture).to_have_js_property("naturalWidth", 720)
+                self.doCleanups()
+
+
+class TheCommand(unittest.TestCase):
+    def test_it_gives_the_stored_digests_although_it_is_optimised_more(self):
+        lines = (ROOT / "tests/data/golden/digests.tsv").read_text().splitlines()
+        self.assertGreater(len(lines), 20)
+        for name, digest, scenario in (line.split("\t") for line in lines):
+            if digest != "-":
+                self.assertEqual(bivouac.run(scenario).digest, digest, name)
+
+    def test_its_zip_has_the_same_file_as_the_wheel(self):
+        [path] = RELEASE.glob(f"bivouac-{bivouac.__version__}-*.zip")
+        with zipfile.ZipFile(path) as release:
+            self.assertTrue(release.read("bivouac") == Path(executable()).read_bytes())
+            self.assertRegex(release.read("LICENSES.txt").decode(), r"\n  clap \d")
 
 
 class OnDask(unittest.TestCase):
@@ -123,7 +226,7 @@ class TheZipOfTheSite(unittest.TestCase):
             for path in site.rglob("*")
             if path.is_file()
         }
-        [path] = Path(os.environ["RELEASE"]).glob("bivouac-site-*.zip")
+        [path] = RELEASE.glob("bivouac-site-*.zip")
         with zipfile.ZipFile(path) as release:
             self.assertEqual({name: release.read(name) for name in release.namelist()}, files)
 
@@ -141,70 +244,6 @@ class TheNotebook(unittest.TestCase):
         shown = texts(notebook)
         self.assertGreater(len(shown), 5)
         self.assertEqual(texts(NotebookClient(notebook, kernel_name="python3").execute()), shown)
-
-
-class InJupyterLab(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        cell = nbformat.v4.new_code_cell("import bivouac\nbivouac.run(alg='om', n=7, t=2)")
-        notebook = nbformat.v4.new_notebook(cells=[cell])
-        notebook.metadata.kernelspec = {"name": "python3", "display_name": "Python 3"}
-        self.notebook, self.folder = notebook, Path(folder.name)
-        nbformat.write(notebook, self.folder / "run.ipynb")
-        options = [*SERVER, f"--port={PORT}", "--ServerApp.port_retries=0"]
-        self.env = {
-            **os.environ,
-            "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}",
-            "JUPYTER_DATA_DIR": folder.name,
-            "JUPYTER_CONFIG_DIR": folder.name,
-        }
-        server = subprocess.Popen(
-            [SCRIPTS / "jupyter", *options],
-            cwd=folder.name,
-            env=self.env,
-            stderr=subprocess.DEVNULL,
-        )
-        self.addCleanup(server.wait)
-        self.addCleanup(server.terminate)
-        while server.poll() is None:
-            try:
-                urllib.request.urlopen(f"{ADDRESS}/api").close()
-                return
-            except OSError:
-                time.sleep(0.2)
-        self.fail("JupyterLab ended before it answered")
-
-    def test_a_saved_notebook_shows_the_picture_without_its_kernel(self):
-        saved = NotebookClient(self.notebook, store_widget_state=False).execute()
-        nbformat.write(saved, self.folder / "saved.ipynb")
-        page = new_page(self)
-        for is_trusted in (False, True):
-            if is_trusted:
-                subprocess.run(
-                    [SCRIPTS / "jupyter-trust", self.folder / "saved.ipynb"],
-                    check=True,
-                    capture_output=True,
-                    env=self.env,
-                )
-            page.goto(f"{ADDRESS}/lab/tree/saved.ipynb")
-            page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-            picture = page.locator(".jp-OutputArea-output img")
-            expect(picture).to_be_visible(timeout=60_000)
-            expect(picture).to_have_js_property("naturalWidth", 720)
-
-    def test_a_run_that_is_the_last_value_of_a_cell_plays(self):
-        page = new_page(self)
-        page.goto(f"{ADDRESS}/lab/tree/run.ipynb")
-        page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-        cell = page.locator(".jp-Notebook .jp-Cell").first
-        cell.locator(".cm-content").click()
-        page.keyboard.press("Shift+Enter")
-        frame = cell.frame_locator("iframe")
-        expect(frame.get_by_role("heading", level=1)).to_contain_text("7 generals", timeout=60_000)
-        frame.get_by_role("button", name="To the end").click()
-        frame.locator("[data-verdict-name=agreement][data-verdict=held]").wait_for()
-        expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
 
 
 if __name__ == "__main__":

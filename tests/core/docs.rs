@@ -1,5 +1,5 @@
 //! Runs the commands of README.md and the guides, in order and in one folder, and compares their
-//! output with the documented one. `cargo xtask wheel` runs the Python code of the documentation.
+//! output with the documented one. `cargo xtask release` runs the Python code of the guides.
 
 use std::fs;
 use std::path::Path;

@@ -62,7 +62,7 @@ static ALGORITHM: Algorithm = Algorithm {
     steps: STEPS,
     title: None,
     event_kinds: ledger::EVENT_KINDS,
-    measures: MEASURES,
+    measures: MEASURES.split_at(MEASURES.len() - 8).0,
 };
 
 impl Protocol for Gossip {

@@ -6,7 +6,7 @@ The same settings give the same run here, on the command line and on the page.
 """
 
 from ._command import BivouacError, BivouacWarning, describe
-from ._command import version as _version
+from ._command import call as _call
 from ._node import Message, Node
 from ._program import program
 from ._run import CheckResult, ProgramError, Run, Violation, check, run
@@ -27,4 +27,4 @@ __all__ = [
     "run",
     "sweep",
 ]
-__version__: str = _version()
+__version__: str = _call("--version").output.split()[-1].decode()

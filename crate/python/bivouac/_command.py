@@ -1,4 +1,4 @@
-"""Calls the command that the package carries."""
+"""Finds the command and the page that the package has, and calls the command."""
 
 import json
 import os
@@ -18,6 +18,9 @@ from tqdm import TqdmWarning
 
 with warnings.catch_warnings(action="ignore", category=TqdmWarning):
     from tqdm.auto import tqdm
+
+# The page in one file.
+PAGE = Path(__file__).absolute().parent / "pkg/embed.html"
 
 
 class BivouacError(ValueError):
@@ -111,7 +114,3 @@ def _description():
 def describe() -> dict:
     """Every algorithm, every key of a scenario, every measure and every column."""
     return json.loads(_description())
-
-
-def version():
-    return call("--version").output.split()[-1].decode()

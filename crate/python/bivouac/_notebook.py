@@ -1,21 +1,15 @@
 """Shows a run in a notebook: as a picture, which the saved notebook keeps, and as the page."""
 
 from base64 import b64encode
-from functools import cache
 from html import escape
-from pathlib import Path
 from uuid import uuid4
 
 from IPython import get_ipython
 from IPython.display import display
 from ipywidgets import HTML
 
+from ._command import PAGE
 from ._picture import picture
-
-
-@cache
-def _page():
-    return escape((Path(__file__).parent / "pkg/embed.html").read_text(encoding="utf-8"))
 
 
 def _frame(scenario):
@@ -23,7 +17,7 @@ def _frame(scenario):
     return (
         f'<iframe name="?controls=basic#{escape(scenario)}" title="Bivouac" width="720" '
         'height="480" sandbox="allow-scripts" style="max-width: 100%; border: 0" '
-        f'srcdoc="{_page()}"></iframe>'
+        f'srcdoc="{escape(PAGE.read_text(encoding="utf-8"))}"></iframe>'
     )
 
 

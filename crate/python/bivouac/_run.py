@@ -1,7 +1,5 @@
 """One run, and the check that looks for one."""
 
-import ast
-import io
 import json
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -9,8 +7,9 @@ from typing import Literal
 
 import pandas
 
-from ._command import BivouacError, call
+from ._command import PAGE, BivouacError, call
 from ._settings import ScenarioText, options, words
+from ._tables import states, trace, value_of
 
 
 class ProgramError(BivouacError):
@@ -57,24 +56,20 @@ class Run:
     report: dict = field(repr=False)
     """All that the command reports."""
 
+    @property
+    def link(self) -> str:
+        """Its address on the page that this package has. It opens in a browser on this machine."""
+        return f"{PAGE.as_uri()}#{self.scenario}&d={self.digest}"
+
     @cached_property
     def trace(self) -> pandas.DataFrame:
-        """A row for each event. Each field of a message has a column.
+        """A row for each event. Each field of a message has a column."""
+        return trace(self.scenario)
 
-        If the name of a field is taken, its column begins with `message_`.
-        """
-        csv = io.BytesIO(call("run", self.scenario, "--format", "csv").output)
-        ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
-        texts = {"kind": "category", "message_kind": "category", "value": object, "fields": object}
-        trace = pandas.read_csv(csv, dtype=ids | texts, keep_default_na=False, na_values=[""])
-        trace["value"] = pandas.Series([_value(name) for name in trace.value], dtype=object)
-        fields = [_fields(text) for text in trace.pop("fields")]
-        for name in dict.fromkeys(name for row in fields for name in row):
-            values = pandas.Series([row.get(name) for row in fields], dtype=object)
-            column = f"message_{name}" if name in trace else name
-            if column not in trace:
-                trace[column] = values.convert_dtypes()
-        return trace
+    @cached_property
+    def states(self) -> pandas.DataFrame:
+        """A row for each node and each time at which its state changed, with all its fields."""
+        return states(self.scenario)
 
     def _ipython_display_(self):
         # Only notebooks need IPython, which takes long to import.
@@ -109,37 +104,6 @@ class CheckResult:
         raise TypeError("a check is neither true nor false; look at its result or its violation")
 
 
-def _value(name):
-    """The value with a name, which is a letter or a literal."""
-    if not isinstance(name, str):
-        return None
-    try:
-        return ast.literal_eval(name)
-    except (ValueError, SyntaxError):
-        return name
-
-
-def _data(value):
-    """The value of a field from its JSON, in which `{"tuple": [1, 2]}` is a tuple."""
-    match value:
-        case list():
-            return [_data(item) for item in value]
-        case {"tuple": items}:
-            return tuple(_data(items))
-        case {"set": items}:
-            return set(_data(items))
-        case {"dict": entries} | {"record": entries}:
-            return dict(_data(entries))
-        case {"repr": text}:
-            return _value(text)
-    return value
-
-
-def _fields(text):
-    fields = json.loads(text) if isinstance(text, str) else {}
-    return {name: _data(value) for name, value in fields.items()}
-
-
 def _report(answer):
     report = json.loads(answer.output)
     return {**report, "scenario": report["scenario"] and ScenarioText(report["scenario"])}
@@ -168,7 +132,7 @@ def run(scenario=None, /, **settings) -> Run:
     same = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
     return Run(
         **{key: report[key] for key in same},
-        decisions=[_value(name) for name in report["decisions"]],
+        decisions=[value_of(name) for name in report["decisions"]],
         messages=report["messages"]["sent"],
         violations=[_violation(found) for found in report["violations"]],
         report=report,

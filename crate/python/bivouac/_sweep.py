@@ -51,10 +51,11 @@ def sweep(
         table = _sweep_with(executor, [*given, *grid], 64 if tasks is None else tasks, progress)
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
-        # Shares and paths are shown as they were given.
+        # Shares and paths are shown as they were given; as texts, if they have no common type.
         labels = {text(key, value): value for value in values if not is_list(value)}
         if key in table and not all(label.isdecimal() for label in labels):
-            table[key] = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
+            column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
+            table[key] = column.astype(str) if column.dtype == object else column
     return table
 
 

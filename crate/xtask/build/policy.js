@@ -51,12 +51,9 @@ export function guarded(html, policy) {
 }
 
 /** The Vite plugin that writes the policy into the built page. Vite's server adds scripts that the
- * policy would stop, so the page has no policy there. @returns {import('vite').Plugin} */
-export const pagePolicy = () => ({
+ * policy would stop, so the page has no policy there. @type {import('vite').Plugin} */
+export const pagePolicy = {
   name: 'bivouac-page-policy',
   apply: 'build',
-  transformIndexHtml: {
-    order: 'post',
-    handler: (html) => guarded(html, PAGE),
-  },
-});
+  transformIndexHtml: { order: 'post', handler: (html) => guarded(html, PAGE) },
+};

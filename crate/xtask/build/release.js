@@ -1,15 +1,14 @@
-// Packs the files of a release: node crate/xtask/build/release.js SITE COMMAND PLATFORM FOLDER. If
-// the folder already has files of the release, they get a checksum too. The same files give the
-// same bytes on every machine.
+// Packs the files of a release: node crate/xtask/build/release.js COMMAND LICENCES PLATFORM FOLDER.
+// The site is that in dist/. The wheel is already in the folder, and gets a checksum too. The same
+// files give the same bytes on every machine.
 
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join, relative } from 'node:path';
 import { zipSync } from 'fflate';
 
-const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const [SITE, COMMAND, PLATFORM, FOLDER] = process.argv.slice(2);
+const ROOT = join(import.meta.dirname, '../../..');
+const [COMMAND, LICENCES, PLATFORM, FOLDER] = process.argv.slice(2);
 /** The earliest date that a zip can hold. All files have it, so that the bytes do not depend on the
  * day. */
 const MADE = new Date(1980, 0, 1);
@@ -46,20 +45,16 @@ function notes() {
   return `# Bivouac ${version}\n${part.slice(part.indexOf('\n'))}`;
 }
 
-zip(`bivouac-site-${version}.zip`, below(SITE));
-zip(
-  `bivouac-${version}-${PLATFORM}.zip`,
-  { [basename(COMMAND)]: COMMAND, 'LICENSES.txt': join(dirname(COMMAND), 'LICENSES.txt') },
-  0o755,
-);
-const sums = readdirSync(FOLDER)
-  .sort()
-  .map(
-    (name) =>
-      `${createHash('sha256')
-        .update(readFileSync(join(FOLDER, name)))
-        .digest('hex')}  ${name}\n`,
-  );
-writeFileSync(join(FOLDER, 'SHA256SUMS'), sums.join(''));
+/** @param {string} name of a file in the folder @returns {string} its line, as of sha256sum */
+function checksum(name) {
+  const hash = createHash('sha256').update(readFileSync(join(FOLDER, name)));
+  return `${hash.digest('hex')}  ${name}\n`;
+}
+
+const command = { [basename(COMMAND)]: COMMAND, [basename(LICENCES)]: LICENCES };
+zip(`bivouac-site-${version}.zip`, below(join(ROOT, 'dist')));
+zip(`bivouac-${version}-${PLATFORM}.zip`, command, 0o755);
+const sums = readdirSync(FOLDER).sort().map(checksum).join('');
+writeFileSync(join(FOLDER, 'SHA256SUMS'), sums);
 writeFileSync(join(FOLDER, 'NOTES.md'), notes());
-console.log(`${sums.join('')}The files of the release are in ${FOLDER}`);
+console.log(`${sums}The files of the release are in ${FOLDER}`);

@@ -11,14 +11,14 @@ import { embed, page, worker } from './vite.config.js';
 const WWW = new URL('../../../www/', import.meta.url);
 const [, , folder] = process.argv;
 
-/** @param {import('vite').UserConfig} config @param {URL} into @param {boolean} [empty] */
-async function bundle(config, into, empty = false) {
+/** @param {import('vite').UserConfig} config @param {URL} into */
+async function bundle(config, into) {
   const outDir = fileURLToPath(into);
   await build({
     ...config,
     configFile: false,
     logLevel: 'warn',
-    build: { ...config.build, outDir, emptyOutDir: empty },
+    build: { emptyOutDir: false, ...config.build, outDir },
   });
 }
 
@@ -26,7 +26,7 @@ writeLibrary();
 await bundle(worker, new URL('pkg/', WWW));
 if (folder) {
   const site = pathToFileURL(`${folder}/`);
-  await bundle(page, site, true);
+  await bundle(page, site);
   await bundle(embed, site);
   writeGuides(site);
 }

@@ -20,7 +20,10 @@ const withoutFonts = {
   /** @param {import('postcss').Root} sheet */
   Once: (sheet) => void sheet.walkAtRules('font-face', (rule) => void rule.remove()),
 };
-const css = { postcss: { plugins: [withoutFonts] } };
+
+/** What the two forms of the page share. All its paths are relative, so it runs at any address.
+ * @type {UserConfig} */
+const shared = { root, base: './', resolve, css: { postcss: { plugins: [withoutFonts] } } };
 
 /** Loads the page's script, and the bundler's helpers that it imports, at the same time as the
  * sentences of its language, for which it waits.
@@ -40,17 +43,11 @@ const preloadPage = {
   },
 };
 
-/** The page in many files. All its paths are relative, so it runs at any address.
- * @type {UserConfig} */
+/** The page in many files. @type {UserConfig} */
 export const page = {
-  root,
-  base: './',
-  publicDir: false,
-  resolve,
-  css,
-  plugins: [catalogs, preloadPage, pagePolicy()],
+  ...shared,
+  plugins: [catalogs, preloadPage, pagePolicy],
   build: {
-    outDir: '../dist',
     emptyOutDir: true,
     target,
     // Every browser that runs the page's modules preloads them itself.
@@ -74,14 +71,9 @@ export const page = {
 
 /** The same page in one file, embed.html. @type {UserConfig} */
 export const embed = {
-  root,
-  base: './',
-  publicDir: false,
-  resolve,
-  css,
+  ...shared,
   plugins: [catalogs, oneFile('embed.html')],
   build: {
-    emptyOutDir: false,
     target,
     modulePreload: false,
     cssCodeSplit: false,
@@ -94,11 +86,8 @@ export const embed = {
 /** The worker as one script that is no module. @type {UserConfig} */
 export const worker = {
   root,
-  publicDir: false,
   build: {
-    emptyOutDir: false,
     target,
-    minify: true,
     lib: {
       entry: 'worker/worker.js',
       formats: ['iife'],

@@ -21,15 +21,15 @@ pub(crate) enum Profile {
 /// The most memory of an instance, in bytes. A phone does not give more to a page.
 const MEMORY_MAX: u32 = 256 << 20;
 
-/// The file that holds the core, in the folder that its bindings are written into.
-const MODULE: &str = "bivouac_wasm_bg.wasm";
+/// The file that holds the core for the page.
+const MODULE: &str = "www/pkg/bivouac_wasm_bg.wasm";
 
 /// Writes a compiled module and its JavaScript into `www/pkg`.
 pub(crate) fn generate(compiled: &Path, profile: Profile) -> Result<()> {
-    let package = shell::root().join("www/pkg");
-    bind(compiled, &package)?;
+    bind(compiled, &shell::root().join("www/pkg"))?;
     if matches!(profile, Profile::Full) {
-        shrink(&package.join(MODULE))?;
+        let shrink = ["node", "node_modules/binaryen/bin/wasm-opt", MODULE, "-o", MODULE];
+        shell::run(&[&shrink[..], &["-O2", "--strip-debug", "--strip-producers"]].concat())?;
     }
     Ok(())
 }
@@ -84,10 +84,4 @@ fn bind(compiled: &Path, folder: &Path) -> Result<()> {
         .omit_default_module_path(true)
         .generate(folder)
         .context("cannot generate the bindings of the core")
-}
-
-fn shrink(wasm: &Path) -> Result<()> {
-    let path = shell::text(wasm)?;
-    let tool = "node_modules/binaryen/bin/wasm-opt";
-    shell::run(&["node", tool, path, "-o", path, "-O2", "--strip-debug", "--strip-producers"])
 }

@@ -1,90 +1,56 @@
-//! The three browsers of the tests. They must be on the path. On Debian, as root, missing ones are
-//! installed. Elsewhere an error says what to install.
+//! The three browsers of the tests, and the other programs that the tests start. They must be on
+//! the path. On Debian, as root, missing ones are installed. Elsewhere an error says what to
+//! install.
 
+use std::env;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result};
 
 use crate::shell;
 
-/// A browser, the programs that its tests start, and the Debian packages that contain them.
-pub(crate) struct Browser {
-    name: &'static str,
-    /// The programs, each with its possible names.
-    programs: &'static [&'static [&'static str]],
-    packages: &'static [&'static str],
+/// A program with its possible names, and the Debian package that contains it.
+pub(crate) struct Program {
+    names: &'static [&'static str],
+    package: &'static str,
 }
 
 /// The headless shell has no window around a page, and so opens one in less than half the time.
-pub(crate) const CHROMIUM: Browser = Browser {
-    name: "Chromium",
-    programs: &[&["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]],
-    packages: &["chromium-headless-shell"],
+pub(crate) const CHROMIUM: Program = Program {
+    names: &["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"],
+    package: "chromium-headless-shell",
 };
+pub(crate) const FIREFOX: Program =
+    Program { names: &["firefox-esr", "firefox"], package: "firefox-esr" };
+pub(crate) const WEBKIT: Program =
+    Program { names: &["WebKitWebDriver"], package: "webkit2gtk-driver" };
+/// The last browser needs a display. This gives it one, with the help of `xauth`.
+pub(crate) const XVFB: Program = Program { names: &["xvfb-run"], package: "xvfb" };
+const XAUTH: Program = Program { names: &["xauth"], package: "xauth" };
+/// It opens the pictures that the page exports.
+const RSVG: Program = Program { names: &["rsvg-convert"], package: "librsvg2-bin" };
 
-pub(crate) const FIREFOX: Browser = Browser {
-    name: "Firefox",
-    programs: &[&["firefox-esr", "firefox"]],
-    packages: &["firefox-esr"],
-};
-
-pub(crate) const WEBKIT: Browser = Browser {
-    name: "WebKit",
-    programs: &[&["WebKitWebDriver"], &["xvfb-run"], &["xauth"]],
-    packages: &["webkit2gtk-driver", "xvfb", "xauth"],
-};
-
-/// A program that opens the pictures that the page exports. It is not a browser.
-const RSVG: Browser =
-    Browser { name: "librsvg", programs: &[&["rsvg-convert"]], packages: &["librsvg2-bin"] };
-
-impl Browser {
-    /// The browser's own program.
-    pub(crate) fn program(&self) -> Result<PathBuf> {
-        self.present()?;
-        Ok(self.found().remove(0).expect("all its programs are present"))
-    }
-
-    /// Fails with what is missing and how to get it.
-    pub(crate) fn present(&self) -> Result<()> {
-        let found = self.found();
-        let missing = self.programs.iter().zip(&found).filter(|(_, path)| path.is_none());
-        let names = missing.map(|(names, _)| names[0]).collect::<Vec<_>>().join(", no ");
-        if names.is_empty() {
-            return Ok(());
-        }
-        bail!(
-            "The tests in {} find no {names} on the path. On Debian, as root: \
-             apt-get install --no-install-recommends {}",
-            self.name,
-            self.packages.join(" ")
-        )
-    }
-
-    fn found(&self) -> Vec<Option<PathBuf>> {
-        self.programs.iter().map(|names| names.iter().find_map(|name| on_path(name))).collect()
+impl Program {
+    /// Where it is. The error says how to get it.
+    pub(crate) fn path(&self) -> Result<PathBuf> {
+        let folders: Vec<_> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
+        let mut paths =
+            self.names.iter().flat_map(|name| folders.iter().map(move |it| it.join(name)));
+        let (name, package) = (self.names[0], self.package);
+        let advice = format!("{name} is not on the path. On Debian: apt-get install {package}");
+        paths.find(|path| path.is_file()).context(advice)
     }
 }
 
 /// Installs what is missing, if this is Debian and the user is root.
 pub(crate) fn install() -> Result<()> {
-    let all = [CHROMIUM, FIREFOX, WEBKIT, RSVG];
-    let absent = all.iter().filter(|browser| browser.present().is_err());
-    let packages = absent.flat_map(|browser| browser.packages).copied().collect::<Vec<_>>();
-    if packages.is_empty() || !can_install() {
+    let all = [CHROMIUM, FIREFOX, WEBKIT, XVFB, XAUTH, RSVG];
+    let missing: Vec<_> = all.iter().filter(|it| it.path().is_err()).map(|it| it.package).collect();
+    let is_debian = Path::new("/etc/debian_version").exists();
+    if missing.is_empty() || !is_debian || shell::capture(&["id", "-u"])?.trim() != "0" {
         return Ok(());
     }
     let apt = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "--quiet", "--yes"];
     shell::run(&[&apt[..], &["update"]].concat())?;
-    shell::run(&[&apt[..], &["install", "--no-install-recommends"], &packages].concat())
-}
-
-fn can_install() -> bool {
-    let root = shell::capture(&["id", "-u"]).is_ok_and(|id| id.trim() == "0");
-    root && Path::new("/etc/debian_version").exists() && on_path("apt-get").is_some()
-}
-
-fn on_path(program: &str) -> Option<PathBuf> {
-    let paths = std::env::var_os("PATH")?;
-    std::env::split_paths(&paths).map(|folder| folder.join(program)).find(|path| path.is_file())
+    shell::run(&[&apt[..], &["install", "--no-install-recommends"], &missing].concat())
 }

@@ -2,7 +2,7 @@
 //! it, and adds the version and the licences of what the site contains.
 
 use std::fs::{self, File};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use anyhow::{Context, Result, ensure};
 
@@ -10,17 +10,16 @@ use crate::bindings::{self, Profile};
 use crate::{notices, setup, shell};
 
 /// Builds the site into `out` (a path from where the command was called), or `dist/`.
-pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<PathBuf> {
+pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     let folder = folder(out)?;
     let _lock = lock()?;
     core(profile)?;
     println!("Bundling the page");
-    let path = shell::text(&folder)?;
-    shell::run(&["node", "crate/xtask/build/site.js", path])?;
-    notices::write(&folder)?;
+    shell::run(&["node", "crate/xtask/build/site.js", shell::text(&folder)?])?;
+    notices::of_site(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
     println!("The site is in {}", folder.display());
-    Ok(folder)
+    Ok(())
 }
 
 /// `cargo xtask dev`: builds what the page imports, serves it from its sources and watches them
@@ -49,13 +48,10 @@ fn core(profile: Profile) -> Result<()> {
 fn folder(out: Option<&str>) -> Result<PathBuf> {
     let Some(out) = out else { return Ok(shell::root().join("dist")) };
     let folder = std::path::absolute(out).with_context(|| format!("\"{out}\" is not a path"))?;
-    let ours = folder.join("version.txt").exists();
-    ensure!(ours || empty(&folder), "{out} has other files in it: use a new or an empty folder");
+    let is_empty = !folder.exists() || fs::read_dir(&folder)?.next().is_none();
+    let is_site = folder.join("version.txt").exists();
+    ensure!(is_empty || is_site, "{out} has other files in it: use a new or an empty folder");
     Ok(folder)
-}
-
-fn empty(folder: &Path) -> bool {
-    !folder.exists() || fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none())
 }
 
 /// Makes a second build wait until this file is closed, because two builds at once would overwrite

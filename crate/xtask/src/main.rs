@@ -28,10 +28,9 @@ cargo xtask dev [--port N]       serves the page on this machine, and reloads it
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long tests the
-                                 optimised site, the wheel, and all cases instead of a sample
-cargo xtask release              packs the site, the command, and the package for Python into
-                                 target/release-files/
-cargo xtask wheel                builds the Python package, and tests it as people install it
+                                 optimised site, a release, and all cases instead of a sample
+cargo xtask release              packs the site, the command and the wheel for Python into
+                                 target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
 cargo xtask types                writes the types of the core's data, for `npm run typecheck`
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery";
@@ -47,19 +46,16 @@ fn main() -> ExitCode {
 
 fn dispatch(args: &[&str]) -> Result<()> {
     match args {
-        ["build"] => build::site(Profile::Full, None).map(drop),
-        ["build", "--out", folder] => build::site(Profile::Full, Some(folder)).map(drop),
-        ["build", "--quick"] => build::site(Profile::Preview, None).map(drop),
+        ["build"] => build::site(Profile::Full, None),
+        ["build", "--out", folder] => build::site(Profile::Full, Some(folder)),
+        ["build", "--quick"] => build::site(Profile::Preview, None),
         ["dev"] => build::dev(5173),
-        ["dev", "--port", port] => {
-            build::dev(port.parse().context("--port takes a number from 0 to 65535")?)
-        }
+        ["dev", "--port", port] => build::dev(port.parse().context("--port takes 0 to 65535")?),
         ["format"] => style::format(),
-        ["lint"] => run_steps(style::lint),
+        ["lint"] => run_steps(|tally| tally.parallel(style::of_rust, style::of_scripts)),
         ["test"] => run_steps(|tally| test::everything(tally, false)),
         ["test", "--long"] => run_steps(|tally| test::everything(tally, true)),
-        ["release"] => release::files().map(drop),
-        ["wheel"] => run_steps(package::wheel),
+        ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(release::make)),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
         ["sabotage"] => bindings::sabotaged(),

@@ -2,7 +2,7 @@
 //! text of the licence. Cargo lists the crates that are linked, and Vite the packages that it
 //! bundled. Tools of the build are not in the list.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
@@ -25,13 +25,11 @@ struct Notice {
 }
 
 /// Writes the notices into the site, from what was compiled and what was bundled.
-pub(crate) fn write(site: &Path) -> Result<()> {
-    let mut notices = crates("bivouac-wasm", setup::TARGET)?;
+pub(crate) fn of_site(site: &Path) -> Result<()> {
     let list = site.join("packages.json");
-    if list.exists() {
-        notices.extend(packages(&list)?);
-        fs::remove_file(&list).context("cannot remove the list of packages")?;
-    }
+    let mut notices = crates("bivouac-wasm", setup::TARGET)?;
+    notices.extend(packages(&list)?);
+    fs::remove_file(&list).context("cannot remove the list of packages")?;
     fs::write(site.join("LICENSES.txt"), page(&notices)?).context("cannot write LICENSES.txt")
 }
 
@@ -59,62 +57,41 @@ fn page(notices: &[Notice]) -> Result<String> {
 
 /// The crates that are linked into what a package builds, without the project's own.
 fn crates(package: &str, platform: &str) -> Result<Vec<Notice>> {
+    let tree = ["cargo", "tree", "--prefix", "none", "--edges", "normal,no-proc-macro"];
+    let linked =
+        shell::capture(&[&tree[..], &["--package", package, "--target", platform]].concat())?;
     let words = ["cargo", "metadata", "--format-version", "1", "--filter-platform", platform];
-    let graph: Value = serde_json::from_str(&shell::capture(&words)?)?;
-    let linked = linked(&graph, package).context("Cargo's graph has another form")?;
-    let packages = graph["packages"].as_array().into_iter().flatten();
-    let foreign = packages.filter(|package| !package["source"].is_null());
-    foreign
-        .filter(|package| package["id"].as_str().is_some_and(|id| linked.contains(id)))
-        .map(|package| {
-            let manifest = Path::new(package["manifest_path"].as_str().unwrap_or_default());
-            let folder = manifest.parent().context("a crate without a folder")?;
-            Ok(Notice { library: library(package, "license"), texts: texts(folder)? })
-        })
-        .collect()
-}
-
-/// The ids of all crates that a package links: its normal dependencies and theirs. Procedural
-/// macros are not linked.
-fn linked<'a>(graph: &'a Value, package: &str) -> Option<BTreeSet<&'a str>> {
-    let packages = graph["packages"].as_array()?;
-    let of = |id: &str| packages.iter().find(|package| package["id"] == id);
-    let nodes = graph["resolve"]["nodes"].as_array()?;
-    let root = packages.iter().find(|each| each["name"] == package)?;
-    let mut open = vec![root["id"].as_str()?];
-    let mut seen = BTreeSet::new();
-    while let Some(id) = open.pop() {
-        let targets = of(id)?["targets"].as_array()?;
-        if targets.iter().any(|target| target["kind"][0] == "proc-macro") || !seen.insert(id) {
-            continue;
-        }
-        let node = nodes.iter().find(|node| node["id"] == id)?;
-        for dependency in node["deps"].as_array()? {
-            let kinds = dependency["dep_kinds"].as_array()?;
-            if kinds.iter().any(|kind| kind["kind"].is_null()) {
-                open.push(dependency["pkg"].as_str()?);
-            }
+    let metadata: Value = serde_json::from_str(&shell::capture(&words)?)?;
+    let mut notices = Vec::new();
+    for one in metadata["packages"].as_array().context("Cargo lists no packages")? {
+        // A line of the project's own crates also has their path.
+        let line = format!("{} v{}", field(one, "name"), field(one, "version"));
+        if linked.lines().any(|other| other == line) {
+            let folder = Path::new(field(one, "manifest_path")).with_file_name("");
+            notices.push(Notice { library: library(one, "license"), texts: texts(&folder)? });
         }
     }
-    Some(seen)
+    Ok(notices)
 }
 
 /// The npm packages that the page's bundle contains, from the list that Vite leaves.
 fn packages(list: &Path) -> Result<Vec<Notice>> {
-    let list: Value = serde_json::from_slice(&fs::read(list)?)?;
-    let packages = list.as_array().context("Vite's list of packages has another form")?;
-    let text = |package: &Value| package["text"].as_str().unwrap_or_default().to_owned();
+    let packages: Vec<Value> = serde_json::from_slice(&fs::read(list)?)?;
     let notice = |package: &Value| Notice {
         library: library(package, "identifier"),
-        texts: vec![text(package)],
+        texts: vec![package["text"].as_str().unwrap_or_default().to_owned()],
     };
     Ok(packages.iter().map(notice).collect())
 }
 
 /// Name, version and licence in one line.
 fn library(package: &Value, licence: &str) -> String {
-    let text = |key: &str| package[key].as_str().unwrap_or("unknown");
-    format!("{} {} ({})", text("name"), text("version"), text(licence))
+    let [name, version, licence] = ["name", "version", licence].map(|key| field(package, key));
+    format!("{name} {version} ({licence})")
+}
+
+fn field<'a>(package: &'a Value, key: &str) -> &'a str {
+    package[key].as_str().unwrap_or("unknown")
 }
 
 /// The texts of a crate's licence files, in the order of their names.

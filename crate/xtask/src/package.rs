@@ -1,53 +1,66 @@
-//! The tests of the Python package: from its sources, and as people install it.
+//! The package for Python: its wheel, and its tests, from the sources or as people install it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
 use anyhow::{Context, Result};
 
-use crate::browsers::{self, CHROMIUM};
-use crate::release::PACKAGE;
-use crate::tally::{self, Counts, Tally};
-use crate::{python, release, shell};
+use crate::tally::{self, Counts};
+use crate::{bindings, python, shell};
 
-/// Tests the sources of the package, with the command that `cargo test` has built and the site in
-/// `dist/`.
-pub(crate) fn sources() -> Result<Counts> {
-    release::copy_page(&shell::root().join("dist"))?;
-    let python = python::with(&format!("{PACKAGE}/requirements.txt"))?;
+const SOURCES: &str = "crate/python";
+/// The date of all files in the wheel, in Unix time: the earliest that a zip can store.
+const MADE: &str = "315532800";
+
+/// Copies a file into the package, beside its sources.
+fn add(file: &Path) -> Result<()> {
+    let folder = shell::root().join(SOURCES).join("bivouac/pkg");
+    fs::create_dir_all(&folder)?;
+    let copied = fs::copy(file, folder.join(file.file_name().unwrap_or_default()));
+    copied.map(drop).with_context(|| format!("cannot copy {}", file.display()))
+}
+
+/// Builds the wheel into `folder`. It has the command, and the command has the site in `dist/`.
+/// Returns the path of the command, which contains no paths of this machine.
+pub(crate) fn wheel(licences: &Path, folder: &Path) -> Result<PathBuf> {
+    let site = shell::root().join("dist");
+    add(&site.join("embed.html"))?;
+    add(licences)?;
+    // Its flags differ from those of other builds, which so are not compiled again.
+    let target = shell::target_dir()?.join("release-command");
+    let mut maturin = in_python(python::TOOLS)?;
+    maturin.args(["-m", "maturin", "build", "--quiet", "--release", "--out"]).arg(folder);
+    maturin.env("CARGO_ENCODED_RUSTFLAGS", bindings::remaps().join("\u{1f}"));
+    maturin.env("BIVOUAC_SITE", site).env("CARGO_TARGET_DIR", &target);
+    shell::complete(maturin.env("SOURCE_DATE_EPOCH", MADE))?;
+    Ok(target.join("release/bivouac").with_extension(env::consts::EXE_EXTENSION))
+}
+
+/// Tests the sources, with the command that `cargo test` has built and the site in `dist/`.
+pub(crate) fn test_sources() -> Result<Counts> {
+    add(&shell::root().join("dist/embed.html"))?;
     let mut path = vec![shell::target_dir()?.join("debug")];
     path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-    let mut test = command(&python, "test_package.py");
-    tally::printed(test.env("PATH", env::join_paths(path)?), tally::unittest)
+    let mut test = in_python("crate/python/requirements.txt")?;
+    tally::printed(test.arg("test_package.py").env("PATH", env::join_paths(path)?), tally::unittest)
 }
 
-/// Installs the wheel of a release, and runs all tests of the package with it.
-pub(crate) fn wheel(tally: &mut Tally) {
-    tally.count("the wheel", installed);
+/// A Python that has the wheel of this folder, and what the tests of a release need.
+pub(crate) fn installed(folder: &Path) -> Result<Command> {
+    let requirements = "crate/python/release-requirements.txt";
+    let mut pip = in_python(requirements)?;
+    pip.args(["-m", "pip", "install", "--quiet", "--force-reinstall", "--no-deps", "--no-index"]);
+    shell::complete(pip.arg("--find-links").arg(folder).arg("bivouac"))?;
+    let mut python = in_python(requirements)?;
+    // Without the first, Python would use the sources beside a test instead of the package.
+    python.env("PYTHONSAFEPATH", "1").env("RELEASE", folder);
+    Ok(python)
 }
 
-fn installed() -> Result<Counts> {
-    let python = python::with(&format!("{PACKAGE}/release-requirements.txt"))?;
-    let release = release::files()?;
-    let mut files = fs::read_dir(&release)?.flatten().map(|entry| entry.path());
-    let wheel = files.find(|path| path.extension().is_some_and(|end| end == "whl"));
-    let wheel = wheel.context("the release has no wheel")?;
-    let pip = ["-m", "pip", "install", "--quiet", "--no-deps", "--force-reinstall"];
-    shell::run(&[&[shell::text(&python)?], &pip[..], &[shell::text(&wheel)?]].concat())?;
-    browsers::install()?;
-    let run = |script| {
-        let mut test = command(&python, script);
-        // Without this, Python would use the sources beside the test instead of the package.
-        test.env("PYTHONSAFEPATH", "1");
-        test.env("RELEASE", &release).env("CHROMIUM", CHROMIUM.program()?);
-        tally::printed(&mut test, tally::unittest)
-    };
-    Ok(run("test_package.py")?.and(run("test_release.py")?))
-}
-
-fn command(python: &Path, script: &str) -> Command {
-    let mut command = Command::new(python);
-    command.arg(script).current_dir(shell::root().join(PACKAGE));
-    command
+/// A Python with these requirements, which starts in the folder of the package.
+fn in_python(requirements: &str) -> Result<Command> {
+    let mut command = Command::new(python::with(requirements)?);
+    command.current_dir(shell::root().join(SOURCES));
+    Ok(command)
 }

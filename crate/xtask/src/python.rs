@@ -2,39 +2,26 @@
 //! Python packages do not change.
 
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 
 use crate::shell;
 
 /// The requirements file of maturin and ruff.
 pub(crate) const TOOLS: &str = "crate/xtask/requirements.txt";
-/// The oldest version that the packages support.
-const VERSION: (u32, u32) = (3, 11);
+/// Why Python cannot be used, if it cannot.
+pub(crate) const MISSING: &str = "there is no python3 of version 3.11 or newer, with venv and pip";
 
-/// Why Python cannot be used here; `None` if it can.
-pub(crate) fn missing() -> Option<String> {
-    let (major, minor) = VERSION;
-    let check =
-        format!("import ensurepip, sys, venv; sys.exit(sys.version_info < ({major}, {minor}))");
-    let mut python = Command::new("python3");
-    let status = python.args(["-c", &check]).stdout(Stdio::null()).stderr(Stdio::null()).status();
-    match status {
-        Ok(status) if status.success() => None,
-        Ok(_) => Some(format!("python3 is older than {major}.{minor}, or has no venv and pip")),
-        Err(_) => {
-            Some(format!("there is no python3; {major}.{minor} or newer is needed, with pip"))
-        }
-    }
+/// Whether this machine has a Python that the packages support.
+pub(crate) fn is_present() -> bool {
+    let check = "import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))";
+    shell::command(&["python3", "-c", check]).output().is_ok_and(|it| it.status.success())
 }
 
 /// A Python with the packages that a file of the repository lists. pip uses the network only if
 /// one is missing.
 pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
-    if let Some(reason) = missing() {
-        bail!(reason);
-    }
+    ensure!(is_present(), MISSING);
     let name = requirements.replace(['/', '.'], "-");
     let folder = shell::target_dir()?.join("python").join(name);
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });

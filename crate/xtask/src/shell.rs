@@ -2,9 +2,9 @@
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 
 /// The root of the repository. Cargo gives its path at each start, so it is also right if a
 /// checkout was moved or copied with its `target`.
@@ -37,45 +37,41 @@ pub(crate) fn command(words: &[&str]) -> Command {
 
 /// Runs a program and shows its output. It is an error if the program fails.
 pub(crate) fn run(words: &[&str]) -> Result<()> {
-    let status = command(words).status().with_context(|| cannot_start(words))?;
-    checked(status, words)
+    complete(&mut command(words))
+}
+
+/// The same for a command that has more than words, such as variables.
+pub(crate) fn complete(command: &mut Command) -> Result<()> {
+    let status = command.status().with_context(|| cannot_start(command))?;
+    ensure!(status.success(), "{command:?} failed ({status})");
+    Ok(())
 }
 
 /// Runs a program and returns its standard output.
 pub(crate) fn capture(words: &[&str]) -> Result<String> {
-    let output = command(words).stderr(Stdio::inherit()).output();
-    let output = output.with_context(|| cannot_start(words))?;
-    checked(output.status, words)?;
-    String::from_utf8(output.stdout).with_context(|| format!("{} printed no text", words[0]))
+    let mut command = command(words);
+    let output =
+        command.stderr(Stdio::inherit()).output().with_context(|| cannot_start(&command))?;
+    ensure!(output.status.success(), "{command:?} failed ({})", output.status);
+    Ok(String::from_utf8(output.stdout)?)
 }
 
 /// Runs a program, shows each line of its output and returns all of them, and whether it succeeded.
 pub(crate) fn tee(command: &mut Command) -> Result<(String, bool)> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let child = command.stdout(Stdio::piped()).spawn();
-    let mut child = child.with_context(|| cannot_start(&[&name]))?;
+    let mut child =
+        command.stdout(Stdio::piped()).spawn().with_context(|| cannot_start(command))?;
     let mut output = String::new();
     let lines = BufReader::new(child.stdout.take().expect("standard output is piped")).split(b'\n');
     for line in lines {
-        let line = line.with_context(|| format!("lost the output of {name}"))?;
-        let line = String::from_utf8_lossy(&line);
-        writeln!(std::io::stdout(), "{line}").context("cannot write to standard output")?;
+        let line = format!("{}\n", String::from_utf8_lossy(&line?));
+        std::io::stdout().write_all(line.as_bytes())?;
         output.push_str(&line);
-        output.push('\n');
     }
-    let status = child.wait().with_context(|| format!("cannot wait for {name}"))?;
-    Ok((output, status.success()))
+    Ok((output, child.wait()?.success()))
 }
 
-fn cannot_start(words: &[&str]) -> String {
-    format!("cannot start {}: is it installed?", words[0])
-}
-
-fn checked(status: ExitStatus, words: &[&str]) -> Result<()> {
-    if !status.success() {
-        bail!("\"{}\" failed ({status})", words.join(" "));
-    }
-    Ok(())
+fn cannot_start(command: &Command) -> String {
+    format!("cannot start {}: is it installed?", command.get_program().display())
 }
 
 /// The scripts of a folder with this ending, sorted by name. They are listed here because versions

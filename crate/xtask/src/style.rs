@@ -5,11 +5,6 @@ use anyhow::Result;
 use crate::tally::Tally;
 use crate::{python, setup, shell};
 
-/// Checks the format and the lints of all sources.
-pub(crate) fn lint(tally: &mut Tally) {
-    tally.parallel(of_rust, of_scripts);
-}
-
 /// Checks the format and the lints of Rust.
 pub(crate) fn of_rust(tally: &mut Tally) {
     let clippy = |which: &[&str]| {
@@ -26,10 +21,10 @@ pub(crate) fn of_rust(tally: &mut Tally) {
 /// Checks the format and the lints of JavaScript, CSS and Python.
 pub(crate) fn of_scripts(tally: &mut Tally) {
     tally.check("Prettier and ESLint", || shell::run(&["npm", "run", "lint"]));
-    match python::missing() {
-        None => tally.check("ruff", || ruff(&["format", "--check"]).and(ruff(&["check"]))),
-        Some(reason) => tally.skip("ruff", &reason),
+    if !python::is_present() {
+        return tally.skip("ruff", python::MISSING);
     }
+    tally.check("ruff", || ruff(&["format", "--check"]).and(ruff(&["check"])));
 }
 
 /// Formats all sources.

@@ -6,13 +6,13 @@ use std::process::Command;
 use anyhow::Result;
 
 use crate::bindings::{self, Profile};
-use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT};
+use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT, XVFB};
 use crate::tally::{self, Counts, Tally};
-use crate::{build, package, python, shell, style};
+use crate::{build, package, python, release, shell, style};
 
 /// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
 /// use only one core. Without `long` some tests run a sample of their cases, the site is the quick
-/// build, and the wheel is left out.
+/// build, and no release is made.
 pub(crate) fn everything(tally: &mut Tally, long: bool) {
     let profile = if long { Profile::Full } else { Profile::Preview };
     tally.parallel(
@@ -23,7 +23,7 @@ pub(crate) fn everything(tally: &mut Tally, long: bool) {
         },
         |tally| {
             tally.check("the browsers can be installed", browsers::install);
-            tally.check("the site builds", || build::site(profile, None).map(drop));
+            tally.check("the site builds", || build::site(profile, None));
             tally.check("a core that fails on purpose builds", bindings::sabotaged);
             style::of_scripts(tally);
             tally.count("tests in WebKit", || webkit(long));
@@ -32,33 +32,27 @@ pub(crate) fn everything(tally: &mut Tally, long: bool) {
     tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
     tally.parallel(
         |tally| tally.count("tests under Node", || under_node(long)),
-        |tally| match python::missing() {
-            None => tally.count("the Python package", package::sources),
-            Some(reason) => tally.skip("tests in Python", &reason),
+        |tally| match (python::is_present(), long) {
+            (false, _) => tally.skip("tests in Python", python::MISSING),
+            (true, false) => tally.count("the Python package", package::test_sources),
+            (true, true) => release::make(tally),
         },
     );
     tally.count("tests in Chromium and Firefox", || playwright(long));
-    if long && python::missing().is_none() {
-        package::wheel(tally);
-    }
 }
 
 fn native(tally: &mut Tally, long: bool) {
+    let profile = if long { "long" } else { "test" };
     tally.count("tests of the core and the command", || {
-        tally::printed(&mut cargo(&[]), tally::cargo)
+        tally::printed(all_cases(&mut cargo(&["--profile", profile]), long), tally::cargo)
     });
     tally.count("tests of the build driver", || {
         tally::printed(&mut cargo(&["--package", "xtask", "--profile", "dev"]), tally::cargo)
     });
     if long {
-        tally.count("the same with all cases", || {
-            tally::printed(all_cases(&mut cargo(&["--profile", "long"]), long), tally::cargo)
-        });
-        // The digests must be the same in a release build, which the compiler optimises more.
-        let release = ["--release", "--package", "bivouac-cli", "--test", "core", "determinism"];
-        tally.count("digests in a release build", || {
-            tally::printed(&mut cargo(&release), tally::cargo)
-        });
+        // The later tests start it. With the example, the types need no further build.
+        let build = ["cargo", "build", "--profile=test", "--bin=bivouac", "--example=types"];
+        tally.check("the command builds", || shell::run(&build));
     }
 }
 
@@ -86,14 +80,14 @@ fn playwright(long: bool) -> Result<Counts> {
     // Without this, the report of an earlier run could be read for this one.
     let _ = std::fs::remove_file(&report);
     let mut command = shell::command(&["npm", "run", "test:browser"]);
-    command.env("CHROMIUM", CHROMIUM.program()?).env("FIREFOX", FIREFOX.program()?);
+    command.env("CHROMIUM", CHROMIUM.path()?).env("FIREFOX", FIREFOX.path()?);
     all_cases(&mut command, long).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
     tally::reported(english(&mut command), &report)
 }
 
 fn webkit(long: bool) -> Result<Counts> {
-    WEBKIT.present()?;
-    let mut command = shell::command(&["xvfb-run", "--auto-servernum", "node"]);
+    WEBKIT.path()?;
+    let mut command = shell::command(&[shell::text(&XVFB.path()?)?, "--auto-servernum", "node"]);
     node(all_cases(english(&mut command), long)).arg("tests/browser/webkit.test.js");
     tally::printed(&mut command, tally::node)
 }

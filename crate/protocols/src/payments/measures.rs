@@ -10,6 +10,7 @@ use bivouac_sim::trace::Trace;
 use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Those of the lottery. The last eight are about its chains, so gossip does not have them.
 pub(crate) const MEASURES: &[Measure] = &[
     measure("received", "messages"),
     measure("bytes", "bytes"),
@@ -28,6 +29,7 @@ pub(crate) const MEASURES: &[Measure] = &[
     measure("delay_p95_ms", "milliseconds"),
     measure("last_heard_ms", "milliseconds"),
     measure("contested", "payments"),
+    measure("settled", "payments"),
     measure("blocks", "blocks"),
     measure("height", "blocks"),
     measure("forks", "heights"),
@@ -36,7 +38,6 @@ pub(crate) const MEASURES: &[Measure] = &[
     measure("faulty_blocks", "blocks"),
     measure("shipped", "payments"),
     measure("shipped_lost", "payments"),
-    measure("settled", "payments"),
 ];
 
 /// Payments of the last two seconds before the time limit are left out of some measures: they had

@@ -1,0 +1,79 @@
+"""The events and the states of a run as tables. Each column has one type, as Parquet needs."""
+
+import ast
+import io
+import json
+
+import pandas
+
+from ._command import call, warn
+
+
+def trace(scenario):
+    """The events of a run."""
+    ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
+    texts = dict.fromkeys(["message_kind", "value", "fields"], "string")
+    events = _read(scenario, "csv", ids | texts)
+    events["value"] = _column([value_of(name) for name in events.value])
+    fields = [json.loads(text) for text in events.pop("fields").fillna("{}")]
+    return _with_fields(events, fields, "message_")
+
+
+def states(scenario):
+    """The states of a run. The command writes only the fields that change."""
+    changes = _read(scenario, "states", {"node": "Int64", "name": "string", "value": "string"})
+    warn(f"the states end at {ms} ms" for ms in changes.ms[changes.kind == "truncated"])
+    latest, rows = {}, {}
+    for change in changes[changes.kind == "field"].fillna({"value": "null"}).itertuples():
+        state = {**latest.get(change.node, {}), change.name: json.loads(change.value)}
+        latest[change.node] = rows[change.ms, change.node] = state
+    table = pandas.DataFrame(list(rows), columns=["ms", "node"])
+    return _with_fields(table.astype(changes.dtypes[table.columns]), rows.values(), "state_")
+
+
+def value_of(name):
+    """The value with a name, which is a letter or a literal."""
+    if not isinstance(name, str):
+        return None
+    try:
+        return ast.literal_eval(name)
+    except (ValueError, SyntaxError):
+        return name
+
+
+def _read(scenario, format, types):
+    csv = io.BytesIO(call("run", scenario, "--format", format).output)
+    types = {"ms": "float64", "kind": "category", **types}
+    return pandas.read_csv(csv, dtype=types, keep_default_na=False, na_values=[""])
+
+
+def _with_fields(table, rows, prefix):
+    """Adds a column for each field of the rows. A name that is taken gets the prefix."""
+    for name in dict.fromkeys(name for row in rows for name in row):
+        column = prefix + name if name in table else name
+        if column not in table:
+            table[column] = _column([_data(row.get(name)) for row in rows])
+    return table
+
+
+def _column(values):
+    """Numbers, or bools. Any other column has the texts of its values."""
+    column = pandas.Series(values, dtype=object).convert_dtypes()
+    return column.astype("string") if column.dtype == object else column
+
+
+def _data(value):
+    """The value of a field from its JSON, in which `{"tuple": [1, 2]}` is a tuple.
+
+    A set becomes a list, because the text of a set would differ from one process to the next.
+    """
+    match value:
+        case list(items) | {"set": items}:
+            return [_data(item) for item in items]
+        case {"tuple": items}:
+            return tuple(_data(items))
+        case {"dict": entries} | {"record": entries}:
+            return dict(_data(entries))
+        case {"repr": text}:
+            return value_of(text)
+    return value
