@@ -201,10 +201,9 @@ test('a reader adds the missing line, and then no run breaks the program', async
 
   await page.goto('./#lesson=own-rule.3');
   await expect(page.getByRole('heading', { name: 'Every run' })).toBeVisible();
-  await expect(line).toHaveValue('me.broadcast(message.value)');
-  await tryLine.click();
+  await page.locator('[data-answer=yes]').click();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('It holds in every run');
+  await expect(outcomeOf(page)).toContainText('The program holds in every run');
 });
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */

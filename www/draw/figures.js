@@ -26,7 +26,8 @@ export function flag(pen, value) {
         ? 'M 0 0 L 31 0 L 25 9 L 31 18 L 0 18 Z'
         : 'M 0 0 L 28 0 L 28 18 L 0 18 Z';
   pen.shape(tip).paint(`flag.${value}`);
-  pen.text(letter, 12.5, 13.8, 'flag-text');
+  if (shape === 'cross') glyph(pen, shape, 14, 9, 5.5).paint('flag-shape');
+  else pen.text(letter, 12.5, 13.8, 'flag-text');
 }
 
 /** Adds a box with round corners to the path; without a radius, its ends are half circles.

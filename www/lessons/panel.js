@@ -41,11 +41,7 @@ function programPart({ scenario, goal }, lesson, control) {
       : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
   }
   const [before, indent, after] = aroundGap(program);
-  // A later task begins with the line of the one before it.
-  const earlier = Object.entries(control.progress.of(name).lines).findLast(
-    ([at]) => Number(at) <= step,
-  );
-  const line = settings[MISSING_LINE] ?? earlier?.[1] ?? '';
+  const line = settings[MISSING_LINE] ?? control.progress.of(name).lines[step] ?? '';
   const typed = (/** @type {Event} */ { target }) =>
     control.progress.saveLine(name, step, /** @type {HTMLInputElement} */ (target).value);
   const submit = (/** @type {SubmitEvent} */ event) => {

@@ -26,7 +26,7 @@ use crate::adversary::Adversary;
 use crate::network::Network;
 use crate::node::{Effect, Node};
 use crate::queue::Queue;
-use crate::trace::{Change, EventKind, NONE, Outcome, Trace};
+use crate::trace::{EventKind, NONE, Outcome, Trace};
 use crate::{NodeId, Round, Tick, Value};
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -291,9 +291,6 @@ impl Engine {
         // Messages are cut off in the order in which they were sent.
         left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
         for (_, event) in left {
-            if let Event::Wake(id, timer) = event {
-                self.record_timer(id, timer, Change::TimerCancelled, "");
-            }
             let Event::Message(delivery) = event else { continue };
             let (trace, now) = (&mut self.trace, self.now);
             let number = delivery.number(trace);

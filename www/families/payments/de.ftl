@@ -123,7 +123,6 @@ payments-timeline-mark =
     .partition = Netz geteilt
     .heal = Netz verbunden
     .first-block = erster Block
-    .first-reorganise = erste Reorganisation
     .first-confirm = erste endgültige Zahlung
     .ship = Ware geliefert
     .first-reverse = erste Zahlung rückgängig

@@ -119,7 +119,6 @@ payments-timeline-mark =
     .partition = network split
     .heal = network connected
     .first-block = first block
-    .first-reorganise = first reorganisation
     .first-confirm = first final payment
     .ship = goods delivered
     .first-reverse = first reversal

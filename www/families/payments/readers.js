@@ -43,7 +43,6 @@ export function milestones({ trace }) {
     ['first-tampered', rows('store').find((row) => trace.rows.value[row] === TAMPERED)],
     ['partition', rows('partition')[0]],
     ['heal', rows('heal')[0]],
-    ['first-reorganise', rows('reorganise')[0]],
     ['first-confirm', rows('confirm')[0]],
     ['first-crash', rows('offline')[0]],
     ['first-item', rows('produce')[0]],

@@ -246,18 +246,16 @@ function drawTally(pen, tree) {
  */
 function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bottom) {
   const whole = scene.layout.size.width - 2 * margin;
-  const most = Math.max(1.3 * power, ...rows.map(({ count, all }) => count / Math.max(1, all)));
-  const widthOf = (/** @type {number} */ share) => (whole * share) / Math.min(1, most);
   const [pitch, top] = isRoomy ? [42, bottom - 66] : [14, bottom - 14];
   rows.forEach(({ id, count, all }, i) => {
     const [share, y] = [count / Math.max(1, all), top + i * pitch];
     const text = t(`blocks-tally.${id}`, { count, all, share: formatShortPercent(share) });
     pen.text(text, margin, y, 'remark', { size: isRoomy ? 14 : 11 });
     if (isRoomy)
-      pen.rect(margin, y + 7, widthOf(share), 14).paint(i === 0 ? 'plate.u' : 'pays-attacker');
+      pen.rect(margin, y + 7, whole * share, 14).paint(i === 0 ? 'plate.u' : 'pays-attacker');
   });
   if (!isRoomy) return;
-  const x = margin + widthOf(power);
+  const x = margin + whole * power;
   for (const y of [top, top + pitch]) pen.move(x, y + 4).line(x, y + 24);
   pen.paint('decision');
   const text = t('blocks-power', { share: formatShortPercent(power) });
