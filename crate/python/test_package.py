@@ -165,7 +165,7 @@ class ThePackage(unittest.TestCase):
             runs = bivouac.sweep(SPLIT, vary={"t": [0, 7]}, seeds=2)
         types = ["int64", "int64", "int64", "category", "uint64", "bool", "category"]
         self.assertEqual(list(map(str, runs.dtypes))[:7], types)
-        self.assertEqual(runs.seed.tolist()[0], 16885718550908929278)  # As in docs/sweeps.md.
+        self.assertEqual(runs.seed.tolist()[0], 16885718550908929278)  # It needs all 64 bits.
         verdicts = ["held", "violated", "vacuous", "open"]
         self.assertEqual(list(runs.agreement.cat.categories), verdicts)
         for column in (runs.agreement, runs.messages):

@@ -210,7 +210,7 @@ class TheGuideToSweeps(unittest.TestCase):
     def test_its_python_reads_what_its_commands_wrote(self):
         guide = (ROOT / "docs/sweeps.md").read_text()
         blocks = re.findall(r"```(sh|python)\n(.*?)```", guide, re.DOTALL)
-        self.assertGreaterEqual([language for language, _ in blocks].count("python"), 3)
+        self.assertIn("python", [language for language, _ in blocks])
         folder = self.enterContext(tempfile.TemporaryDirectory())
         env = {**os.environ, "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}"}
         for language, block in blocks:

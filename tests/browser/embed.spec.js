@@ -124,9 +124,10 @@ test('Share writes a frame with the chosen options, which links to the whole pag
 
 test('the frames of the guides work, and fit a phone', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  for (const name of ['embedding', 'teaching']) {
-    const guide = readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
-    const html = guide.split('```html')[1].split('```')[0];
+  const guide = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8');
+  const examples = [...guide.matchAll(/```html(.*?)```/gs)];
+  expect(examples).toHaveLength(2);
+  for (const [, html] of examples) {
     const frame = await host(page, html.replaceAll('https://HOST/', './'));
     await expect(frame.locator('.stage-canvas')).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

@@ -47,7 +47,7 @@ test('the guides are linked, and their headings have ids', async ({ page }) => {
   const opened = page.waitForEvent('popup');
   await page.getByRole('link', { name: 'Guides' }).click();
   const guides = await opened;
-  await guides.getByRole('main').getByRole('link', { name: 'Lessons' }).click();
+  await guides.getByRole('main').getByRole('link', { name: 'Write a lesson' }).click();
   await expect(guides.locator('#questions-and-goals')).toHaveText('Questions and goals');
 });
 

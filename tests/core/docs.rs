@@ -51,9 +51,8 @@ fn the_commands_of_the_guides_print_their_output() {
     follow("readme", include_str!("../../README.md"));
     follow("tutorial", include_str!("../../docs/tutorial.md"));
     follow("check", include_str!("../../docs/check.md"));
-    follow("models", include_str!("../../docs/models.md"));
     follow("sweeps", include_str!("../../docs/sweeps.md"));
-    follow("command", include_str!("../../docs/command.md"));
+    follow("scenarios", include_str!("../../docs/scenarios.md"));
 }
 
 #[test]

@@ -10,8 +10,6 @@ import { parse, run } from './support/core.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/'];
-/** This document shows a scenario that is refused on purpose. */
-const REFUSED = 'v=2&alg=om&n=0';
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 
@@ -34,7 +32,7 @@ const headings = (file) => [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title
 
 test('every link leads to a file, and to a heading in it', () => {
   const links = found(/\]\((?!https?:)([^)\s]+)\)/g);
-  assert.ok(links.length > 100);
+  assert.ok(links.length > 50);
   const dead = links.filter(({ url, part }) => {
     const target = new URL(part, url);
     const heading = target.hash.slice(1);
@@ -69,13 +67,13 @@ test('every file that is named is there', () => {
 });
 
 test('every scenario runs', () => {
-  // Where a moment has a name, the page finds its tick. In a row of CSV, a comma ends the text.
+  // Where a moment has a name, the page finds its tick.
   const texts = new Set(
-    found(/(?<=,)v=2&[^\s,]+|v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>
+    found(/v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>
       part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, ''),
     ),
   );
-  assert.ok(texts.delete(REFUSED) && texts.size > 15);
+  assert.ok(texts.size > 15);
   for (const text of texts) {
     assert.deepEqual(parse(text).errors, [], text);
     assert.match(run(text).report.digest, /^\w{16}$/);

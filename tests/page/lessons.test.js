@@ -348,7 +348,7 @@ test('closing a lesson in an older tab keeps the line that was typed in another 
   assert.deepEqual(newer.of('own-rule').lines, { 1: 'me.send(' });
 });
 
-const GUIDE = ['teaching', 'lessons']
+const GUIDE = ['lessons', 'embedding']
   .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8'))
   .join('\n');
 
@@ -377,7 +377,7 @@ test('the lesson and every question in the guide for lecturers work', async () =
 });
 
 test('every frame and every button that the guide for lecturers names is there', () => {
-  const [frames] = blocksOf('html');
+  const [, frames] = blocksOf('html');
   const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
   assert.equal(addresses.length, 2);
   for (const address of addresses) {

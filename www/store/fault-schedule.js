@@ -39,7 +39,7 @@ function messageName({ trace, index }, message) {
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
-/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/faults.md writes it */
+/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
 function entryOf({ run, t }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;

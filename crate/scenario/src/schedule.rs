@@ -1,5 +1,5 @@
 //! Reads, checks and writes the fault schedule. An entry begins with its verb, and small words say
-//! what each number is. `docs/faults.md` has its forms.
+//! what each number is. `docs/scenarios.md` has its forms.
 
 use crate::allowed::Allowed;
 use crate::param_types::{ParamValue, id, number};

@@ -18,7 +18,7 @@ const SETTLE_MS = 1000;
 /** What a reader does after the link has opened.
  * @type {Record<string, (page: Page) => Promise<unknown>>} */
 const STEPS = {
-  async interfere(page) {
+  async raft(page) {
     const position = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes')[0]);
     await page.locator('#stage canvas').click({ position });
   },

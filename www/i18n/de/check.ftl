@@ -51,7 +51,7 @@ check-model-signatures = Signaturen
 check-meaning = Was das Fehlermodell bedeutet
     .counts = Geprüft wird mit n Knoten. Bis zu f davon sind fehlerhaft, und das Programm liest
         diese Zahl als me.f.
-    .guide = Die Anleitung zu Fehlermodellen und Eigenschaften (auf Englisch)
+    .guide = Die Anleitung zum Prüfen (auf Englisch)
 check-meaning-faults =
     .crash = Ein fehlerhafter Knoten hält für immer an, vielleicht mitten in einem Broadcast.
     .restart = Ein abgestürzter Knoten kann zurückkommen. Ein Programm hat dann nur noch me.disk.

@@ -167,7 +167,7 @@ core-allowed =
             [exit] Nimm stattdessen return
             [breakpoint] Nimm stattdessen print
             [ascii] Nimm stattdessen repr
-           *[other] Die Anleitung „Your own algorithm“ nennt, was du verwenden kannst
+           *[other] Die Anleitung „Programs“ nennt, was du verwenden kannst
         }
     .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
             [asyncio] Nimm stattdessen receive und me.wake_in

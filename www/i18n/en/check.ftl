@@ -54,7 +54,7 @@ check-model-signatures = Signatures
 check-meaning = What the fault model means
     .counts = The checker runs n nodes. Up to f of them are faulty, and the program reads this
         number as me.f.
-    .guide = The guide to fault models and properties
+    .guide = The guide to the checker
 check-meaning-faults =
     .crash = A faulty node stops for good, perhaps after only some messages of a broadcast.
     .restart = A node that has crashed may come back. A program then has only me.disk.

@@ -157,7 +157,7 @@ core-allowed =
             [exit] Use return instead
             [breakpoint] Use print instead
             [ascii] Use repr instead
-           *[other] The guide “Your own algorithm” lists what you can use
+           *[other] The guide “Programs” lists what you can use
         }
     .unknown_module = Bivouac does not have the module “{ $name }”. { $name ->
             [asyncio] Use receive and me.wake_in instead

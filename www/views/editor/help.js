@@ -39,4 +39,4 @@ export const help = () => html`<details class="program-help">
   <details class="program-help"><summary>${t('check-meaning')}</summary>
   <p>${t('check-meaning.counts')}</p>
   ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(meanings)}
-  ${guide('models', t('check-meaning.guide'))}</details>`;
+  ${guide('check', t('check-meaning.guide'))}</details>`;

@@ -1,4 +1,4 @@
-//! The properties of a program: those of its problem, then those in Python. `docs/models.md` has the
+//! The properties of a program: those of its problem, then those in Python. `docs/programs.md` has the
 //! table of problems.
 
 use super::log::{self, Committed, History};
