@@ -22,7 +22,7 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await expect(page).toHaveURL(/end_round.*me\.decide%28me\.value/);
   await check.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(check).toContainText('Violated: agreement');
-  await page.getByRole('button', { name: /node 2 crashes/ }).click();
+  await page.getByRole('button', { name: /Node 2 crashes/ }).click();
   await write(right);
   await check.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(check).toContainText('Holds in every run', { timeout: 60_000 });
