@@ -63,10 +63,10 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   await choose(page, 1);
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(4000);
-  const t = await playhead(page);
+  const tick = await playhead(page);
   await act(page, 'turn').click();
   await expect.poll(() => address(page)).toMatch(/schedule=corrupt-1-at-[\d.]+ms&at=/);
-  expect(await playhead(page)).toBe(t);
+  expect(await playhead(page)).toBe(tick);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
   await expect(page.locator('[data-node="1"] .role')).toContainText('Traitor');
   await page.getByRole('button', { name: 'Previous event' }).click();

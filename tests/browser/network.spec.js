@@ -32,13 +32,13 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   const wrong = troubles(page);
   const { report, net } = realIndex(CRASHES);
   const third = net.wave(net.list[2].id);
-  const t = (third?.tick ?? 0) + 400_000;
-  await page.goto(`./#${CRASHES}&at=${t}us`);
+  const tick = (third?.tick ?? 0) + 400_000;
+  await page.goto(`./#${CRASHES}&at=${tick}us`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
-  expect(await playhead(page)).toBe(t);
+  expect(await playhead(page)).toBe(tick);
 
   await page.locator('[data-follow]').selectOption({ label: '3' });
-  const got = third?.order.filter((kept) => kept.t <= t).length ?? 0;
+  const got = third?.order.filter((kept) => kept.tick <= tick).length ?? 0;
   await expect(page.locator('.narration-text')).toContainText(
     `Payment 3 has reached ${got} of 25 nodes`,
   );
@@ -53,7 +53,7 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(() => playhead(page)).toBeGreaterThan(t);
+  await expect.poll(() => playhead(page)).toBeGreaterThan(tick);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect(wrong).toEqual([]);
 });

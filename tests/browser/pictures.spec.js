@@ -14,12 +14,12 @@ const LOTTERY = 'v=2&alg=lottery&n=4&client=none&graph=complete&block_time=1s&bl
 const stageOf = (page) => page.locator('#stage canvas');
 
 /** Opens a run, and computes the picture on its stage. @param {Page} page @param {string} text */
-async function open(page, text, t = 0) {
+async function open(page, text, tick = 0) {
   const run = load(text);
-  await page.goto(`./#${text}&at=${t}us`);
+  await page.goto(`./#${text}&at=${tick}us`);
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', run.report.digest);
   const { width = 0, height = 0 } = (await stageOf(page).boundingBox()) ?? {};
-  return draw(sceneAt(run, { t }), { width, height });
+  return draw(sceneAt(run, { now: tick }), { width, height });
 }
 
 test('clicks on the stage remove an edge, and undo brings it back', async ({ page }) => {

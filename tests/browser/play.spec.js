@@ -47,23 +47,23 @@ test('nine generals play, pause, step back, and end in the known counts @firefox
 /**
  * The playhead and the messages on the stage, both of one frame.
  * @param {Page} page
- * @returns {Promise<{ t: number, drawn: number[] }>}
+ * @returns {Promise<{ now: number, drawn: number[] }>}
  */
 const shown = (page) =>
   page.evaluate(() => {
     const stage = /** @type {{ drawn?: number[] } | null} */ (
       /** @type {unknown} */ (document.querySelector('#stage'))
     );
-    const t = document.querySelector('[role=slider]')?.getAttribute('aria-valuenow');
-    return { t: Number(t), drawn: [...(stage?.drawn ?? [])].sort((one, other) => one - other) };
+    const tick = document.querySelector('[role=slider]')?.getAttribute('aria-valuenow');
+    return { now: Number(tick), drawn: [...(stage?.drawn ?? [])].sort((one, other) => one - other) };
   });
 
 test('the stage shows the messages that are in transit in the trace', async ({ page }) => {
   const { report, buffer } = run(NINE);
   const { messages } = decode(buffer);
   const all = Array.from(messages.departed, (_, id) => id);
-  const inFlight = (/** @type {number} */ t) =>
-    all.filter((id) => messages.departed[id] <= t && t < messages.arrived[id]);
+  const inFlight = (/** @type {number} */ tick) =>
+    all.filter((id) => messages.departed[id] <= tick && tick < messages.arrived[id]);
 
   await open(page);
   const slider = page.getByRole('slider');
@@ -73,7 +73,7 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
     await expect
       .poll(async () => (await playhead(page)) / (report.duration_ms * 1000))
       .toBeCloseTo(share, 1);
-    const { t, drawn } = await shown(page);
-    expect(drawn, `at tick ${t}`).toEqual(inFlight(t));
+    const { now, drawn } = await shown(page);
+    expect(drawn, `at tick ${now}`).toEqual(inFlight(now));
   }
 });

@@ -30,9 +30,9 @@ async function staged(page) {
   const box = await page.locator('#stage canvas').boundingBox();
   const { width = 0, height = 0 } = box ?? {};
   const layout = camps.layOut(sceneAt({ trace, index }), { width, height });
-  const spot = (/** @type {number} */ id, /** @type {number} */ t) => {
+  const spot = (/** @type {number} */ id, /** @type {number} */ tick) => {
     const { from, to, departed, arrived } = trace.messages;
-    const share = (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+    const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
     const { x, y } = layout.route(from[id], to[id]).at(share);
     return { x, y: y - 20 * layout.riderScale };
   };
@@ -53,18 +53,18 @@ async function selectedEverywhere(page, node) {
 test('a click on a messenger shows the path of its message', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   const { trace, index, spot } = await staged(page);
-  const t = await playhead(page);
-  const riding = index.inFlight(t);
+  const tick = await playhead(page);
+  const riding = index.inFlight(tick);
   expect(riding.length).toBeGreaterThan(0);
   const apart = riding.find((id) =>
     riding.every(
       (other) =>
         other === id ||
-        Math.hypot(spot(id, t).x - spot(other, t).x, spot(id, t).y - spot(other, t).y) > 60,
+        Math.hypot(spot(id, tick).x - spot(other, tick).x, spot(id, tick).y - spot(other, tick).y) > 60,
     ),
   );
   const id = apart ?? riding[0];
-  await page.locator('#stage canvas').click({ position: spot(id, t) });
+  await page.locator('#stage canvas').click({ position: spot(id, tick) });
   await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
   const hops = [...index.path(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
@@ -75,9 +75,9 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
 test('Details shows what a general has heard so far', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   const { index } = await staged(page);
-  const t = await playhead(page);
+  const tick = await playhead(page);
   for (const node of [1, 4, 6]) {
-    const [retreat, attack] = index.heard(t, node);
+    const [retreat, attack] = index.heard(tick, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
     await page.locator('.node-choice').selectOption(`${node}`);
     const card = page.locator(`.card > header[data-node="${node}"]`);

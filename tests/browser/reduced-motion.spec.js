@@ -23,21 +23,21 @@ test('with reduced motion a run plays in steps, and nothing moves between them',
   const seen = await page.evaluate(async () => {
     const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('#stage canvas'));
     const slider = document.querySelector('[role=slider]');
-    /** @type {{ t: number, picture: string }[]} */
+    /** @type {{ tick: number, picture: string }[]} */
     const pictures = [];
     const moments = new Set();
     while (moments.size < 4) {
       await new Promise((go) => {
         setTimeout(go, 50);
       });
-      const t = Number(slider?.getAttribute('aria-valuenow'));
-      moments.add(t);
-      pictures.push({ t, picture: canvas.toDataURL('image/png').slice(-4000) });
+      const tick = Number(slider?.getAttribute('aria-valuenow'));
+      moments.add(tick);
+      pictures.push({ tick, picture: canvas.toDataURL('image/png').slice(-4000) });
     }
     return pictures;
   });
   const changes = seen.slice(1).filter((now, i) => now.picture !== seen[i].picture);
-  const steps = seen.slice(1).filter((now, i) => now.t !== seen[i].t);
+  const steps = seen.slice(1).filter((now, i) => now.tick !== seen[i].tick);
   expect(changes.length).toBeLessThanOrEqual(steps.length + 1);
-  for (const { t } of steps) expect(ticks.has(t), `tick ${t} has a row`).toBe(true);
+  for (const { tick } of steps) expect(ticks.has(tick), `tick ${tick} has a row`).toBe(true);
 });

@@ -45,13 +45,13 @@ const summed = (page) =>
     .locator('tr[data-peer] [data-falses]')
     .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
 
-/** The same counted from the rows. @param {string} text @param {number} t */
-function counted(text, t) {
+/** The same counted from the rows. @param {string} text @param {number} tick */
+function counted(text, tick) {
   const trace = decode(run(text).buffer);
   const { rows, header } = trace;
   const { item } = readersOf({ trace }).items;
   const falses = new Array(header.n - header.clients).fill(0);
-  for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
+  for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
     if (header.kinds[rows.kind[row]] !== 'store') continue;
     const made = item(rows.about[row]);
     if (made && rows.value[row] !== made.record) falses[rows.node[row]]++;
@@ -64,8 +64,8 @@ test('the table follows the moment, and its sums are those of the rows', async (
   await open(page, GOSSIP, 'diagram');
   await expect.poll(() => summed(page)).toEqual(counted(GOSSIP, 0));
   for (const share of [0.45, 0.8]) {
-    const t = await seek(page, share);
-    const falses = counted(GOSSIP, t);
+    const tick = await seek(page, share);
+    const falses = counted(GOSSIP, tick);
     expect(Math.max(...falses)).toBeGreaterThan(0);
     await expect.poll(() => summed(page)).toEqual(falses);
   }

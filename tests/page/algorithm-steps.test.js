@@ -12,8 +12,8 @@ import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
 
 const { algorithms } = describe();
-/** @param {import('../../www/trace/run.js').Run} run @param {number} t */
-const algorithmStepAt = (run, t) => steps.algorithmStepAt(run, t, algorithms);
+/** @param {import('../../www/trace/run.js').Run} run @param {number} tick */
+const algorithmStepAt = (run, tick) => steps.algorithmStepAt(run, tick, algorithms);
 
 test('an order is step 1, relays are step 2, and decisions are the fold or the count', () => {
   for (const [rule, last] of [

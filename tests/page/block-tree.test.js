@@ -47,9 +47,9 @@ for (const [name, text] of Object.entries(RUNS)) {
 
   test(`${name}: blocks and miners stand apart, inside the picture, and can be clicked`, () => {
     for (let i = 0; i <= 12; i++) {
-      const t = Math.round((ticks * i) / 12);
+      const tick = Math.round((ticks * i) / 12);
       const size = SIZES[i % SIZES.length];
-      const frame = draw(sceneAt(run, { t }), size);
+      const frame = draw(sceneAt(run, { now: tick }), size);
       const { blocks: shown, teams, grid } = placeTree(frame);
       assert.doesNotMatch(frame.text, /NaN|undefined/);
       assert.equal(teams.flatMap(({ nodes }) => nodes).length, n - clients);
@@ -57,7 +57,7 @@ for (const [name, text] of Object.entries(RUNS)) {
         boxAround(at, grid.block.width / 2, grid.block.height / 2),
       );
       for (const box of boxes) {
-        assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${t}`);
+        assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${tick}`);
         assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
       }
       for (const { node, x, y, r } of teams.flatMap(({ discs }) => discs)) {
@@ -65,7 +65,7 @@ for (const [name, text] of Object.entries(RUNS)) {
         assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
       }
       for (const position of [...shown.keys()].filter((one) => one >= 0)) {
-        assert.ok(blocks[position].tick <= t, 'no block of the future');
+        assert.ok(blocks[position].tick <= tick, 'no block of the future');
       }
     }
   });
@@ -73,8 +73,8 @@ for (const [name, text] of Object.entries(RUNS)) {
 
 test('the draw marks the miner of the last block, and is left out beside an attacker', () => {
   const run = load('v=2&alg=lottery&n=4&power=40,30,20,10&blocks=8');
-  const winnerAt = (/** @type {number} */ t, shown = run) =>
-    /data-winner="(\d)"/.exec(draw(sceneAt(shown, { t })).text)?.[1];
+  const winnerAt = (/** @type {number} */ tick, shown = run) =>
+    /data-winner="(\d)"/.exec(draw(sceneAt(shown, { now: tick })).text)?.[1];
   assert.equal(winnerAt(0), undefined);
   for (const { tick, miner } of readersOf(run).chain?.blocks ?? [])
     assert.equal(winnerAt(tick), String(miner));
@@ -92,7 +92,7 @@ test('a long tree keeps the important heights, and fills up with the latest', ()
 test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
-  const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
+  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
   assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
   const mined = readersOf(run).chain?.blocks ?? [];
   const found = mined.filter(({ miner }) => miner === 2).length;
@@ -111,7 +111,7 @@ test('the ties are those of the states of Eyal and Sirer', () => {
     } else if (miner === 2) lead += 1;
     else [isTie, lead] = [lead === 1, lead > 2 ? lead - 1 : 0];
   }
-  const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
+  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
   assert.equal(/it won \d+ of \d+/.exec(text)?.[0], `it won ${won} of ${all}`);
   assert.ok(won > 0 && won < all);
 });
@@ -121,10 +121,10 @@ test('an honest miner that extends the attacker’s block in a tie is named', ()
   const { tip } = minersOf(run);
   const { blocks = [] } = readersOf(run).chain ?? {};
   const texts = blocks.map(({ tick }) => {
-    const [t, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
+    const [now, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
     const isSplit = all[0]?.height === all[1]?.height && all[0]?.miner !== all[1]?.miner;
     const follower = all.findIndex((block) => block?.miner === 2);
-    return isSplit && follower >= 0 && { follower, text: draw(sceneAt(run, { t })).text };
+    return isSplit && follower >= 0 && { follower, text: draw(sceneAt(run, { now })).text };
   });
   const ties = texts.filter((one) => one !== false);
   assert.ok(ties.length > 0);
@@ -141,14 +141,14 @@ test('many miners share a disc, and the selected one has its own', () => {
 
 test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
   const run = load(DOUBLE_SPEND);
-  const shipped = milestonesOf(run).find(({ kind }) => kind === 'ship')?.t ?? 0;
-  const before = draw(sceneAt(run, { t: shipped - 50_000 }));
+  const shipped = milestonesOf(run).find(({ kind }) => kind === 'ship')?.tick ?? 0;
+  const before = draw(sceneAt(run, { now: shipped - 50_000 }));
   assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
   assert.match(
     describeNode(before, 7),
     /has 40\s% of the computing power, mines on its secret block/,
   );
-  const end = draw(sceneAt(run, { t: run.trace.header.ticks })).text;
+  const end = draw(sceneAt(run, { now: run.trace.header.ticks })).text;
   assert.doesNotMatch(end, /data-kind="secret"/);
   assert.match(end, /data-kind="stale".*>merchant<.*data-merchant="lost"/);
 });

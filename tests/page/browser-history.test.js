@@ -41,14 +41,14 @@ function watched() {
   };
   const store = createStore(reduce, READY, (notify) => notify());
   syncHistory(store, browser);
-  const seek = (/** @type {number} */ t) => store.dispatch({ type: 'seek', t });
+  const seek = (/** @type {number} */ tick) => store.dispatch({ type: 'seek', now: tick });
   return { store, written, timers, browser, seek, ring: () => timers.shift()?.() };
 }
 
 test('the address is written seldom, and the page goes on if the browser refuses', () => {
   const { written, timers, browser, seek, ring } = watched();
   browser.refuse = true;
-  for (const t of [1, 2, 3]) seek(t);
+  for (const tick of [1, 2, 3]) seek(tick);
   assert.equal(timers.length, 1);
   ring();
   assert.equal(timers.length, 0);
@@ -70,10 +70,10 @@ test('while the playhead moves, the address is written late, but it is written',
   ring();
   assert.deepEqual(written.slice(1), [`${PAGE}#${TEXT}&at=0.003ms`]);
   let rings = 0;
-  for (let t = 4; written.length === 2 && t < 90; t++) {
-    seek(t);
+  for (let tick = 4; written.length === 2 && tick < 90; tick++) {
+    seek(tick);
     rings += timers.length;
-    seek(t + 1);
+    seek(tick + 1);
     ring();
   }
   assert.ok(rings > 2 && rings < 10, `written after ${rings} times half a second`);

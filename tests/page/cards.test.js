@@ -52,7 +52,7 @@ const scenario = (n = 3) =>
   `v=2&alg=program&n=${n}&jitter=0&py=${encodeURIComponent(PROGRAM)}` +
   `&schedule=isolate-2-at-550ms,request-0-at-600ms('x'),heal-at-700ms,crash-1-at-710ms`;
 const RUN = load(scenario());
-const at = (/** @type {number} */ t, run = RUN) => sceneAt(run, { t });
+const at = (/** @type {number} */ tick, run = RUN) => sceneAt(run, { now: tick });
 /** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 844 px, after a change. */
 const SIZES = [
   { width: 920, height: 570 },
@@ -62,10 +62,10 @@ const SIZES = [
 
 test('a card shows the role, the timer and the log at the playhead', () => {
   assert.deepEqual(cardOf(at(125_000), 0).timer, { name: 'promote', left: 0.75 });
-  const [before, after] = [499_999, 500_000].map((t) => cardOf(at(t), 0));
+  const [before, after] = [499_999, 500_000].map((tick) => cardOf(at(tick), 0));
   assert.deepEqual([before.role, before.standsOut, before.isLeader], ['BACKUP', false, false]);
   assert.deepEqual([after.role, after.isLeader, after.timer], ['PRIMARY', true, undefined]);
-  const entries = (/** @type {number} */ t) => draw(at(t)).text.match(/(?<=data-committed=")\w+/g);
+  const entries = (/** @type {number} */ tick) => draw(at(tick)).text.match(/(?<=data-committed=")\w+/g);
   assert.deepEqual([599_999, 600_000, 610_000, 620_000].map(entries), [
     null,
     ['false'],
@@ -143,7 +143,7 @@ test('many nodes are dots', () => {
 test('idle time passes quickly, and messages keep their speed', () => {
   const frames = (/** @type {number} */ from, /** @type {number} */ to) => {
     let count = 0;
-    for (let t = from; t < to; count++) t = playedFor(RUN, t, 20);
+    for (let tick = from; tick < to; count++) tick = playedFor(RUN, tick, 20);
     return count;
   };
   assert.ok(550_000 / playbackSpeedAt(RUN.trace, 0) > 60_000, 'else it would take a minute');
@@ -154,7 +154,7 @@ test('idle time passes quickly, and messages keep their speed', () => {
 test('each request has a new command', () => {
   const now = { run: RUN, scenario: scenario(), valid: parse(scenario()).valid };
   assert.deepEqual(
-    [0, 600_000].map((t) => nextCommand({ ...now, t })),
+    [0, 600_000].map((tick) => nextCommand({ ...now, now: tick })),
     ['x', 'y'],
   );
 });
@@ -162,7 +162,7 @@ test('each request has a new command', () => {
 test('after x, y and z, a request is not named like an input', () => {
   const text = `v=2&alg=raft&n=3&schedule=${[...'xyz'].map((one) => `request-0-at-1ms('${one}')`).join(',')}`;
   assert.equal(
-    nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, t: 2000 }),
+    nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, now: 2000 }),
     'p',
   );
 });
@@ -243,8 +243,8 @@ test('a step shows its program only if it asks for it', () => {
 test('at a partition, labels and crosses cover neither each other nor the tag of a client', () => {
   const run = runOf('raft-log', 1);
   for (const size of [...SIZES, { width: 674, height: 550 }]) {
-    for (const t of [206_000, 209_000, 214_000, 296_000, 299_000]) {
-      const frame = draw(at(t, run), size);
+    for (const tick of [206_000, 209_000, 214_000, 296_000, 299_000]) {
+      const frame = draw(at(tick, run), size);
       assert.equal(frame.text.match(/partition: 2 of 5/g)?.length, 1, `${size.width}`);
       const boxes = [
         ...(frame.skin.reserved?.(frame, frame.layout) ?? []),
@@ -255,7 +255,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
         return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
       });
       const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlap(a, b)));
-      assert.ok(!isCovered, `${size.width} at ${t}`);
+      assert.ok(!isCovered, `${size.width} at ${tick}`);
     }
   }
 });
@@ -269,7 +269,7 @@ test('the narration of a log names the leaders, and how many nodes they reach', 
 });
 
 test('the cards of the library show the quorums that their lessons speak of', () => {
-  for (const [name, step, t, node, expected] of /** @type {const} */ ([
+  for (const [name, step, tick, node, expected] of /** @type {const} */ ([
     ['raft-election', 1, 24_000, 0, 'votes 2, needs 3'],
     ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
     ['raft-log', 3, 190_000, 0, 'copies of entry 1 3, but term 1'],
@@ -281,7 +281,7 @@ test('the cards of the library show the quorums that their lessons speak of', ()
     ['pbft', 2, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
     ['pbft', 3, 115_000, 1, 'view-changes 3×A, needs 3'],
   ])) {
-    const described = describeNode(at(t, runOf(name, step)), node);
+    const described = describeNode(at(tick, runOf(name, step)), node);
     assert.ok(described.includes(expected), described);
   }
 });
@@ -295,16 +295,16 @@ test('a view change names the value that it proves, if it proves one', () => {
 });
 
 test('a promise names the ballot in which its value was accepted', () => {
-  const earlier = [15_000, 65_000].map((t, step) => {
+  const earlier = [15_000, 65_000].map((tick, step) => {
     const { trace, index } = runOf('paxos', step);
-    return Array.from(index.inFlight(t), (id) => contentOf(trace, id).earlier);
+    return Array.from(index.inFlight(tick), (id) => contentOf(trace, id).earlier);
   });
   assert.deepEqual(earlier, [[null, null], [{ name: 'accepted', epoch: 3 }]]);
 });
 
 test('the command of an isolated leader is open until it is replaced', () => {
   const run = runOf('raft-log', 2);
-  const fates = (/** @type {number} */ t) => ['x', 'y', 'z'].map((one) => fateOf(run, t, one));
+  const fates = (/** @type {number} */ tick) => ['x', 'y', 'z'].map((one) => fateOf(run, tick, one));
   assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
   assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
   assert.equal(committedBy(run, Infinity), 4);
@@ -321,8 +321,8 @@ def wake(me, name):
     me.role, me.committed = 'leader', int(name == 'commit')
     me.broadcast(None)
 `);
-  const shown = (/** @type {number} */ t) =>
-    badges(run, t).find(({ name }) => name === 'log_agreement')?.verdict;
+  const shown = (/** @type {number} */ tick) =>
+    badges(run, tick).find(({ name }) => name === 'log_agreement')?.verdict;
   assert.deepEqual([109_999, 110_000].map(shown), ['held', 'violated']);
 });
 

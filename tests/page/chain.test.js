@@ -117,7 +117,7 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
   assert.equal(idAt(chain.best(20)), 11);
   assert.equal(idAt(chain.best(99)), 13);
   assert.deepEqual(
-    chain.reorganisations.map(({ t, node, left }) => [t, node, left]),
+    chain.reorganisations.map(({ tick, node, left }) => [tick, node, left]),
     [
       [32, 0, 1],
       [35, 2, 1],
@@ -127,12 +127,12 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
 
 test('the merchant loses what it shipped if its chain does not hold the payment', () => {
   const { ledger } = fork();
-  const entryAt = (/** @type {number} */ t) => ledger.entries(t)[0];
+  const entryAt = (/** @type {number} */ tick) => ledger.entries(tick)[0];
   assert.equal(ledger.entries(1).length, 0);
-  assert.deepEqual([entryAt(3).seen, entryAt(6).seen?.t, entryAt(6).depth], [null, 5, 0]);
+  assert.deepEqual([entryAt(3).seen, entryAt(6).seen?.tick, entryAt(6).depth], [null, 5, 0]);
   assert.deepEqual([entryAt(20).unpaid, entryAt(40).unpaid], [false, true]);
   const { shipped, reversed, depth } = entryAt(99);
-  assert.deepEqual([shipped?.t, reversed?.t, depth], [15, 32, 2]);
+  assert.deepEqual([shipped?.tick, reversed?.tick, depth], [15, 32, 2]);
   assert.deepEqual([ledger.lost(20), ledger.lost(99)], [0, 4]);
 });
 
@@ -161,13 +161,13 @@ for (const text of LOTTERIES) {
     }
     const moves = ['head', 'reorganise'].map((name) => header.kinds.indexOf(name));
     for (const share of [0.2, 0.7, 1]) {
-      const t = Math.floor(header.ticks * share);
+      const tick = Math.floor(header.ticks * share);
       const last = new Map();
-      for (let at = 0; at < rows.length && rows.time[at] <= t; at++) {
+      for (let at = 0; at < rows.length && rows.time[at] <= tick; at++) {
         if (moves.includes(rows.kind[at])) last.set(rows.node[at], rows.about[at]);
       }
       for (let node = 0; node < header.n - header.clients; node++) {
-        assert.equal(chain.blocks[chain.head(t, node)]?.id, last.get(node));
+        assert.equal(chain.blocks[chain.head(tick, node)]?.id, last.get(node));
       }
     }
     const paid = chain.blocks.reduce((sum, one) => sum + one.payments.length, 0);

@@ -39,7 +39,7 @@ function playing() {
     trace,
     pass: (now) => {
       frames.shift()?.(now);
-      return store.state().t;
+      return store.state().now;
     },
   };
 }
@@ -50,7 +50,7 @@ test('with reduced motion time goes in steps of 800 ms, each to a tick at which 
   for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
   assert.equal(steps.size, 6, 'the start and five steps in four seconds');
   const ticks = new Set(trace.rows.time);
-  for (const t of steps) assert.ok(t === 0 || ticks.has(t), `tick ${t}`);
+  for (const tick of steps) assert.ok(tick === 0 || ticks.has(tick), `tick ${tick}`);
 });
 
 test('while it plays, at most one sentence in a second and a half is read aloud', () => {

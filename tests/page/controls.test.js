@@ -139,9 +139,9 @@ test('quick changes build on each other, and the stage is never empty', async ()
   const phases = new Set();
   page.store.subscribe(({ phase }) => phases.add(page.store.run() && phase));
   await Promise.all([page.move('n', '10'), page.move('t', '3'), page.anotherRun()]);
-  const { scenario, t, ticks } = page.store.state();
+  const { scenario, now, ticks } = page.store.state();
   assert.equal(scenario, 'v=2&alg=om&n=10&t=3&seed=2');
-  assert.equal(t, ticks, 'the result is shown');
+  assert.equal(now, ticks, 'the result is shown');
   assert.deepEqual([...phases], ['ready']);
 });
 

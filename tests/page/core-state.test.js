@@ -55,20 +55,20 @@ GENERALS.forEach((text, position) => {
     const { trace, index } = known;
     const roll = dice(position + 1);
     for (let i = 0; i < MOMENTS; i++) {
-      const [t, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
-      const { levels } = reportTree(t, node);
+      const [tick, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
+      const { levels } = reportTree(tick, node);
       const heard = levels.flatMap((level) => [...level.heard]);
       const [retreat, attack] = ['r', 'a'].map(
         (value) => heard.filter((one) => one === value).length,
       );
-      assert.deepEqual(index.heard(t, node), [retreat, attack], `node ${node} at ${t}`);
-      const decided = index.decision(t, node);
+      assert.deepEqual(index.heard(tick, node), [retreat, attack], `node ${node} at ${tick}`);
+      const decided = index.decision(tick, node);
       const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
       if (decided !== null) assert.equal(trace.header.values[decided], answer);
-      const row = recentMessage(known, t);
+      const row = recentMessage(known, tick);
       if (row === null) continue;
       const told = eventOf(known, row);
-      assert.ok(told.tick <= t, `what is told at ${t} has happened`);
+      assert.ok(told.tick <= tick, `what is told at ${tick} has happened`);
       const { message } = told;
       if (message === null) continue;
       const { value, held, outcome } = trace.messages;
@@ -80,37 +80,37 @@ GENERALS.forEach((text, position) => {
 });
 
 /** Who holds what at a moment, by a run that ends there.
- * @param {string} text @param {number} t @returns {Map<string, (string | null)[]>} */
-function heldByCore(text, t) {
-  const { payments = [] } = compute(withParams(text, { until: `${t + 1}us` })).report;
+ * @param {string} text @param {number} tick @returns {Map<string, (string | null)[]>} */
+function heldByCore(text, tick) {
+  const { payments = [] } = compute(withParams(text, { until: `${tick + 1}us` })).report;
   return new Map(payments.map(({ id, inputs }) => [id, inputs]));
 }
 
 /** What the core calls a payment. @param {{ client: number, counter: number }} payment */
 const idOf = ({ client, counter }) => `${client}_${counter}`;
 
-/** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
+/** @param {Run} known @param {number} tick @param {Map<string, (string | null)[]>} core
  * @param {Items} items */
-function compareTable(known, t, core, items) {
-  const model = tableModel(known, t, DEFAULT_TABLE);
+function compareTable(known, tick, core, items) {
+  const model = tableModel(known, tick, DEFAULT_TABLE);
   model.heads.forEach(({ item, made }, column) => {
     if (!made) return;
     const inputs = core.get(idOf(item)) ?? new Array(items.peers).fill(null);
     model.rows.forEach(({ node, cells }) => {
       const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
-      assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${t}`);
+      assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${tick}`);
     });
     const record = item.record === 1 ? 'b' : 'a';
     const falses = inputs
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
-    assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${t}`);
-    const sentence = narrationAt(known, t, { ...following(item.id), ticks: Infinity });
+    assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${tick}`);
+    const sentence = narrationAt(known, tick, { ...following(item.id), ticks: Infinity });
     for (const letter of ['a', 'b']) {
       assert.equal(
         countIn(sentence.split('. ')[0], letter),
         inputs.filter((one) => one === letter).length,
-        `told at ${t}`,
+        `told at ${tick}`,
       );
     }
   });
@@ -131,10 +131,10 @@ NETWORKS.forEach((text, position) => {
     const roll = dice(position + 11);
     let settled = 0;
     for (let i = 0; i < MOMENTS; i++) {
-      const t = 900_000 + roll(until - 900_001);
-      const core = heldByCore(text, t);
+      const tick = 900_000 + roll(until - 900_001);
+      const core = heldByCore(text, tick);
       settled += core.size;
-      compareTable(known, t, core, items);
+      compareTable(known, tick, core, items);
     }
     assert.ok(settled > MOMENTS, 'there was something to compare');
   });
@@ -152,11 +152,11 @@ VOTES.forEach((text, position) => {
       const round = 1 + roll(Math.min(votes.rounds, 25));
       const held = after.get(round) ?? heldAfter(text, round, header.n);
       after.set(round, held);
-      const t = round === votes.rounds ? header.ticks : votes.endOf(round);
+      const tick = round === votes.rounds ? header.ticks : votes.endOf(round);
       held.forEach((value, node) =>
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
-      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, t))?.[1];
+      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, tick))?.[1];
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),

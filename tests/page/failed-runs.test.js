@@ -16,7 +16,7 @@ const ALONE = `v=2&alg=program&n=1&py=${PROGRAM}`;
 test('the error has a badge and is the last sentence, and no property holds', () => {
   for (const text of [ALONE, ALONE.replace('n=1', 'n=3')]) {
     const store = storeAt(text, 1);
-    const shown = badges(store.run() ?? assert.fail(), store.state().t);
+    const shown = badges(store.run() ?? assert.fail(), store.state().now);
     assert.equal(shown.at(-1)?.name, 'error');
     assert.equal(shown.find(({ name }) => name === 'termination')?.verdict, 'open');
     assert.match(narrationOf(store.state(), store.run(), null), /Node 0 stopped.*line 3/);
@@ -32,7 +32,7 @@ test('many runs count their errors, and each of them opens', () => {
 test('an error in a property is not called an error of the program', () => {
   const py = "def start(me):\n    me.decide('a')\ndef invariant_odd(nodes):\n    return 1 // 0\n";
   const store = storeAt(`v=2&alg=program&n=1&inputs=a&py=${encodeValue(py)}`, 1);
-  const shown = badges(store.run() ?? assert.fail(), store.state().t);
+  const shown = badges(store.run() ?? assert.fail(), store.state().now);
   assert.deepEqual(shown.map(({ name, verdict }) => `${name} ${verdict}`).slice(2), [
     'termination held',
     'invariant_odd open',

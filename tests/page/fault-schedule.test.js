@@ -23,12 +23,12 @@ const SEVEN = 'v=2&alg=om&n=7&faulty=5&m=2&strategy=flip';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
 const GOSSIP = 'v=2&alg=gossip&n=8&client=conflicting&network=p2psimpy&until=2s&t=1';
 
-/** @param {string} text @param {number} t @returns {Now} */
-function at(text, t) {
+/** @param {string} text @param {number} tick @returns {Now} */
+function at(text, tick) {
   const { valid } = parse(text);
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
-  return { run: runOf(trace, report), scenario: valid.scenario, valid, t };
+  return { run: runOf(trace, report), scenario: valid.scenario, valid, now: tick };
 }
 
 /** The events up to a moment, without faults and row numbers. @param {Now} now */
@@ -36,7 +36,7 @@ function past({
   run: {
     trace: { rows, header },
   },
-  t,
+  now,
 }) {
   const kinds = [
     'corrupt',
@@ -51,7 +51,7 @@ function past({
     'heal',
     'fire_early',
   ];
-  return Array.from({ length: upperBound(rows.time, t) }, (_, row) => row)
+  return Array.from({ length: upperBound(rows.time, now) }, (_, row) => row)
     .filter((row) => !kinds.includes(header.kinds[rows.kind[row]]))
     .map((row) => [
       rows.time[row],
@@ -64,7 +64,7 @@ function past({
 
 /** @param {Now} now @param {{ text: string }} edited @returns {Now} the edited run at that moment */
 function opened(now, { text }) {
-  const found = at(text, now.t);
+  const found = at(text, now.now);
   assert.deepEqual(past(found), past(now), text);
   for (const done of found.run.report.schedule ?? []) assert.equal(done.missed, null, text);
   return found;
@@ -93,12 +93,12 @@ test('at the start a general becomes a traitor for the whole run, at the same de
 });
 
 test('two faults at one moment have the same result in either order', () => {
-  for (const [text, t] of /** @type {[string, number][]} */ ([
+  for (const [text, tick] of /** @type {[string, number][]} */ ([
     [SEVEN, 25000],
     [VOTES, 4000],
   ])) {
-    const now = at(text, t);
-    const [one, two] = now.run.index.inFlight(t).slice(-2);
+    const now = at(text, tick);
+    const [one, two] = now.run.index.inFlight(tick).slice(-2);
     const says = text === SEVEN ? 'r' : 'b';
     const first = opened(now, addFault(now, { kind: 'drop', message: one }));
     const both = opened(first, addFault(first, { kind: 'alter', message: two, value: says }));
@@ -133,7 +133,7 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   assert.equal(crashed.run.index.faults.offline(2000000, 2), true);
   const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
-  const earlier = { ...cut, t: 600000 };
+  const earlier = { ...cut, now: 600000 };
   const edited = opened(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
   assert.equal(paramsOf(edited.scenario).schedule?.split(',').length, 1);
 });
@@ -195,11 +195,11 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
       ',restart-2-at-0.02ms,heal-at-0.02ms',
     0,
   ).run;
-  for (const t of [9, 10, 19, 20]) {
+  for (const tick of [9, 10, 19, 20]) {
     const { crashed, isCut, cutLinks } = index.faults;
-    const now = [crashed(t, 2), index.faults.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
-    assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
-    assert.equal(isCut(t, 0, 1), false);
+    const now = [crashed(tick, 2), index.faults.offline(tick, 2), isCut(tick, 5, 1), !!cutLinks(tick)[0]];
+    assert.deepEqual(now, Array(4).fill(tick === 10 || tick === 19), `tick ${tick}`);
+    assert.equal(isCut(tick, 0, 1), false);
   }
   assert.deepEqual(trace.header.faulty, [7]);
 });
@@ -212,7 +212,7 @@ test('duplicates and injected messages do not change the names of later messages
   );
   const { from, to, phase, queued } = now.run.trace.messages;
   const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
-  const { text } = addFault({ ...now, t: queued[id] }, { kind: 'drop', message: id });
+  const { text } = addFault({ ...now, now: queued[id] }, { kind: 'drop', message: id });
   assert.match(text, /drop-0-to-1-msg-2/);
   assert.equal(at(text, 0).run.index.faults.to(id)[0].kind, 'drop');
 });

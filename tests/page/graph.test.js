@@ -24,7 +24,7 @@ const SIZES = [
 /** @param {string} text @returns {Scene} */
 function sceneOf(text) {
   const run = load(text);
-  return sceneAt(run, { t: run.trace.header.ticks });
+  return sceneAt(run, { now: run.trace.header.ticks });
 }
 
 /** @param {Scene} scene @param {{width: number, height: number}} size */
@@ -65,7 +65,7 @@ test('no label of (4,1) and (4,2) covers a node or another label', () => {
 
 test('an arrow is faint before its message departs, and dashed red if the message is a lie', () => {
   const scene = sceneOf(FOUR_TWO);
-  const start = draw({ ...scene, t: 0 }, SIZES[1]);
+  const start = draw({ ...scene, now: 0 }, SIZES[1]);
   assert.ok(!start.includes(LIGHT.violated));
   const end = draw(scene, SIZES[1]);
   assert.ok(end.includes(LIGHT.violated));

@@ -15,7 +15,7 @@ import { parseTime } from '../../www/trace/time.js';
 /** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
 /** @type {FaultEdit} */
-const CRASH = { kind: 'crash', node: 1, t: 5 };
+const CRASH = { kind: 'crash', node: 1, tick: 5 };
 
 test('a new step takes the place of those that were undone', () => {
   const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);
@@ -70,21 +70,21 @@ function page() {
 test('an edit of the faults keeps the playhead, and so do its undo and redo', async () => {
   const { store, openRun, openEdited, undo, redo } = page();
   openRun('alg=om&n=4');
-  store.dispatch({ type: 'seek', t: 40 });
+  store.dispatch({ type: 'seek', now: 40 });
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
   await openEdited({ text: 'alg=om&n=4&schedule=crash-1-at-0.009ms&d=12345678', edit: CRASH });
   const edited = store.state();
   assert.deepEqual(
-    [edited.scenario, edited.t, edited.selection, edited.playing],
+    [edited.scenario, edited.now, edited.selection, edited.playing],
     ['alg=om&n=4&schedule=crash-1-at-0.009ms', 40, { kind: 'node', id: 1 }, false],
   );
-  store.dispatch({ type: 'seek', t: 60 });
+  store.dispatch({ type: 'seek', now: 60 });
   undo();
-  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 60]);
+  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=4', 60]);
   assert.equal(store.state().history.steps.length, 2);
   redo();
   assert.deepEqual(
-    [store.state().scenario, store.state().t],
+    [store.state().scenario, store.state().now],
     ['alg=om&n=4&schedule=crash-1-at-0.009ms', 60],
   );
   const { opened } = store.state();
@@ -95,13 +95,13 @@ test('an edit of the faults keeps the playhead, and so do its undo and redo', as
 test('an edited scenario is a step of the same history and has its own playhead', () => {
   const { store, openRun, undo, redo } = page();
   openRun('alg=om&n=4');
-  store.dispatch({ type: 'seek', t: 30 });
+  store.dispatch({ type: 'seek', now: 30 });
   openRun('alg=om&n=5', { from: 'settings' });
-  store.dispatch({ type: 'seek', t: 70 });
+  store.dispatch({ type: 'seek', now: 70 });
   undo();
-  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 30]);
+  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=4', 30]);
   redo();
-  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=5', 70]);
+  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=5', 70]);
 });
 
 test('a changed run loses its title, unless the reader wrote it', async () => {

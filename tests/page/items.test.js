@@ -198,24 +198,24 @@ for (const text of [
     const items = readersOf({ trace }).items;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
-      const t = Math.floor(header.ticks * share);
+      const tick = Math.floor(header.ticks * share);
       const held = items.list.map(() => new Map());
-      for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
+      for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
         const item = items.item(rows.about[row]);
         if (rows.kind[row] === stored && item) held[item.position].set(rows.node[row], row);
       }
-      const table = tableModel(runOf(trace, report), t, DEFAULT_TABLE);
+      const table = tableModel(runOf(trace, report), tick, DEFAULT_TABLE);
       let falses = 0;
       for (let node = 0; node < items.peers; node++) {
         let [wrong, spent] = [0, 0];
         for (const item of items.list) {
           const row = held[item.position].get(node);
-          assert.equal(items.held(t, node, item.position)?.row, row);
+          assert.equal(items.held(tick, node, item.position)?.row, row);
           if (row !== undefined && rows.value[row] !== item.record) wrong++;
           if (row !== undefined) spent += item.versions[rows.value[row]]?.diff ?? 0;
         }
         assert.equal(table.rows[node].falses, wrong);
-        assert.equal(balanceAt(items, t, node, 100), 100 - spent);
+        assert.equal(balanceAt(items, tick, node, 100), 100 - spent);
         falses += wrong;
       }
       if (share === 1 && !text.includes('honest')) assert.ok(falses > 0, 'some cells are False');

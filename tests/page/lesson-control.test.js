@@ -92,7 +92,7 @@ test('the step of a goal is done when the run that shows it has ended', async ()
   reply({ answer: 'yes', scenario: 'v=2&alg=om&n=4' });
   await control.change({ n: '4' });
   assert.equal(store.state().lesson?.phase, 'playing');
-  store.dispatch({ type: 'seek', t: 9 });
+  store.dispatch({ type: 'seek', now: 9 });
   assert.equal(store.state().lesson?.phase, 'done');
 });
 
@@ -110,10 +110,10 @@ test('a reader who goes to the end before the answer came stays there', async ()
   const { store, control, reply } = openLesson((notify) => notify());
   store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
-  store.dispatch({ type: 'seek', t: 9 });
+  store.dispatch({ type: 'seek', now: 9 });
   reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });
   await guessed;
-  assert.deepEqual([store.state().t, store.state().lesson?.phase], [9, 'done']);
+  assert.deepEqual([store.state().now, store.state().lesson?.phase], [9, 'done']);
 });
 
 test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {

@@ -121,9 +121,9 @@ test('each remark is shown at some moment of a run of its step', () => {
     const ticks = last * (1 + (runs[0].family.epilogue ?? 0));
     const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
     for (const remark of remarks) {
-      const t = remark.from ?? last;
-      assert.ok(t <= ticks, `${heading}: the run is over before “${remark.text}”`);
-      assert.equal(remarkOn({ ...INITIAL_STATE, lesson, t, ticks }, runs), remark, heading);
+      const tick = remark.from ?? last;
+      assert.ok(tick <= ticks, `${heading}: the run is over before “${remark.text}”`);
+      assert.equal(remarkOn({ ...INITIAL_STATE, lesson, now: tick, ticks }, runs), remark, heading);
     }
   }
 });
@@ -140,9 +140,9 @@ const MINED = /** @type {const} */ ([
 test('the blocks that the remarks name are there when they appear', () => {
   for (const [name, step, expected] of MINED) {
     const blocks = readersOf(runOf(name, step)).chain?.blocks ?? [];
-    const mined = momentsOf(name, step).map((t) =>
+    const mined = momentsOf(name, step).map((now) =>
       blocks
-        .flatMap(({ tick, height, miner }) => (tick <= t ? `${height}:${miner}` : []))
+        .flatMap(({ tick, height, miner }) => (tick <= now ? `${height}:${miner}` : []))
         .join(' '),
     );
     assert.deepEqual(mined, expected, `${name}, step ${step + 1}`);
@@ -150,10 +150,10 @@ test('the blocks that the remarks name are there when they appear', () => {
 });
 
 test('the chain has six blocks, the fork heals, and version A stays', () => {
-  /** The last block of each miner's chain. @param {number} step @param {number} t */
-  function heads(step, t) {
+  /** The last block of each miner's chain. @param {number} step @param {number} tick */
+  function heads(step, tick) {
     const { chain } = readersOf(runOf('lottery', step));
-    const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(t, miner)]);
+    const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(tick, miner)]);
     return blocks.map((block) => `${block?.height}:${block?.miner}`).join(' ');
   }
   assert.equal(heads(1, Infinity), '6:1 6:1 6:1 6:1');
@@ -166,7 +166,7 @@ test('the chain has six blocks, the fork heals, and version A stays', () => {
 
 test('the merchant ships, and the run of the double spend stops at the reversal', () => {
   const run = runOf('attacks', 0);
-  const entries = momentsOf('attacks', 0).map((t) => readersOf(run).ledger?.entries(t)[0]);
+  const entries = momentsOf('attacks', 0).map((tick) => readersOf(run).ledger?.entries(tick)[0]);
   assert.deepEqual(
     entries.map((entry) => (entry?.unpaid ? 'lost' : entry?.shipped ? 'shipped' : 'waits')),
     ['waits', 'waits', 'waits', 'shipped', 'lost'],
@@ -178,10 +178,10 @@ test('gossip reaches the nodes that the remarks name', () => {
   /** What the nodes hold at each remark: a version, t for a forgery. @param {number} step */
   function held(step) {
     const { items } = readersOf(runOf('gossip', step));
-    const versions = (/** @type {number} */ t) =>
-      Array.from({ length: items.peers }, (_, node) => items.held(t, node, 0)?.value);
-    return momentsOf('gossip', step).map((t) =>
-      versions(t)
+    const versions = (/** @type {number} */ tick) =>
+      Array.from({ length: items.peers }, (_, node) => items.held(tick, node, 0)?.value);
+    return momentsOf('gossip', step).map((tick) =>
+      versions(tick)
         .map((value) => versionLetter(value) ?? '-')
         .join(''),
     );
@@ -194,8 +194,8 @@ test('gossip reaches the nodes that the remarks name', () => {
 
 test('the neighbours hold the values that the remarks name, and the student can succeed', () => {
   const { trace, index } = runOf('neighbours', 0);
-  const values = momentsOf('neighbours', 0).map((t) =>
-    [0, 1, 2, 3, 4, 5].map((node) => trace.header.values[index.votes.held(t, node) ?? -1]).join(''),
+  const values = momentsOf('neighbours', 0).map((tick) =>
+    [0, 1, 2, 3, 4, 5].map((node) => trace.header.values[index.votes.held(tick, node) ?? -1]).join(''),
   );
   assert.deepEqual([values, trace.header.rounds], [['bbaaaa', 'aabaaa', 'aaaaaa'], 2]);
   const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
@@ -214,9 +214,9 @@ test('seven liars are the fewest that keep 25 neighbours apart in half of the ru
 test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () => {
   const { index } = runOf('ben-or', 0);
   const nodes = [0, 1, 2, 3, 4];
-  const found = momentsOf('ben-or', 0).map((t) => [
-    nodes.filter((node) => index.faults.crashed(t, node)).join(''),
-    nodes.filter((node) => index.decision(t, node) !== null).join(''),
+  const found = momentsOf('ben-or', 0).map((tick) => [
+    nodes.filter((node) => index.faults.crashed(tick, node)).join(''),
+    nodes.filter((node) => index.decision(tick, node) !== null).join(''),
   ]);
   assert.deepEqual(found.map(String), ['34,', '34,', '34,', '34,', '34,012']);
   const coins = [1, 2].map((round) => [0, 1, 2].map((node) => index.votes.toss(round, node)));
@@ -245,8 +245,8 @@ test('a node of Raft leads when a remark on it says so', () => {
       remarks
         .filter(({ node, text }) => node !== null && /leads|elected|make node/.test(text))
         .map(({ node, from, text }) => {
-          const t = Math.max(from ?? 0, parseTime(paramsOf(scenario).at) ?? 0);
-          return [text, cardOf(sceneAt(runOf(name, step), { t }), node ?? 0).isLeader];
+          const tick = Math.max(from ?? 0, parseTime(paramsOf(scenario).at) ?? 0);
+          return [text, cardOf(sceneAt(runOf(name, step), { now: tick }), node ?? 0).isLeader];
         }),
     ),
   );
@@ -262,7 +262,7 @@ test('two of four nodes of Raft never elect a leader, and three of five do', () 
   /** @param {number} n */
   function hasLeader(n) {
     const known = load(withParams(plain, { n }));
-    const scene = sceneAt(known, { t: known.trace.header.ticks });
+    const scene = sceneAt(known, { now: known.trace.header.ticks });
     return [...Array(n).keys()].some((node) => cardOf(scene, node).isLeader);
   }
   assert.deepEqual([4, 5].map(hasLeader), [false, true]);

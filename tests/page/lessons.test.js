@@ -282,7 +282,7 @@ test('before the reader has guessed, the page shows no more of the run', () => {
   const closed = reduce(asking, { type: 'lesson', change: null });
   /** @type {Action[]} */
   const telling = [
-    { type: 'seek', t: 9 },
+    { type: 'seek', now: 9 },
     { type: 'play', on: true },
   ];
   for (const action of telling) {

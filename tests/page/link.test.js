@@ -42,9 +42,9 @@ test('a link longer than the limit is refused, one as long as it is read', () =>
 });
 
 test('the address has the run and its moment, but no moment at the start', () => {
-  assert.equal(linkText({ ...READY, t: 17 }), `${TEXT}&at=0.017ms`);
+  assert.equal(linkText({ ...READY, now: 17 }), `${TEXT}&at=0.017ms`);
   assert.equal(linkText(READY), TEXT);
-  assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, t: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
+  assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, now: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
   assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_MAX + 1) }), null);
 });
 

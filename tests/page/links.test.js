@@ -47,25 +47,25 @@ for (const [link = '', text = '', digest, verdict] of rows) {
   });
 }
 
-/** @param {string} link @param {number} t */
-function shown(link, t) {
+/** @param {string} link @param {number} tick */
+function shown(link, tick) {
   const preview = parse(link);
   return {
     preview,
-    t,
+    now: tick,
     scenario: withParams(preview.valid.scenario, { at: null }),
   };
 }
 
 test('Share adds a checksum that the core accepts', () => {
   for (const [link = ''] of rows) {
-    for (const t of [0, 17]) {
-      const signed = shareText(shown(link, t));
+    for (const tick of [0, 17]) {
+      const signed = shareText(shown(link, tick));
       assert.match(signed, /&c=[0-9a-f]{4}/);
       const { notices, valid } = parse(signed);
       assert.ok(notices.every(isHarmless), signed);
-      assert.equal(valid.at, t || null);
-      assert.equal(withParams(valid.scenario, { at: null }), shown(link, t).scenario);
+      assert.equal(valid.at, tick || null);
+      assert.equal(withParams(valid.scenario, { at: null }), shown(link, tick).scenario);
     }
   }
 });

@@ -41,7 +41,7 @@ function open(text) {
 /** @param {string} text @returns {string} */
 function endOf(text) {
   const { run, state } = open(text);
-  return plainText(narrationOf({ ...state, t: state.ticks }, run, null));
+  return plainText(narrationOf({ ...state, now: state.ticks }, run, null));
 }
 
 // Seed row 18.
@@ -69,9 +69,9 @@ test('each kind of end has its own sentence', () => {
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1');
   assert.equal(narrationOf(state, run, 'Look here.'), 'Look here.');
-  for (const t of new Set(run.trace.rows.time)) {
-    const sentence = narrationOf({ ...state, t }, run, null);
-    assert.ok(/[.”]$/.test(plainText(sentence)), `${t}: ${sentence}`);
+  for (const tick of new Set(run.trace.rows.time)) {
+    const sentence = narrationOf({ ...state, now: tick }, run, null);
+    assert.ok(/[.”]$/.test(plainText(sentence)), `${tick}: ${sentence}`);
     assert.doesNotMatch(sentence, /undefined|null|NaN/);
   }
 });
@@ -79,7 +79,7 @@ test('before the first message the page says what to look for, and no sentence i
 test('when a traitor has just sent a lie, the sentence is about the lie', () => {
   const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
   const lie = milestonesOf(run).find(({ kind }) => kind === 'first-lie');
-  const told = eventOf(run, recentMessage(run, lie?.t ?? -1) ?? assert.fail());
+  const told = eventOf(run, recentMessage(run, lie?.tick ?? -1) ?? assert.fail());
   assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', 5]);
 });
 
@@ -87,7 +87,7 @@ test('while the run plays, each sentence stays long enough to be read', () => {
   const { run, state } = open('v=2&alg=om&n=7&t=2');
   const second = 1000 * playbackSpeedAt(run.trace, 0);
   const [one, other] = [9.1, 10.3].map((seconds) =>
-    narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null),
+    narrationOf({ ...state, playing: true, now: Math.round(seconds * second) }, run, null),
   );
   assert.equal(one, other);
 });
@@ -95,8 +95,8 @@ test('while the run plays, each sentence stays long enough to be read', () => {
 test('a violation shows from the first wrong decision on', () => {
   const { run } = open('v=2&alg=om&n=7&t=2&rule=flat');
   const wrong = milestonesOf(run).find(({ kind }) => kind === 'first-wrong-decision');
-  assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').verdict, 'violated');
-  assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').verdict, 'violated');
+  assert.notEqual(run.index.verdict((wrong?.tick ?? 0) - 1, 'validity').verdict, 'violated');
+  assert.equal(run.index.verdict(wrong?.tick ?? 0, 'validity').verdict, 'violated');
 });
 
 test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {
@@ -120,7 +120,7 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
     assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
     for (const { from, to, pace } of stretches) {
       let ms = 0;
-      for (let t = from; playedFor(run, t, 20) <= to && t < to; ms += 20) t = playedFor(run, t, 20);
+      for (let tick = from; playedFor(run, tick, 20) <= to && tick < to; ms += 20) tick = playedFor(run, tick, 20);
       // The time in which nodes only connect may be short.
       const least = to < trace.header.ticks ? 0 : 2_500;
       assert.ok(ms >= least && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
@@ -169,8 +169,8 @@ test('the log shows its first and its last row, however many there are', () => {
 
 test('every sentence about a general uses its given name', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1&names=,Bob');
-  const texts = Array.from(run.trace.rows.time, (t) =>
-    plainText(narrationOf({ ...state, t }, run, null)),
+  const texts = Array.from(run.trace.rows.time, (tick) =>
+    plainText(narrationOf({ ...state, now: tick }, run, null)),
   ).join(' ');
   assert.match(texts, /the commander/i);
   assert.match(texts, /General Bob/);
@@ -187,6 +187,6 @@ test('a run without rounds is narrated by the kinds of its messages', () => {
   const { run, state } = open('v=2&alg=paxos&n=3');
   const { header, messages } = run.trace;
   const id = messages.kind.findLastIndex((kind) => header.message_kinds[kind].name === 'prepare');
-  const sentence = narrationOf({ ...state, t: messages.arrived[id] }, run, null);
+  const sentence = narrationOf({ ...state, now: messages.arrived[id] }, run, null);
   assert.ok(sentence.includes('“prepare”'), sentence);
 });

@@ -40,16 +40,16 @@ test('a cycle, a fixed point and agreement are named, but only at the end', () =
   for (const [name, text] of Object.entries(endings)) {
     const run = load(text);
     const { ticks } = run.trace.header;
-    assert.ok(draw(sceneAt(run, { t: ticks })).text.includes(`data-ending="${name}"`), name);
-    assert.doesNotMatch(draw(sceneAt(run, { t: ticks - 1 })).text, /data-ending/);
+    assert.ok(draw(sceneAt(run, { now: ticks })).text.includes(`data-ending="${name}"`), name);
+    assert.doesNotMatch(draw(sceneAt(run, { now: ticks - 1 })).text, /data-ending/);
   }
 });
 
 test('a fixed point is explained by a node between the groups, or by the selected one', () => {
   const run = load(GROUPS);
-  const t = run.trace.header.ticks;
-  assert.match(draw(sceneAt(run, { t })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
-  const scene = sceneAt(run, { t, selection: { kind: 'node', id: 4 } });
+  const tick = run.trace.header.ticks;
+  assert.match(draw(sceneAt(run, { now: tick })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
+  const scene = sceneAt(run, { now: tick, selection: { kind: 'node', id: 4 } });
   assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
   assert.match(describeNode(scene, 4), /In round 2, node 4 hears 2 × B: keeps B$/);
 });

@@ -23,6 +23,6 @@ test('the nodes of a real run stand inside the stage and apart, the same at ever
       for (const other of nodes.slice(0, i))
         assert.ok(Math.hypot(x - other.x, y - other.y) >= 1.9 * r, where);
     });
-    assert.deepEqual(layOut({ ...scene, t: 5000 }, { width, height }).nodes, nodes);
+    assert.deepEqual(layOut({ ...scene, now: 5000 }, { width, height }).nodes, nodes);
   }
 });

@@ -25,9 +25,9 @@ const LOTTERY = 'v=2&alg=lottery&n=6&client=conflicting&block_time=200ms&payment
 /** @returns {Run} the small network, with a report that nobody asks */
 const small = () => ({ ...smallIndex(), report: realIndex(IDEAL).report });
 
-/** The verdicts of the badges, by name. @param {Run} run @param {number} t */
-const rowAt = (run, t) =>
-  Object.fromEntries(badges(run, t).map(({ name, verdict }) => [name, verdict]));
+/** The verdicts of the badges, by name. @param {Run} run @param {number} tick */
+const rowAt = (run, tick) =>
+  Object.fromEntries(badges(run, tick).map(({ name, verdict }) => [name, verdict]));
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   for (const text of [CRASHES, IDEAL, LOTTERY]) {
@@ -39,9 +39,9 @@ test('before the first message the page says what to look for, and no sentence i
     assert.match(plainText(narrationOf(state, run, null)), /[Ww]atch w/);
     for (let i = 1; i <= 60; i++) {
       for (const followedItem of [null, run.net.list[1].id]) {
-        const t = Math.floor((ticks * i) / 60);
-        const sentence = narrationOf({ ...state, t, ...following(followedItem) }, run, null);
-        assert.ok(/[.”]$/.test(plainText(sentence)), `${text} ${t}: ${sentence}`);
+        const tick = Math.floor((ticks * i) / 60);
+        const sentence = narrationOf({ ...state, now: tick, ...following(followedItem) }, run, null);
+        assert.ok(/[.”]$/.test(plainText(sentence)), `${text} ${tick}: ${sentence}`);
         assert.doesNotMatch(plainText(sentence), /undefined|null|NaN|[{}]/);
       }
     }
@@ -83,10 +83,10 @@ test('the sentence about the end of a lottery agrees with the table', () => {
 test('coverage never falls, and delivery is violated only at the end', () => {
   const run = realIndex(CRASHES);
   const shares = [1_500_000, 2_500_000, 5_200_000].map(
-    (t) => shareHeld(run, t) * run.net.madeBy(t),
+    (tick) => shareHeld(run, tick) * run.net.madeBy(tick),
   );
   assert.deepEqual(
-    [2_500_000, Infinity].map((t) => rowAt(run, t).delivery),
+    [2_500_000, Infinity].map((tick) => rowAt(run, tick).delivery),
     ['open', 'violated'],
   );
   assert.deepEqual(

@@ -18,11 +18,11 @@ test('every message of any type is drawn once while it is in transit', () => {
   const { departed, arrived } = run.trace.messages;
   for (const item of [null, run.net.list[4].id]) {
     for (let i = 1; i <= 30; i++) {
-      const t = Math.floor((run.trace.header.ticks * i) / 31);
+      const tick = Math.floor((run.trace.header.ticks * i) / 31);
       const expected = Array.from(departed, (_, id) => id).filter(
-        (id) => departed[id] <= t && t < arrived[id],
+        (id) => departed[id] <= tick && tick < arrived[id],
       );
-      const { drawn, text } = draw(sceneAt(run, { t, ...following(item) }));
+      const { drawn, text } = draw(sceneAt(run, { now: tick, ...following(item) }));
       assert.deepEqual(
         [...drawn].sort((a, b) => a - b),
         expected,
@@ -31,7 +31,7 @@ test('every message of any type is drawn once while it is in transit', () => {
       assert.deepEqual(
         marks.sort((a, b) => a - b),
         expected,
-        `${item} at ${t}`,
+        `${item} at ${tick}`,
       );
       assert.doesNotMatch(text, /NaN|undefined|Infinity/);
     }
@@ -42,8 +42,8 @@ test('every message of any type is drawn once while it is in transit', () => {
 test('in a small frame the network is drawn, and the parts below it are left out', () => {
   const run = realIndex(GOSSIP);
   const item = run.net.list[3].id;
-  const t = run.trace.header.ticks / 2;
-  const scene = sceneAt(run, { t, ...following(item) });
+  const tick = run.trace.header.ticks / 2;
+  const scene = sceneAt(run, { now: tick, ...following(item) });
   for (const width of [1, 200, 320, 720]) {
     for (const height of [1, 60, 120, 190, 240, 320]) {
       const where = `${width} x ${height}`;
@@ -53,7 +53,7 @@ test('in a small frame the network is drawn, and the parts below it are left out
     }
   }
   const texts = [120, 180, 300, 600].map(
-    (height) => draw(sceneAt(run, { t }), { width: 720, height }).text,
+    (height) => draw(sceneAt(run, { now: tick }), { width: 720, height }).text,
   );
   const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
   assert.deepEqual(shown('data-tally'), [false, true, true, true]);
@@ -61,7 +61,7 @@ test('in a small frame the network is drawn, and the parts below it are left out
 });
 
 test('a node and a message are found where they are drawn', () => {
-  const scene = sceneAt(smallIndex(), { t: 3300 });
+  const scene = sceneAt(smallIndex(), { now: 3300 });
   const frame = draw(scene);
   const { layout, drawn } = frame;
   layout.nodes.forEach(({ x, y }, id) =>
@@ -78,11 +78,11 @@ test('an offline node is struck through, and its label says so when it is select
   const struck = (/** @type {object} */ more) =>
     Array.from(draw(sceneAt(run, more)).text.matchAll(/data-offline="(\d+)"/g), ([, id]) => id);
   assert.deepEqual(
-    [3499, 3500, 6000].map((t) => struck({ t })),
+    [3499, 3500, 6000].map((tick) => struck({ now: tick })),
     [[], ['3'], []],
   );
   const selection = { kind: 'node', id: 3 };
-  assert.match(draw(sceneAt(run, { t: 4000, selection })).text, />offline<\/text>.*>offline</s);
+  assert.match(draw(sceneAt(run, { now: 4000, selection })).text, />offline<\/text>.*>offline</s);
 });
 
 test('a node shows its version of the followed item, or the number of items it holds', () => {
@@ -90,20 +90,20 @@ test('a node shows its version of the followed item, or the number of items it h
   const held = (/** @type {object} */ more) =>
     [0, 1, 2, 3].map((id) => contentOf(sceneAt(run, more), id));
   assert.deepEqual(
-    held({ t: 3000, ...following(ITEM) }).map(({ value }) => value),
+    held({ now: 3000, ...following(ITEM) }).map(({ value }) => value),
     ['a', 'b', null, null],
   );
-  assert.deepEqual(held({ t: 3000 })[1], { value: 'b' }, 'the only payment is followed');
+  assert.deepEqual(held({ now: 3000 })[1], { value: 'b' }, 'the only payment is followed');
   const three = realIndex('v=2&alg=gossip&n=4&payments=3');
-  const parts = [0, three.trace.header.ticks].map((t) => contentOf(sceneAt(three, { t }), 1).parts);
+  const parts = [0, three.trace.header.ticks].map((tick) => contentOf(sceneAt(three, { now: tick }), 1).parts);
   assert.deepEqual(parts, [[], [['a', 3]]]);
 });
 
 test('the tally counts the versions of the followed item, and the nodes without one', () => {
   const run = smallIndex();
-  const counts = (/** @type {number} */ t) =>
+  const counts = (/** @type {number} */ tick) =>
     Array.from(
-      draw(sceneAt(run, { t, ...following(ITEM) })).text.matchAll(
+      draw(sceneAt(run, { now: tick, ...following(ITEM) })).text.matchAll(
         /data-tally="([^"]*)" data-count="(\d+)"/g,
       ),
       ([, name, count]) => `${name} ${count}`,
@@ -114,27 +114,27 @@ test('the tally counts the versions of the followed item, and the nodes without 
 
 test('waiting messages are drawn at the node, and lost ones are marked for a moment', () => {
   const run = smallIndex();
-  const { text } = draw(sceneAt(run, { t: 4300 }));
+  const { text } = draw(sceneAt(run, { now: 4300 }));
   assert.match(text, /data-inbox="2"/);
-  assert.match(draw(sceneAt(run, { t: 5600 })).text, /data-undelivered="3"/);
-  assert.doesNotMatch(draw(sceneAt(run, { t: 7600 })).text, /data-undelivered/);
+  assert.match(draw(sceneAt(run, { now: 5600 })).text, /data-undelivered="3"/);
+  assert.doesNotMatch(draw(sceneAt(run, { now: 7600 })).text, /data-undelivered/);
 });
 
 test('a cut is drawn while it lasts', () => {
   const run = realIndex('v=2&alg=gossip&n=5&schedule=isolate-0-1-at-2ms,heal-at-3ms');
-  assert.match(draw(sceneAt(run, { t: 2500 })).text, />connection cut</);
-  assert.doesNotMatch(draw(sceneAt(run, { t: 3000 })).text, />connection cut</);
+  assert.match(draw(sceneAt(run, { now: 2500 })).text, />connection cut</);
+  assert.doesNotMatch(draw(sceneAt(run, { now: 3000 })).text, />connection cut</);
 });
 
 test('an item has a flag; pings and items that are not followed are drawn faintly', () => {
-  const shown = (/** @type {number} */ t) =>
-    draw(sceneAt(smallIndex(), { t })).messages.map(({ box, value }) => box && value);
+  const shown = (/** @type {number} */ tick) =>
+    draw(sceneAt(smallIndex(), { now: tick })).messages.map(({ box, value }) => box && value);
   assert.deepEqual(shown(1500), ['a', 'b']);
   assert.deepEqual(shown(4100), [null]);
   const run = realIndex(GOSSIP);
   const [first, , , , later] = run.net.list;
   const hasFlags = (/** @type {number} */ followedItem) =>
-    draw(sceneAt(run, { t: first.tick + 1, ...following(followedItem) })).messages.some(
+    draw(sceneAt(run, { now: first.tick + 1, ...following(followedItem) })).messages.some(
       ({ content }) => content === 'value',
     );
   assert.deepEqual([first.id, later.id].map(hasFlags), [true, false]);
@@ -144,22 +144,22 @@ test('in a lottery every node shows how high its chain is', () => {
   const run = realIndex(
     'v=2&alg=lottery&n=6&client=conflicting&block_time=60ms&payments=2&blocks=12',
   );
-  const t = run.trace.header.ticks;
+  const tick = run.trace.header.ticks;
   const { chain } = readersOf(run);
   for (const id of run.net.loyal) {
-    const content = contentOf(sceneAt(run, { t }), id);
+    const content = contentOf(sceneAt(run, { now: tick }), id);
     assert.ok(content && 'height' in content);
-    assert.equal(content.height, chain?.heightOf(chain.head(t, id)));
+    assert.equal(content.height, chain?.heightOf(chain.head(tick, id)));
   }
   assert.match(
-    draw(sceneAt(run, { t: Math.floor(t / 2), ...following(null) })).text,
+    draw(sceneAt(run, { now: Math.floor(tick / 2), ...following(null) })).text,
     /last block of \d+ chains/,
   );
 });
 
 test('thousands of nodes are drawn as a field, and their messages in transit are counted', () => {
   const run = realIndex('v=2&alg=gossip&n=400&graph=regular&gossip=flood&until=1.2s');
-  const { drawn, text } = draw(sceneAt(run, { t: 5000 }));
+  const { drawn, text } = draw(sceneAt(run, { now: 5000 }));
   assert.deepEqual(drawn, []);
   assert.match(text, /400 nodes, one square each/);
 });
@@ -168,8 +168,8 @@ test('once a payment is confirmed, a node shows the version in its chain', () =>
   const run = realIndex('v=2&alg=lottery&n=9&graph=ring&client=conflicting');
   const { ticks } = run.trace.header;
   const state = { ...following(run.net.list[0].id) };
-  const shown = (/** @type {number} */ t) =>
-    new Set(run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, t }), id))))
+  const shown = (/** @type {number} */ tick) =>
+    new Set(run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id))))
       .size;
   assert.deepEqual([shown(200_000), shown(ticks)], [2, 1]);
 });

@@ -13,7 +13,7 @@ const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0
 test('a node is offline from its crash until it returns, and at the end if it never does', () => {
   const { faults } = smallIndex().index;
   assert.deepEqual(
-    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((t) => faults.offline(t, 3)),
+    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((tick) => faults.offline(tick, 3)),
     [false, true, true, false, false, true, true],
   );
   assert.equal(faults.offline(9999, 0), false);
@@ -22,7 +22,7 @@ test('a node is offline from its crash until it returns, and at the end if it ne
 test('listening has a direction and an end', () => {
   const { net } = smallIndex();
   assert.deepEqual(
-    [99, 100, 5600].map((t) => net.links.ways(t, 1, 2)),
+    [99, 100, 5600].map((tick) => net.links.ways(tick, 1, 2)),
     [0, 2, 1],
   );
 });
@@ -85,18 +85,18 @@ test('in a real run the inboxes and the items of each node agree with the messag
   const { arrived, handled, to, outcome } = trace.messages;
   const delivered = describe().outcomes.indexOf('delivered');
   for (let i = 1; i <= 40; i++) {
-    const t = Math.floor((trace.header.ticks * i) / 41);
+    const tick = Math.floor((trace.header.ticks * i) / 41);
     const waiting = Array.from(arrived, (_, id) => id).filter(
-      (id) => outcome[id] === delivered && arrived[id] <= t && t < handled[id],
+      (id) => outcome[id] === delivered && arrived[id] <= tick && tick < handled[id],
     );
-    const found = [...net.inboxes(t)].flatMap(([node, ids]) => ids.map((id) => [id, node]));
+    const found = [...net.inboxes(tick)].flatMap(([node, ids]) => ids.map((id) => [id, node]));
     assert.deepEqual(
       found.sort(([a], [b]) => a - b),
       waiting.map((id) => [id, to[id]]),
     );
     for (let node = 0; node < net.peers; node++) {
-      const held = net.list.filter(({ id }) => (net.wave(id)?.by[node]?.t ?? Infinity) <= t);
-      assert.equal(net.holds(t, node).count, held.length);
+      const held = net.list.filter(({ id }) => (net.wave(id)?.by[node]?.tick ?? Infinity) <= tick);
+      assert.equal(net.holds(tick, node).count, held.length);
     }
   }
   assert.ok(net.list.length > 10);

@@ -51,15 +51,15 @@ test('every message in flight is drawn once, and no other', () => {
     const { departed, arrived, outcome } = scene.trace.messages;
     const silent = scene.trace.header.outcomes.indexOf('withheld');
     for (let i = 0; i < 20; i++) {
-      const t = Math.floor((scene.trace.header.ticks * i) / 19);
+      const tick = Math.floor((scene.trace.header.ticks * i) / 19);
       const expected = Array.from(departed, (_, id) => id).filter(
-        (id) => outcome[id] !== silent && departed[id] <= t && t < arrived[id],
+        (id) => outcome[id] !== silent && departed[id] <= tick && tick < arrived[id],
       );
-      const { drawn } = draw({ ...scene, t });
+      const { drawn } = draw({ ...scene, now: tick });
       assert.deepEqual(
         [...drawn].sort((a, b) => a - b),
         expected,
-        `${text} at ${t}`,
+        `${text} at ${tick}`,
       );
     }
   }
@@ -81,7 +81,7 @@ test('the bar under the network says how many of the loyal hold each value', () 
 test('the legend names Byzantine nodes', () => {
   const scene = {
     ...sceneOf('v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4'),
-    t: 4000,
+    now: 4000,
   };
   assert.ok(draw(scene).text.includes('Byzantine'));
 });
@@ -90,7 +90,7 @@ test('a node that only crashes has a cross and no mask, and the legend says whic
   const MASK = 'M-11 -7Q0 -11 11 -7';
   const marks = (/** @type {string} */ settings, share = 1) => {
     const scene = sceneOf(`v=2&${settings}`);
-    const { text } = draw({ ...scene, t: share * scene.trace.header.ticks });
+    const { text } = draw({ ...scene, now: share * scene.trace.header.ticks });
     return [MASK, '>Byzantine<', 'data-crashed', '>crashed<'].filter((mark) => text.includes(mark));
   };
   assert.deepEqual(marks('alg=ben-or&n=6&t=1&strategy=flip'), [MASK, '>Byzantine<']);
@@ -108,7 +108,7 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
   const scene = sceneOf(
     'v=2&alg=neighbours&n=1000&graph=regular&degree=6&t=9&rounds=2&update=sync',
   );
-  const { text, drawn } = draw({ ...scene, t: 5000 });
+  const { text, drawn } = draw({ ...scene, now: 5000 });
   assert.deepEqual(drawn, []);
   assert.match(text, /1,000 nodes, one square each/);
   assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
@@ -116,7 +116,7 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
 
 test('tens of thousands of votes are only counted', () => {
   const scene = sceneOf('v=2&alg=majority&n=160&t=9&values=3&strategy=equivocate');
-  const { text } = draw({ ...scene, t: 5000 });
+  const { text } = draw({ ...scene, now: 5000 });
   assert.match(text, /25,440 messages on the way, too many to draw/);
   assert.doesNotMatch(text, /NaN|undefined/);
   assert.ok(text.split('<path').length < 2000, String(text.length));

@@ -17,7 +17,7 @@ const program = (text, settings = 'alg=program&n=2&t=0') =>
   `v=2&${settings}&py=${encodeURIComponent(text)}`;
 
 /** @param {Run} run @returns {string} the state of node 0 */
-const shown = ({ trace }, t = Infinity) => fieldsText([...(stateAt(trace, t, 0)?.fields ?? [])]);
+const shown = ({ trace }, tick = Infinity) => fieldsText([...(stateAt(trace, tick, 0)?.fields ?? [])]);
 
 /** @param {string} scenario @returns {string} the card of node 0 */
 function card(scenario, share = 1) {
@@ -68,13 +68,13 @@ def receive(me, message):
     ),
   );
   assert.equal(logAt(trace, Infinity, 2).length, 9);
-  for (const t of new Set(trace.changes.time)) {
+  for (const tick of new Set(trace.changes.time)) {
     for (const node of [0, 1, 2]) {
-      const variables = call({ program_call: { t, node } })?.variables ?? [];
-      const { fields } = stateAt(trace, t, node) ?? assert.fail();
+      const variables = call({ program_call: { t: tick, node } })?.variables ?? [];
+      const { fields } = stateAt(trace, tick, node) ?? assert.fail();
       for (const name of ['role', 'term', 'log', 'committed']) {
         const replayed = variables.find((one) => one.name === name)?.value;
-        assert.equal(dataText(fields.get(name) ?? null), replayed, `${name} of ${node} at ${t}`);
+        assert.equal(dataText(fields.get(name) ?? null), replayed, `${name} of ${node} at ${tick}`);
       }
     }
   }
@@ -83,11 +83,11 @@ def receive(me, message):
 test('the recorded values of built-in voters are those of the rows', () => {
   for (const text of ['alg=ben-or&n=6&t=1', 'alg=neighbours&n=9&graph=random&t=2']) {
     const { trace, index } = load(`v=2&${text}`);
-    for (const [at, t] of trace.changes.time.entries()) {
+    for (const [at, tick] of trace.changes.time.entries()) {
       const node = trace.changes.node[at];
       assert.equal(
-        stateAt(trace, t, node)?.fields.get('value'),
-        valueName(trace.header, index.votes.held(t, node)),
+        stateAt(trace, tick, node)?.fields.get('value'),
+        valueName(trace.header, index.votes.held(tick, node)),
       );
     }
   }
@@ -175,8 +175,8 @@ def wake(me, name): me.decide('a')`,
       'alg=program&n=2&t=0&inputs=a,a&schedule=crash-0-at-5ms,restart-0-at-9ms,timeout-0-at-12ms',
     ),
   );
-  const timers = (/** @type {number} */ t) =>
-    stateAt(run.trace, t, 0)
+  const timers = (/** @type {number} */ tick) =>
+    stateAt(run.trace, tick, 0)
       ?.timers.map(({ name }) => name)
       .join();
   assert.deepEqual([4999, 5000, 9000, 12_000].map(timers), ['beat', '', 'again', '']);

@@ -17,7 +17,7 @@ function open(scenario) {
   const store = storeAt(scenario, 0);
   const [run, valid] = [store.run(), store.state().preview?.valid];
   assert.ok(run && valid);
-  return { store, run, valid, scenario, t: 0 };
+  return { store, run, valid, scenario, now: 0 };
 }
 
 test('the stage, the counts and the CSV show values as Python writes them', () => {

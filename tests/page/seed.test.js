@@ -251,7 +251,7 @@ test('a decided node has a badge on the stage, and the run ends when all have de
         ),
     );
     const decided = index.votes.loyal.filter(
-      (node) => index.decision(store.state().t, node) !== null,
+      (node) => index.decision(store.state().now, node) !== null,
     );
     assert.deepEqual(
       ticked.map(({ attributes }) => Number(attributes['data-node'])),

@@ -87,7 +87,7 @@ test('the schedule loses the lies of a node that is honest again', () => {
     'v=2&alg=program&n=4&f=2&faulty=2,3&strategy=honest' +
     '&schedule=alter-2-to-0-round-1-phase-1-says-b,alter-3-to-0-round-1-phase-1-says-b';
   const toggle = (/** @type {string} */ text, /** @type {number} */ node) =>
-    toggleFaulty({ run: load(text), scenario: text, valid: parse(text).valid, t: 0 }, node).text;
+    toggleFaulty({ run: load(text), scenario: text, valid: parse(text).valid, now: 0 }, node).text;
   assert.equal(
     toggle(found, 3),
     'v=2&alg=program&n=4&f=2&faulty=2&strategy=honest&schedule=alter-2-to-0-round-1-phase-1-says-b',

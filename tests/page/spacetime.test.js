@@ -25,7 +25,7 @@ function sceneOf(text) {
   return {
     trace,
     index: indexTrace(trace),
-    t: trace.header.ticks,
+    now: trace.header.ticks,
     selection: null,
     hover: null,
     past: null,
@@ -52,10 +52,10 @@ test('later moments are never above earlier ones, and a height leads back to its
       const scale = timeScaleOf(scene, by);
       let before = -1;
       for (let i = 0; i <= 200; i++) {
-        const t = (ticks * i) / 200;
-        const height = scale.height(t);
-        assert.ok(height >= before && height <= scale.length, `${text} ${by} ${t}: ${height}`);
-        assert.ok(Math.abs(scale.moment(height) - t) <= ticks * 1e-6 + 1e-6, `${text} ${by} ${t}`);
+        const tick = (ticks * i) / 200;
+        const height = scale.height(tick);
+        assert.ok(height >= before && height <= scale.length, `${text} ${by} ${tick}: ${height}`);
+        assert.ok(Math.abs(scale.moment(height) - tick) <= ticks * 1e-6 + 1e-6, `${text} ${by} ${tick}`);
         before = height;
       }
     }
@@ -153,7 +153,7 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
     assert.ok(found.includes(id), String(id));
   }
   assert.deepEqual(hitTest(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
-  const start = nextMessage({ ...scene, t: 0 }, 1);
+  const start = nextMessage({ ...scene, now: 0 }, 1);
   assert.equal(start, 0);
   const walk = [Number(start)];
   for (let i = 0; i < 155; i++) {
@@ -171,10 +171,10 @@ test('a message with a kind has a label once it is sent, and equal labels do not
 def receive(me, message):
     if me.id == 3: me.send(0, kind='pong')`;
   const scene = sceneOf(`v=2&alg=program&n=4&py=${encodeURIComponent(py)}`);
-  const labels = (/** @type {number} */ t) =>
-    draw({ ...scene, t }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
+  const labels = (/** @type {number} */ tick) =>
+    draw({ ...scene, now: tick }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
   assert.deepEqual(labels(0), ['ping']);
-  assert.deepEqual(labels(scene.t), ['ping', 'pong']);
+  assert.deepEqual(labels(scene.now), ['ping', 'pong']);
 });
 
 test('the steps of a counterexample happen at the height of their sentences', () => {
@@ -182,9 +182,9 @@ test('the steps of a counterexample happen at the height of their sentences', ()
   const { departed, arrived } = scene.trace.messages;
   const step = { text: '', node: 0, row: null, isCurrent: false };
   const steps = [
-    { ...step, t: departed[0], message: 0, top: 100 },
-    { ...step, t: departed[1], message: 1, top: 150 },
-    { ...step, t: arrived[0], message: 0, top: 400 },
+    { ...step, tick: departed[0], message: 0, top: 100 },
+    { ...step, tick: departed[1], message: 1, top: 150 },
+    { ...step, tick: arrived[0], message: 0, top: 400 },
   ];
   const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
   const [first, second] = [0, 1].map((id) => lineOf(scene, layout, id));

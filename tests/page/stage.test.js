@@ -24,7 +24,7 @@ const sceneOf = (text) => sceneAt(load(text));
 const moments = (scene, count) =>
   Array.from({ length: count }, (_, i) => ({
     ...scene,
-    t: Math.floor((scene.trace.header.ticks * i) / (count - 1)),
+    now: Math.floor((scene.trace.header.ticks * i) / (count - 1)),
   }));
 
 test('every message in flight is drawn once, and no other', () => {
@@ -34,7 +34,7 @@ test('every message in flight is drawn once, and no other', () => {
       const { departed, arrived, outcome } = scene.trace.messages;
       const silent = scene.trace.header.outcomes.indexOf('withheld');
       const expected = Array.from(departed, (_, id) => id).filter(
-        (id) => outcome[id] !== silent && departed[id] <= scene.t && scene.t < arrived[id],
+        (id) => outcome[id] !== silent && departed[id] <= scene.now && scene.now < arrived[id],
       );
       assert.deepEqual(
         [...drawn].sort((a, b) => a - b),
@@ -51,7 +51,7 @@ test('every message in flight is drawn once, and no other', () => {
 
 test('the same scene always gives the same picture, without invalid numbers', () => {
   for (const n of [3, 4, 9, 13]) {
-    const scene = { ...sceneOf(`v=2&alg=om&n=${n}&m=1&faulty=2&order=attack`), t: 15000 };
+    const scene = { ...sceneOf(`v=2&alg=om&n=${n}&m=1&faulty=2&order=attack`), now: 15000 };
     assert.equal(draw(scene).text, draw(scene).text);
     assert.doesNotMatch(draw(scene).text, /NaN|undefined|Infinity/);
   }
@@ -63,7 +63,7 @@ test('at a messenger its message is found, and at a camp its node', () => {
     for (const { x, y } of frame.messages) assert.equal(hitTest(frame, x, y - 20)?.kind, 'message');
   }
   const scene = sceneOf(SEVEN);
-  const quiet = { ...scene, t: scene.trace.header.ticks };
+  const quiet = { ...scene, now: scene.trace.header.ticks };
   const frame = draw(quiet);
   for (const [id, { x, y }] of frame.layout.nodes.entries()) {
     assert.deepEqual(hitTest(frame, x, y - 10), { kind: 'node', id });
@@ -73,7 +73,7 @@ test('at a messenger its message is found, and at a camp its node', () => {
 
 test('traitors and their lies are marked', () => {
   const scene = sceneOf(SEVEN);
-  const lying = { ...scene, t: scene.trace.messages.departed[scene.index.lies[0]] };
+  const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] };
   assert.ok(draw(lying).text.includes(LIGHT.violated));
   assert.ok(describeNode(lying, 5).includes('traitor'));
 });
@@ -81,7 +81,7 @@ test('traitors and their lies are marked', () => {
 // Seed row 8.
 test('while the run is paused, a lie shows what was heard and what is said', () => {
   const scene = sceneOf(SEVEN);
-  const lying = { ...scene, t: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
+  const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
   assert.match(draw(lying).text, /heard A, says R/);
   assert.doesNotMatch(draw({ ...lying, paused: false }).text, /heard A, says R/);
 });
@@ -113,7 +113,7 @@ test('silence is shown where a message should be', () => {
   const scene = sceneOf(`${SEVEN}&strategy=silent`);
   const silent = scene.trace.header.outcomes.indexOf('withheld');
   const id = scene.trace.messages.outcome.indexOf(silent);
-  const { text } = draw({ ...scene, t: scene.trace.messages.queued[id] });
+  const { text } = draw({ ...scene, now: scene.trace.messages.queued[id] });
   assert.match(text, />missing</);
 });
 
@@ -135,7 +135,7 @@ test('the number of messages in transit decides how they are drawn, and the stag
 test('once a general has decided by OM(2), its blocks are the votes of that decision', () => {
   const store = storeAt('v=2&alg=om&n=7&faulty=0&m=2&strategy=split', 1);
   // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
-  assert.deepEqual(store.run()?.index.heard(store.state().t, 1), [11, 15]);
+  assert.deepEqual(store.run()?.index.heard(store.state().now, 1), [11, 15]);
   assert.deepEqual(/** @type {any} */ (store.run()).report.votes[1], [3, 3]);
   const { pen, tree } = svgPen(SIZE, LIGHT);
   picture(store, SIZE)?.draw(pen);

@@ -22,15 +22,15 @@ test('a state can be written as JSON and read again', () => {
   const state = after(
     READY,
     { type: 'select', target: { kind: 'node', id: 2 } },
-    { type: 'seek', t: 17 },
+    { type: 'seek', now: 17 },
   );
   assert.deepEqual(JSON.parse(JSON.stringify(state)), state);
 });
 
 test('an action that changes nothing returns the same object', () => {
-  assert.equal(reduce(READY, { type: 'seek', t: 0 }).t, 0);
-  const sought = reduce(READY, { type: 'seek', t: 5 });
-  assert.equal(reduce(sought, { type: 'seek', t: 5 }), sought);
+  assert.equal(reduce(READY, { type: 'seek', now: 0 }).now, 0);
+  const sought = reduce(READY, { type: 'seek', now: 5 });
+  assert.equal(reduce(sought, { type: 'seek', now: 5 }), sought);
   const chosen = reduce(READY, { type: 'hover', target: { kind: 'message', id: 1 } });
   assert.equal(reduce(chosen, { type: 'hover', target: { kind: 'message', id: 1 } }), chosen);
 });
@@ -41,17 +41,17 @@ test('the playhead is a whole tick inside the run', () => {
     [12.4, 12],
     [1e9, 100],
   ]) {
-    assert.equal(reduce(READY, { type: 'seek', t: asked }).t, got);
+    assert.equal(reduce(READY, { type: 'seek', now: asked }).now, got);
   }
 });
 
 test('playing stops at the end, and Play at the end starts again', () => {
-  const playing = after(READY, { type: 'play', on: true }, { type: 'tick', t: 60 });
+  const playing = after(READY, { type: 'play', on: true }, { type: 'tick', now: 60 });
   assert.equal(playing.playing, true);
-  const ended = reduce(playing, { type: 'tick', t: 140 });
-  assert.deepEqual([ended.playing, ended.t], [false, 100]);
+  const ended = reduce(playing, { type: 'tick', now: 140 });
+  assert.deepEqual([ended.playing, ended.now], [false, 100]);
   const again = reduce(ended, { type: 'play', on: true });
-  assert.deepEqual([again.playing, again.t], [true, 0]);
+  assert.deepEqual([again.playing, again.now], [true, 0]);
 });
 
 test('nothing plays unless there is a run', () => {
@@ -60,7 +60,7 @@ test('nothing plays unless there is a run', () => {
 
 test('a link that names a moment opens there, without the large Play button', () => {
   const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, at: 40 });
-  assert.deepEqual([state.t, state.playing], [40, false]);
+  assert.deepEqual([state.now, state.playing], [40, false]);
 });
 
 test('a run that was requested with Play plays as soon as it arrives', () => {
@@ -80,10 +80,10 @@ test('listeners are called once a frame, with the first state and the last', () 
   /** @type {number[][]} */
   const heard = [];
   store.subscribe((state, before) => {
-    heard.push([before.t, state.t]);
+    heard.push([before.now, state.now]);
   });
-  store.dispatch({ type: 'seek', t: 1 });
-  store.dispatch({ type: 'seek', t: 2 });
+  store.dispatch({ type: 'seek', now: 1 });
+  store.dispatch({ type: 'seek', now: 2 });
   assert.deepEqual([asked.length, heard], [1, []]);
   asked[0](0);
   assert.deepEqual(heard, [[0, 2]]);

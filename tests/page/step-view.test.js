@@ -110,7 +110,7 @@ test('the arrows follow the report of the general that a remark is about', () =>
   const run = load(SIX.scenario);
   const { ticks } = run.trace.header;
   const lesson = { show: SIX.show, remarks: SIX.remarks.slice(0, 1), phase: 'done' };
-  const scene = sceneAt(run, { t: ticks, ticks, lesson });
+  const scene = sceneAt(run, { now: ticks, ticks, lesson });
   const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
   const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
   assert.equal(
@@ -145,9 +145,9 @@ test('the tree grows by one branch with each remark', () => {
   const run = load(withoutMoment(GROWING.scenario).plain);
   const lesson = { show: GROWING.show, remarks: GROWING.remarks, phase: 'done' };
   const reports = GROWING.remarks.map(({ from }) => {
-    const scene = sceneAt(run, { t: from || 32_000, ticks: Infinity, lesson });
+    const scene = sceneAt(run, { now: from || 32_000, ticks: Infinity, lesson });
     const { pen, tree } = svgPen({ width: 400, height: 800 }, LIGHT);
-    treePicture(scene, reportTree(scene.t, 1), { width: 400, height: 800 }).draw(pen);
+    treePicture(scene, reportTree(scene.now, 1), { width: 400, height: 800 }).draw(pen);
     return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
   });
   // The order, and five reports in each branch.
@@ -172,9 +172,9 @@ test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () =
 test('only the messages to the followed node are drawn, whatever the algorithm', () => {
   for (const scenario of [SIX.scenario, 'v=2&alg=majority&n=7']) {
     const run = load(scenario);
-    const t = run.trace.messages.departed[run.trace.messages.length - 1];
+    const tick = run.trace.messages.departed[run.trace.messages.length - 1];
     const receivers = (/** @type {object} */ state) =>
-      new Set(draw(sceneAt(run, { t, ...state })).drawn.map((id) => run.trace.messages.to[id]));
+      new Set(draw(sceneAt(run, { now: tick, ...state })).drawn.map((id) => run.trace.messages.to[id]));
     assert.ok(receivers({}).size > 1);
     assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
   }
@@ -200,9 +200,9 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
       ?.sort()
       .join(' ');
   };
-  const t = run.trace.header.ticks;
+  const tick = run.trace.header.ticks;
   assert.equal(
-    words({ t }),
+    words({ now: tick }),
     'A A R R attack attack attack attack attacks retreat retreat retreats',
   );
 });
@@ -244,8 +244,8 @@ test('one remark at a time is shown: from its time on, in its runs, after the an
     '## B',
   );
   const [{ remarks }, next] = lesson?.steps ?? [];
-  const shown = (/** @type {number} */ n, /** @type {number} */ t, phase = 'done') => {
-    const state = { ...INITIAL_STATE, t, ticks: 1e6, lesson: { remarks, phase } };
+  const shown = (/** @type {number} */ n, /** @type {number} */ tick, phase = 'done') => {
+    const state = { ...INITIAL_STATE, now: tick, ticks: 1e6, lesson: { remarks, phase } };
     return remarkOn(/** @type {any} */ (state), [load(`${OM}&n=${n}`)])?.text;
   };
   assert.deepEqual(

@@ -11,8 +11,8 @@ import { storeAt } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 
-/** @param {Store} store @param {number} t @returns {Store} */
-const at = (store, t) => ({ ...store, state: () => ({ ...store.state(), t }) });
+/** @param {Store} store @param {number} tick @returns {Store} */
+const at = (store, tick) => ({ ...store, state: () => ({ ...store.state(), now: tick }) });
 
 /** @param {Store} store */
 const toldBy = (store) => narrationOf(store.state(), store.run(), null);
@@ -52,8 +52,8 @@ test('a network plays from its first payment, not from its first ping', () => {
     const store = {
       ...still,
       state: () => state,
-      dispatch: (/** @type {any} */ { t }) => {
-        state = { ...state, t: Math.round(t) };
+      dispatch: (/** @type {any} */ { now }) => {
+        state = { ...state, now: Math.round(now) };
       },
       subscribe: (/** @type {typeof listener} */ one) => {
         listener = one;
@@ -65,11 +65,11 @@ test('a network plays from its first payment, not from its first ping', () => {
     for (let now = 100; now <= 1100; now += 200) updates.pop()?.(now);
     const run = /** @type {NonNullable<ReturnType<Store['run']>>} */ (store.run());
     const types = Array.from(run.trace.messages.queued, (queued, id) =>
-      queued <= state.t ? kindOf(run.trace, id) : 'hello',
+      queued <= state.now ? kindOf(run.trace, id) : 'hello',
     );
     assert.ok(
       types.some((type) => !GREETINGS.includes(type)),
-      `${name} at ${state.t}`,
+      `${name} at ${state.now}`,
     );
   }
 });

@@ -40,8 +40,8 @@ const settings = (change) => ({ ...DEFAULT_TABLE, ...change });
 test('at every moment cells and sums agree with the rows', () => {
   const { run, items, trace } = open(BASE);
   for (const share of [0.4, 0.7, 1]) {
-    const t = Math.floor(trace.header.ticks * share);
-    const model = tableModel(run, t, settings());
+    const tick = Math.floor(trace.header.ticks * share);
+    const model = tableModel(run, tick, settings());
     const counted = { rows: 0, falses: 0, nones: 0 };
     for (const row of model.rows) {
       const falses = row.cells.filter(({ truth }) => truth === 'false' || truth === 'tampered');
@@ -50,7 +50,7 @@ test('at every moment cells and sums agree with the rows', () => {
       counted.falses += falses.length;
       counted.nones += row.nones;
       row.cells.forEach(({ letter }, i) =>
-        assert.equal(letter, { 0: 'a', 1: 'b' }[items.held(t, row.node, i)?.value ?? 9] ?? null),
+        assert.equal(letter, { 0: 'a', 1: 'b' }[items.held(tick, row.node, i)?.value ?? 9] ?? null),
       );
     }
     model.heads.forEach(({ falses, nones }, i) => {
@@ -59,7 +59,7 @@ test('at every moment cells and sums agree with the rows', () => {
       assert.equal(nones, cells.filter((truth) => truth === 'none').length);
     });
     assert.deepEqual([model.falses, model.nones], [counted.falses, counted.nones]);
-    assert.equal(model.cells, 11 * items.madeBy(t));
+    assert.equal(model.cells, 11 * items.madeBy(tick));
   }
   assert.ok(tableModel(run, trace.header.ticks, settings()).falses > 0);
 });
@@ -67,8 +67,8 @@ test('at every moment cells and sums agree with the rows', () => {
 // Seed row 43.
 test('balances agree with the stores', () => {
   const { run, items, trace } = open(BASE);
-  const t = trace.header.ticks;
-  const balances = tableModel(run, t, settings({ show: 'balances' }));
+  const tick = trace.header.ticks;
+  const balances = tableModel(run, tick, settings({ show: 'balances' }));
   for (const row of balances.rows) {
     const left = row.cells.map(({ number }) => number).filter((number) => number !== null);
     assert.equal(left.at(-1) ?? 100, row.balance, 'the last one is what is left');
@@ -162,9 +162,9 @@ test('before it is confirmed an item is open', () => {
 test('a large table is shown in parts, and its sums cover all of it', () => {
   const { run, trace, items } = open('v=2&alg=gossip&n=5&gossip=flood&payments=70');
   assert.ok(items.list.length > COLUMNS_MAX);
-  const t = trace.header.ticks;
-  const first = tableModel(run, t, settings());
-  const later = tableModel(run, t, settings({ column: COLUMNS_MAX }));
+  const tick = trace.header.ticks;
+  const first = tableModel(run, tick, settings());
+  const later = tableModel(run, tick, settings({ column: COLUMNS_MAX }));
   assert.equal(first.heads.length, COLUMNS_MAX);
   assert.equal(later.heads[0].item.position, COLUMNS_MAX);
   assert.equal(first.nones, later.nones);

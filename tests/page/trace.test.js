@@ -28,7 +28,7 @@ const SMALL = {
     rounds: 2,
     verdicts: [
       {
-        t: 60,
+        now: 60,
         property: 'validity',
         subject: null,
         verdict: 'violated',
@@ -116,7 +116,7 @@ test('a message is in flight from its departure until just before its arrival', 
 test('a message waits at the camp until its messenger leaves', () => {
   const { index } = small();
   assert.deepEqual(
-    [0, 19, 20].map((t) => index.waiting(t, 0).count),
+    [0, 19, 20].map((tick) => index.waiting(tick, 0).count),
     [1, 1, 0],
   );
   assert.deepEqual([...index.waiting(5, 0).ids], [1]);
@@ -131,7 +131,7 @@ test('a shared messenger takes as long for the way back as for the way there', (
 test('what was heard, held and decided is known for every tick', () => {
   const { index } = small();
   assert.deepEqual(
-    [9, 10, 50].map((t) => index.heard(t, 1)),
+    [9, 10, 50].map((tick) => index.heard(tick, 1)),
     [
       [0, 0],
       [0, 1],
@@ -139,16 +139,16 @@ test('what was heard, held and decided is known for every tick', () => {
     ],
   );
   assert.deepEqual(
-    [9, 10, 59, 60].map((t) => orderHeld(small(), t, 1)),
+    [9, 10, 59, 60].map((tick) => orderHeld(small(), tick, 1)),
     [null, A, A, R],
   );
   assert.deepEqual(
-    [25, 30].map((t) => orderHeld(small(), t, 2)),
+    [25, 30].map((tick) => orderHeld(small(), tick, 2)),
     [null, A],
   );
   assert.equal(orderHeld(small(), 0, 0), A);
   assert.deepEqual(
-    [59, 60].map((t) => index.decision(t, 1)),
+    [59, 60].map((tick) => index.decision(tick, 1)),
     [null, R],
   );
   assert.deepEqual([1, 2].map(index.decidedAt), [60, null]);
@@ -164,7 +164,7 @@ test('steps go to ticks with a row and stop at both ends', () => {
 test('milestones, lies, silence and paths are found', () => {
   const { index } = small();
   assert.deepEqual(
-    milestonesOf(small()).map(({ kind: name, t }) => `${name} ${t}`),
+    milestonesOf(small()).map(({ kind: name, tick }) => `${name} ${tick}`),
     [
       'first-wrong-decision 60',
       'first-decision 60',
@@ -176,7 +176,7 @@ test('milestones, lies, silence and paths are found', () => {
   assert.deepEqual([...index.lies], [3]);
   assert.ok(index.isLie(3) && !index.isLie(4), 'silence is not a lie');
   assert.deepEqual(
-    [39, 40, 44, 45].map((t) => [...index.withheld(t, 5)]),
+    [39, 40, 44, 45].map((tick) => [...index.withheld(tick, 5)]),
     [[], [4], [4], []],
   );
   assert.deepEqual(index.path(3), [0, 2]);
@@ -200,16 +200,16 @@ function slowly({ header, rows, messages }) {
   const left = (/** @type {number} */ id) =>
     departed[id] === absent(departed) ? arrived[id] : departed[id];
   return {
-    inFlight: (/** @type {number} */ t) =>
-      ids.filter((id) => told(id) && departed[id] <= t && t < arrived[id]),
-    waiting: (/** @type {number} */ t, /** @type {number} */ node) =>
-      ids.filter((id) => told(id) && from[id] === node && queued[id] <= t && t < left(id)),
-    heard: (/** @type {number} */ t, /** @type {number} */ node) =>
+    inFlight: (/** @type {number} */ tick) =>
+      ids.filter((id) => told(id) && departed[id] <= tick && tick < arrived[id]),
+    waiting: (/** @type {number} */ tick, /** @type {number} */ node) =>
+      ids.filter((id) => told(id) && from[id] === node && queued[id] <= tick && tick < left(id)),
+    heard: (/** @type {number} */ tick, /** @type {number} */ node) =>
       header.values.map(
         (_, value) =>
           all.filter(
             (row) =>
-              rows.time[row] <= t &&
+              rows.time[row] <= tick &&
               header.kinds[rows.kind[row]] === 'arrive' &&
               rows.node[row] === node &&
               rows.value[row] === value,
@@ -232,14 +232,14 @@ for (const text of RUNS) {
     const [index, slow] = [indexTrace(trace), slowly(trace)];
     const sorted = (/** @type {Iterable<number>} */ ids) => [...ids].sort((a, b) => a - b);
     for (let i = 0; i <= 40; i++) {
-      const t = Math.floor((trace.header.ticks * i) / 40);
-      assert.deepEqual(sorted(index.inFlight(t)), slow.inFlight(t), `in flight at ${t}`);
+      const tick = Math.floor((trace.header.ticks * i) / 40);
+      assert.deepEqual(sorted(index.inFlight(tick)), slow.inFlight(tick), `in flight at ${tick}`);
       for (let node = 0; node < trace.header.n; node++) {
-        assert.deepEqual(index.heard(t, node), slow.heard(t, node), `heard by ${node} at ${t}`);
+        assert.deepEqual(index.heard(tick, node), slow.heard(tick, node), `heard by ${node} at ${tick}`);
         assert.deepEqual(
-          sorted(index.waiting(t, node).ids),
-          slow.waiting(t, node),
-          `waiting at ${node} at ${t}`,
+          sorted(index.waiting(tick, node).ids),
+          slow.waiting(tick, node),
+          `waiting at ${node} at ${tick}`,
         );
       }
     }

@@ -21,8 +21,8 @@ const ROOM = { width: 540, height: 700 };
 /** @param {string} text @param {number} node @param {number} [share] of the run */
 function sceneOf(text, node, share = 1) {
   const run = load(text);
-  const t = Math.round(run.trace.header.ticks * share);
-  return { ...sceneAt(run, { t }), reportTree: reportTree(t, node) };
+  const tick = Math.round(run.trace.header.ticks * share);
+  return { ...sceneAt(run, { now: tick }), reportTree: reportTree(tick, node) };
 }
 
 /** @param {ReturnType<typeof sceneOf>} scene */

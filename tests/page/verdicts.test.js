@@ -17,18 +17,18 @@ import { markupOf } from './support/template.js';
 function open(text) {
   const store = storeAt(text, 0);
   const run = store.run() ?? assert.fail();
-  const markup = (/** @type {number} */ t) => markupOf(verdicts({ ...store.state(), t }, run));
+  const markup = (/** @type {number} */ tick) => markupOf(verdicts({ ...store.state(), now: tick }, run));
   return {
     ...run,
     markup,
     end: run.trace.header.ticks,
     ending: plainText(endingOf(run)),
     moments: [...new Set(run.trace.rows.time)],
-    narration: (/** @type {number} */ t) => narrationOf({ ...store.state(), t }, run, null),
-    shown: (/** @type {number} */ t) =>
+    narration: (/** @type {number} */ tick) => narrationOf({ ...store.state(), now: tick }, run, null),
+    shown: (/** @type {number} */ tick) =>
       Object.fromEntries(
         Array.from(
-          markup(t).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
+          markup(tick).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
           ([, name, status]) => [name, status],
         ),
       ),
@@ -44,7 +44,7 @@ test('the input of a node that crashes may be decided', () => {
     'v=2&alg=ben-or&variant=crash&n=3&faulty=2&f=1&strategy=crash&inputs=a,a,b&seed=4',
   );
   assert.equal(report.decisions[0], 'b');
-  for (const t of moments) assert.notEqual(shown(t).validity, 'violated', `at ${t}`);
+  for (const tick of moments) assert.notEqual(shown(tick).validity, 'violated', `at ${tick}`);
   assert.equal(shown(Infinity).validity, 'vacuous');
 });
 
@@ -55,17 +55,17 @@ test('IC1 and IC2 are shown at each moment as the decisions so far give them', (
     const { moments, shown, index, trace } = open(
       `v=2&alg=om&n=5&m=1&faulty=3,4&strategy=equivocate&seed=${seed}`,
     );
-    for (const t of moments) {
-      const values = [1, 2].flatMap((node) => index.decision(t, node) ?? []);
+    for (const tick of moments) {
+      const values = [1, 2].flatMap((node) => index.decision(tick, node) ?? []);
       const otherwise = values.length === 2 ? 'held' : 'open';
-      assert.deepEqual(shown(t), {
+      assert.deepEqual(shown(tick), {
         agreement: new Set(values).size > 1 ? 'violated' : otherwise,
         validity: values.some((value) => trace.header.values[value] !== 'a')
           ? 'violated'
           : otherwise,
         termination: otherwise,
       });
-      seen.add(shown(t).agreement);
+      seen.add(shown(tick).agreement);
     }
   }
   assert.equal(seen.size, 3);
@@ -80,7 +80,7 @@ test('a program breaks validity at its first wrong decision, and the page names 
     ),
   );
   assert.deepEqual(
-    [1999, 2000].map((t) => shown(t).validity),
+    [1999, 2000].map((tick) => shown(tick).validity),
     ['open', 'violated'],
   );
   assert.match(markup(2000), /Node 1 has decided B, but all honest nodes have started with A\./);
@@ -116,7 +116,7 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
   const added =
     '\ndef invariant_first_term(nodes):\n    return all(me.term == 0 for me in nodes)\n';
   const changed = open(program(source + added, 'n=3&requests=off&until=1s'));
-  const [first, last] = [0, changed.end].map((t) => badges(changed, t));
+  const [first, last] = [0, changed.end].map((tick) => badges(changed, tick));
   assert.deepEqual(
     first.map(({ name }) => name),
     [...names, 'invariant_first_term'],
@@ -197,10 +197,10 @@ test('among generals the timeline names the first round that still has a message
     trace: { messages },
     index,
   } = open('v=2&alg=om&n=7&t=2');
-  for (const t of moments.slice(1, -1)) {
-    const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= t));
+  for (const tick of moments.slice(1, -1)) {
+    const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= tick));
     const { from, to } = index.roundBands()[round - 1];
-    assert.ok(from <= t && t <= to);
+    assert.ok(from <= tick && tick <= to);
   }
 });
 
@@ -212,24 +212,24 @@ test('in a vote the timeline names the round of the slowest node', () => {
     report,
   } = open('v=2&alg=ben-or&n=6&f=1&t=0&inputs=a,a,a,b,b,b');
   assert.ok(report.rounds > 1);
-  for (const t of moments.slice(1, -1)) {
+  for (const tick of moments.slice(1, -1)) {
     const round = Math.min(
       report.rounds,
       ...[0, 1, 2, 3, 4, 5].map((node) =>
         Math.max(
           ...messages.round.filter(
-            (_, id) => messages.from[id] === node && messages.queued[id] <= t,
+            (_, id) => messages.from[id] === node && messages.queued[id] <= tick,
           ),
         ),
       ),
     );
-    assert.equal(index.roundBands().find(({ to }) => t < to)?.round, round);
+    assert.equal(index.roundBands().find(({ to }) => tick < to)?.round, round);
   }
 });
 
 test('Raft has terms, so the page names no round', () => {
   const source = programIn('alg=raft');
   const { moments, narration, index } = open(program(source, 'n=5'));
-  for (const t of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(t)), /round/i);
+  for (const tick of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(tick)), /round/i);
   assert.deepEqual(index.roundBands(), []);
 });

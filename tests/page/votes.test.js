@@ -41,12 +41,12 @@ for (const text of RUNS) {
     const run = open(text);
     const { rows, header } = run.trace;
     const hold = header.kinds.indexOf('hold');
-    for (const t of moments(run)) {
+    for (const tick of moments(run)) {
       const held = new Array(header.n).fill(null);
-      for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
+      for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
         if (rows.kind[row] === hold) held[rows.node[row]] = rows.value[row];
       }
-      held.forEach((value, node) => assert.equal(run.votes.held(t, node), value));
+      held.forEach((value, node) => assert.equal(run.votes.held(tick, node), value));
     }
   });
 
@@ -65,8 +65,8 @@ for (const text of RUNS) {
   // Seed row 62.
   test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
     const run = open(text);
-    for (const t of moments(run)) {
-      const sentence = narrationAt(run.run, Math.max(t, 1));
+    for (const tick of moments(run)) {
+      const sentence = narrationAt(run.run, Math.max(tick, 1));
       assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
       assert.doesNotMatch(sentence, /undefined|null|NaN/);
     }
@@ -81,9 +81,9 @@ for (const text of RUNS) {
 
   test(`convergence holds only while the honest nodes have one value: ${text}`, () => {
     const run = open(text);
-    for (const t of moments(run)) {
-      const { verdict } = run.index.verdict(t, 'convergence');
-      const values = run.votes.loyal.map((node) => run.votes.held(t, node));
+    for (const tick of moments(run)) {
+      const { verdict } = run.index.verdict(tick, 'convergence');
+      const values = run.votes.loyal.map((node) => run.votes.held(tick, node));
       if (verdict === 'held') assert.equal(new Set(values).size, 1);
     }
   });
@@ -112,15 +112,15 @@ test('a cell of the diagram names its node and its round, also among many nodes'
     assert.ok(left + nodes.length * cell.width <= 480 && cell.width >= 3);
     assert.equal(nodeInTable(table, left + 2.5 * cell.width, top), nodes[2]);
     const [first, last] = [0, table.rows - 1].map((row) => top + (row + 0.5) * cell.height);
-    assert.equal(roundInTable(sceneAt(run, { t: 0 }), table, first), 0);
-    const end = sceneAt(run, { t: run.trace.header.ticks });
+    assert.equal(roundInTable(sceneAt(run, { now: 0 }), table, first), 0);
+    const end = sceneAt(run, { now: run.trace.header.ticks });
     assert.equal(roundInTable(end, table, last), run.index.votes.rounds);
   }
 });
 
 test('the table under Ben-Or’s nodes grows with the playhead, and counts the honest ones', () => {
   const run = load('v=2&alg=ben-or&n=11&t=2&strategy=split&coin=common&seed=4');
-  const at = (/** @type {number} */ t) => draw(sceneAt(run, { t })).text;
+  const at = (/** @type {number} */ tick) => draw(sceneAt(run, { now: tick })).text;
   assert.doesNotMatch(at(0), /round 1|9×A/);
   assert.match(at(run.trace.header.ticks), />round 2<.*>9×A</s);
 });

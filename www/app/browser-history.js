@@ -82,13 +82,13 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
   }
 
-  /** @param {number} t where the playhead is @param {number} waits that are left */
-  function wait(t, waits) {
+  /** @param {number} tick where the playhead is @param {number} waits that are left */
+  function wait(tick, waits) {
     waiting = true;
     setTimer(() => {
       const state = store.state();
-      const moving = state.t !== t && state.scenario === written;
-      if (moving && waits > 0) return wait(state.t, waits - 1);
+      const moving = state.now !== tick && state.scenario === written;
+      if (moving && waits > 0) return wait(state.now, waits - 1);
       waiting = false;
       update();
     }, WRITE_MS);
@@ -119,9 +119,9 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (isLessonStep(state, before)) onLesson(state, before);
     if (state.scenario !== before.scenario) onParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
-    else if (state.t === before.t && state.phase === before.phase && state.lesson === before.lesson)
+    else if (state.now === before.now && state.phase === before.phase && state.lesson === before.lesson)
       return;
-    if (!waiting && state.scenario) wait(state.t, WAITS_MAX);
+    if (!waiting && state.scenario) wait(state.now, WAITS_MAX);
   });
   return update;
 }

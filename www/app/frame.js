@@ -93,9 +93,9 @@ const CLICKER_KEYS = { PageDown: 1, PageUp: -1 };
 /** Plays a run that waits, and ends one that plays.
  * @param {Store} store @returns {boolean} false if it has been shown to its end */
 function advance(store) {
-  const { phase, t, ticks, playing } = store.state();
-  if (phase !== 'ready' || t >= ticks) return false;
-  store.dispatch(playing ? { type: 'seek', t: ticks } : { type: 'play', on: true });
+  const { phase, now, ticks, playing } = store.state();
+  if (phase !== 'ready' || now >= ticks) return false;
+  store.dispatch(playing ? { type: 'seek', now: ticks } : { type: 'play', on: true });
   return true;
 }
 

@@ -105,7 +105,7 @@ function tools(state, store, { commands, languageMenu, href }) {
 }
 
 /** The link to the whole page holds the playhead. @param {State} state */
-const linkedTick = (state) => isFramed() && state.t;
+const linkedTick = (state) => isFramed() && state.now;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({

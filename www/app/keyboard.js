@@ -57,10 +57,10 @@ function actionsOf(store, commands) {
     dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
   return {
     play: () => dispatch({ type: 'play', on: !state.playing }),
-    next: () => dispatch({ type: 'seek', t: stepFrom(store, 1) }),
-    previous: () => dispatch({ type: 'seek', t: stepFrom(store, -1) }),
-    start: () => dispatch({ type: 'seek', t: 0 }),
-    end: () => dispatch({ type: 'seek', t: state.ticks }),
+    next: () => dispatch({ type: 'seek', now: stepFrom(store, 1) }),
+    previous: () => dispatch({ type: 'seek', now: stepFrom(store, -1) }),
+    start: () => dispatch({ type: 'seek', now: 0 }),
+    end: () => dispatch({ type: 'seek', now: state.ticks }),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
     tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),

@@ -33,7 +33,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
       last = 0;
       return;
     }
-    if (last === 0 || Math.abs(exact - state.t) > 1) exact = state.t || startOf(run.trace);
+    if (last === 0 || Math.abs(exact - state.now) > 1) exact = state.now || startOf(run.trace);
     const passed = last === 0 ? 0 : now - last;
     const text = shownRemark(state, run)?.text ?? '';
     if (text !== reading.text)
@@ -43,13 +43,13 @@ export function startPlayer(store, scheduler, reducedMotion) {
     } else if (!reducedMotion()) {
       last = now;
       exact = playedFor(run, exact, Math.min(passed, GAP_MAX_MS) * state.speed);
-      store.dispatch({ type: 'tick', t: exact });
+      store.dispatch({ type: 'tick', now: exact });
     } else if (last === 0) {
       last = now;
     } else if (passed >= STEP_MS) {
       last = now;
       exact = run.index.nextTick(playedFor(run, exact, STEP_MS * state.speed) - 1) ?? state.ticks;
-      store.dispatch({ type: 'tick', t: exact });
+      store.dispatch({ type: 'tick', now: exact });
     }
     scheduler.update(update);
   }

@@ -173,7 +173,7 @@ export function styleOf(name) {
   const style = TABLE[base];
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
-  const swap = (/** @type {string | undefined} */ t) => (t === 'value' ? token : t);
+  const swap = (/** @type {string | undefined} */ tick) => (tick === 'value' ? token : tick);
   const made = { ...style, fill: swap(style.fill), stroke: swap(style.stroke) };
   resolved.set(name, made);
   return made;

@@ -20,7 +20,7 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
   if (!now || !steps[now.step]) return false;
   const next = now.step + by;
   if (by === 1 && now.phase === 'asking') answer(null);
-  else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', t: ticks });
+  else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', now: ticks });
   else if (by === 1 && now.phase === 'trying') showSolution();
   else if (!steps[next]) return false;
   else go(next);
@@ -29,9 +29,9 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
 
 /** Goes to the next moment that the timeline marks. @param {Store} store */
 function nextMark(store) {
-  const [{ t, ticks }, run] = [store.state(), store.run()];
-  const later = (run ? milestonesOf(run) : []).map((one) => one.t).filter((tick) => tick > t);
-  if (later.length > 0) store.dispatch({ type: 'seek', t: Math.min(ticks, ...later) });
+  const [{ now, ticks }, run] = [store.state(), store.run()];
+  const later = (run ? milestonesOf(run) : []).map((one) => one.tick).filter((tick) => tick > now);
+  if (later.length > 0) store.dispatch({ type: 'seek', now: Math.min(ticks, ...later) });
 }
 
 /**

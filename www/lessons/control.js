@@ -43,7 +43,7 @@ async function openStepRun(store, commands, step, scenario, play = false) {
     return false;
   }
   const ticks = runs.map(({ trace }) => trace.header.ticks);
-  store.dispatch({ type: 'seek', t: 0 });
+  store.dispatch({ type: 'seek', now: 0 });
   store.dispatch({ type: 'lesson', change: { runs } });
   const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
   const { moment } = withoutMoment(step.scenario);
@@ -126,16 +126,16 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
 
 /** Plays from the tick at which a step begins. @param {Store} store @param {Step} step */
 function replay(store, { scenario }) {
-  store.dispatch({ type: 'seek', t: parseTime(paramsOf(scenario).at) ?? 0 });
+  store.dispatch({ type: 'seek', now: parseTime(paramsOf(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }
 
 /** Whether the run that shows the answer has ended, or cannot be shown. @param {State} state */
-const isShown = ({ lesson, phase, t, ticks }) =>
-  lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || t >= ticks);
+const isShown = ({ lesson, phase, now, ticks }) =>
+  lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /** Whether the reader went to the end of the run. @param {State} state @param {number} from */
-const hasSkipped = ({ t, ticks }, from) => t !== from && t >= ticks;
+const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
 
 /** @param {Store} store @param {Opener} opener @param {Progress} progress */
 function finishStep(store, opener, progress) {
@@ -193,7 +193,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
    * @param {string} scenario @param {LessonState['runSets']} runSets */
   async function showAnswer(scenario, runSets) {
     const isOpen = await showRun(scenario, runSets.length === 0);
-    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', t: store.state().ticks });
+    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: store.state().ticks });
   }
   /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
@@ -205,7 +205,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const scenario = withoutMoment(step().scenario).plain;
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
-    const [asked, { t }] = [state(), store.state()];
+    const [asked, { now }] = [state(), store.state()];
     const found = await answerTo(question, scenario, commands).catch(reasonOf);
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
@@ -213,7 +213,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
     if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
-    else if (isOpen && !hasSkipped(store.state(), t)) replay(store, step());
+    else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer, runSets: found.runs });
     if (found.scenario === null) finishStep(store, opener, progress);

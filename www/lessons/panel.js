@@ -141,7 +141,7 @@ function playButton(store, className) {
 
 /** Shown while a run plays to its end. @param {Store} store */
 function watchPart(store) {
-  const toEnd = () => store.dispatch({ type: 'seek', t: store.state().ticks });
+  const toEnd = () => store.dispatch({ type: 'seek', now: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link narrow-only')}
     <button class="plain link" data-action="to-end"
@@ -250,7 +250,7 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 }
 
 /** @param {State} state */
-const hasEnded = ({ phase, t: now, ticks }) => phase === 'ready' && now >= ticks;
+const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
  * @param {Store} store */

@@ -9,7 +9,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
-/** @typedef {{ run: Run, scenario: string, valid: Valid, t: number }} RunMoment */
+/** @typedef {{ run: Run, scenario: string, valid: Valid, now: number }} RunMoment */
 /**
  * An entry of the fault schedule. `message` is an id in the trace. `value` is the number of ticks,
  * the name of the new value, or the command of a request.
@@ -23,7 +23,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 /**
  * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
- *   | 'link' | 'unlink', t: number, node?: number, peer?: number, value?: number | string }} FaultEdit
+ *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string }} FaultEdit
  */
 /** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
 
@@ -39,8 +39,8 @@ function messageName({ trace, index }, message) {
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
-/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
-function entryOf({ run, t }, fault) {
+/** @param {RunMoment} moment @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
+function entryOf({ run, now }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;
     if (fault.kind === 'alter') {
@@ -50,7 +50,7 @@ function entryOf({ run, t }, fault) {
     }
     return 'value' in fault ? `${entry}-by-${writeTime(Number(fault.value))}` : entry;
   }
-  const at = `at-${writeTime(Math.floor(t))}`;
+  const at = `at-${writeTime(Math.floor(now))}`;
   if (fault.kind === 'heal') return `heal-${at}`;
   if (fault.kind === 'cut') return `cut-${fault.node}-from-${fault.peer}-${at}`;
   const payload = fault.kind === 'request' ? `(${JSON.stringify(fault.value)})` : '';
@@ -58,40 +58,40 @@ function entryOf({ run, t }, fault) {
 }
 
 /** The entries that have already taken effect, and all lies of the nodes that are Byzantine now.
- * @param {RunMoment} now */
-const keptEntries = ({ run, t }) =>
+ * @param {RunMoment} moment */
+const keptEntries = ({ run, now }) =>
   (run.report.schedule ?? [])
     .filter(
       ({ ms, text }) =>
-        (ms !== null && tickOf({ ms }) <= t) ||
-        run.index.faults.traitor(t, lieIn(text)?.from ?? -1),
+        (ms !== null && tickOf({ ms }) <= now) ||
+        run.index.faults.traitor(now, lieIn(text)?.from ?? -1),
     )
     .map(({ text }) => text);
 
-/** @param {RunMoment} now @param {Fault} fault @returns {EditedRun} */
-export function addFault(now, fault) {
-  const { from, to } = now.run.trace.messages;
+/** @param {RunMoment} moment @param {Fault} fault @returns {EditedRun} */
+export function addFault(moment, fault) {
+  const { from, to } = moment.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   return {
-    text: withParams(now.scenario, { schedule: [...keptEntries(now), entryOf(now, fault)] }),
-    edit: { ...fault, ...ends, t: now.t },
+    text: withParams(moment.scenario, { schedule: [...keptEntries(moment), entryOf(moment, fault)] }),
+    edit: { ...fault, ...ends, tick: moment.now },
   };
 }
 
-/** @param {RunMoment} now @param {number} index in the fault schedule @returns {EditedRun} */
-export function removeFault({ run, scenario, t }, index) {
+/** @param {RunMoment} moment @param {number} index in the fault schedule @returns {EditedRun} */
+export function removeFault({ run, scenario, now }, index) {
   const entries = (run.report.schedule ?? []).map(({ text }) => text);
   entries.splice(index, 1);
-  return { text: withParams(scenario, { schedule: entries }), edit: { kind: 'remove', t } };
+  return { text: withParams(scenario, { schedule: entries }), edit: { kind: 'remove', tick: now } };
 }
 
 /** A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
  * letters of the alphabet are left out, because they are inputs and decisions.
- * @param {RunMoment} now @returns {string} */
-export function nextCommand({ run: { index }, t }) {
+ * @param {RunMoment} moment @returns {string} */
+export function nextCommand({ run: { index }, now }) {
   const letters = 'xyzpqrst';
   const sent = index.faults.all
-    .filter((fault) => fault.kind === 'request' && fault.t <= t)
+    .filter((fault) => fault.kind === 'request' && fault.tick <= now)
     .map(({ row }) => index.faults.detail(row)?.payload.slice(1, -1));
   for (let i = 0; ; i++) {
     const lap = Math.floor(i / letters.length);
@@ -101,10 +101,10 @@ export function nextCommand({ run: { index }, t }) {
 }
 
 /** Whether a fault can still change a message.
- * @param {Run} run @param {number} message @param {number} t */
-export function isInTransit({ trace: { messages, header } }, message, t) {
+ * @param {Run} run @param {number} message @param {number} tick */
+export function isInTransit({ trace: { messages, header } }, message, tick) {
   const isSent = header.outcomes[messages.outcome[message]] !== 'withheld';
-  return isSent && messages.queued[message] <= t && t < messages.arrived[message];
+  return isSent && messages.queued[message] <= tick && tick < messages.arrived[message];
 }
 
 /** The changes that make a node faulty from the start, or honest and without its lies.
@@ -116,17 +116,17 @@ function toggledFromStart(text, valid, node) {
 }
 
 /** Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
- * @param {RunMoment} now @param {number} node @returns {EditedRun} */
-export function toggleFaulty(now, node) {
-  const { run, scenario, valid, t } = now;
-  const wasFaulty = run.index.faults.traitor(t, node);
+ * @param {RunMoment} moment @param {number} node @returns {EditedRun} */
+export function toggleFaulty(moment, node) {
+  const { run, scenario, valid, now } = moment;
+  const wasFaulty = run.index.faults.traitor(now, node);
   const kind = wasFaulty ? 'restore' : 'corrupt';
   const { m = null, f = null } = valid.values;
   const text =
-    t === 0 && wasFaulty === valid.faulty.includes(node)
+    now === 0 && wasFaulty === valid.faulty.includes(node)
       ? withParams(scenario, { m, f, ...toggledFromStart(scenario, valid, node) })
-      : addFault(now, { kind, node }).text;
-  return { text, edit: { kind, node, t } };
+      : addFault(moment, { kind, node }).text;
+  return { text, edit: { kind, node, tick: now } };
 }
 
 /** Gives a peer of a vote another value at the start.
@@ -136,7 +136,7 @@ export function setInput({ trace: { header } }, scenario, node, value) {
   const inputs = header.inputs.map((input) => header.values[input]).with(node, value);
   return {
     text: withParams(scenario, { inputs, shares: null }),
-    edit: { kind: 'input', node, value, t: 0 },
+    edit: { kind: 'input', node, value, tick: 0 },
   };
 }
 
@@ -155,7 +155,7 @@ export function toggleEdge({ trace: { header } }, scenario, node, peer) {
   const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
   return {
     text: withParams(withoutParams(scenario, keysOf('graph')), graph),
-    edit: { kind: existed ? 'unlink' : 'link', node, peer, t: 0 },
+    edit: { kind: existed ? 'unlink' : 'link', node, peer, tick: 0 },
   };
 }
 
@@ -165,17 +165,17 @@ export const lieEntry = (target, code) =>
 
 /**
  * Sets what a Byzantine node says in some of its messages.
- * @param {RunMoment} now @param {number} node @param {string[]} targets of pending messages
+ * @param {RunMoment} moment @param {number} node @param {string[]} targets of pending messages
  * @param {string | null} value null leaves it to the node's strategy
  * @returns {EditedRun}
  */
-export function setLies(now, node, targets, value) {
-  const others = keptEntries(now).filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
-  const code = value && valueCode(now.run.trace.header, value);
+export function setLies(moment, node, targets, value) {
+  const others = keptEntries(moment).filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
+  const code = value && valueCode(moment.run.trace.header, value);
   const lies = code === null ? [] : targets.map((target) => lieEntry(target, code));
   return {
-    text: withParams(now.scenario, { schedule: [...others, ...lies] }),
-    edit: { kind: 'say', node, t: now.t },
+    text: withParams(moment.scenario, { schedule: [...others, ...lies] }),
+    edit: { kind: 'say', node, tick: moment.now },
   };
 }
 
@@ -194,16 +194,16 @@ export function setLies(now, node, targets, value) {
 
 /**
  * The messages that a node will send after a moment; at the very start all of them.
- * @param {Run} run @param {number} node @param {number} t
+ * @param {Run} run @param {number} node @param {number} tick
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function pendingMessages({ trace: { header, messages, hops }, index, report }, node, t) {
+export function pendingMessages({ trace: { header, messages, hops }, index, report }, node, tick) {
   const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
   for (let id = 0; id < messages.length; id++) {
-    if (messages.from[id] !== node || (t > 0 && messages.queued[id] <= t)) continue;
+    if (messages.from[id] !== node || (tick > 0 && messages.queued[id] <= tick)) continue;
     const path = index.path(id);
     const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
     const key = (hops.length > 0 ? path : [round, phase, node]).join('-');

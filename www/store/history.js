@@ -8,7 +8,7 @@ import { paramsOf, withoutParams } from '../trace/scenario.js';
 /**
  * @typedef {object} Step
  * @property {string} text the scenario, without a playhead
- * @property {number} t the playhead when it was left
+ * @property {number} tick the playhead when it was left
  * @property {FaultEdit | null} edit of the faults that made it; null for any other change
  * @property {boolean} madeHere the reader made it on this page, and did not open it
  */
@@ -44,10 +44,10 @@ const changed = ({ steps, at }, change) => ({
   at,
 });
 
-/** Notes where the playhead stands. @param {History} history @param {number} t */
-export function withPlayhead(history, t) {
+/** Notes where the playhead stands. @param {History} history @param {number} tick */
+export function withPlayhead(history, tick) {
   const step = current(history);
-  return step === null || step.t === t ? history : changed(history, { t });
+  return step === null || step.tick === tick ? history : changed(history, { tick });
 }
 
 /**
@@ -59,7 +59,7 @@ export function withPlayhead(history, t) {
 export function withStep(history, opened) {
   const { text, edit = null, madeHere = false } = opened;
   if (current(history)?.text === text) return history;
-  const added = { text, t: 0, edit, madeHere };
+  const added = { text, tick: 0, edit, madeHere };
   const steps = [...history.steps.slice(0, history.at + 1), added].slice(-STEPS_MAX);
   return { steps, at: steps.length - 1 };
 }

@@ -111,15 +111,15 @@ export function followedNode({ lesson, selection }, run) {
 
 /** The remark that fits one of these runs at the playhead; of several, the last in the text. None
  * fits while a question is open, or a run that the reader has changed at a node.
- * @param {Pick<State, 'lesson' | 't' | 'ticks' | 'history'>} state
+ * @param {Pick<State, 'lesson' | 'now' | 'ticks' | 'history'>} state
  * @param {readonly Pick<Run, 'trace'>[]} runs @returns {Remark | undefined} */
-export function remarkOn({ lesson, t, ticks, history }, runs) {
+export function remarkOn({ lesson, now, ticks, history }, runs) {
   if (!lesson?.remarks || lesson.phase === 'asking' || current(history)?.edit) return undefined;
   return lesson.remarks.findLast(({ from, until, settings }) =>
     runs.some(
       ({ trace: { header } }) =>
-        t < (until ?? Infinity) &&
-        t >= Math.min(from ?? header.ticks, ticks) &&
+        now < (until ?? Infinity) &&
+        now >= Math.min(from ?? header.ticks, ticks) &&
         Object.entries(settings).every(
           ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
         ),

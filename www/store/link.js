@@ -50,8 +50,8 @@ export function linkText(state) {
   const { phase, scenario, preview, lesson } = state;
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
-  const t = phase === 'ready' ? state.t : (preview?.valid?.at ?? 0);
-  return atTick(scenario, t);
+  const tick = phase === 'ready' ? state.now : (preview?.valid?.at ?? 0);
+  return atTick(scenario, tick);
 }
 
 /**

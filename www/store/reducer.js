@@ -39,7 +39,7 @@ function ifInRun(target, n, messages) {
 const CHANGES = {
   open: (state, { text, from, play = false, edit = null, step }) => {
     const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
-    const history = withPlayhead(state.history, state.t);
+    const history = withPlayhead(state.history, state.now);
     return {
       ...(staysInLesson ? {} : { lesson: null }),
       opened: { text, from, play, edit },
@@ -70,7 +70,7 @@ const CHANGES = {
       ticks,
       progress: null,
       selection: ifInRun(state.selection, n, messages),
-      t: Math.min(at, ticks),
+      now: Math.min(at, ticks),
       playing: play,
     };
   },
@@ -81,14 +81,14 @@ const CHANGES = {
     notices: [...state.notices, notice],
   }),
   descriptionLoaded: (_, { description }) => ({ description }),
-  tick: (state, { t }) => {
-    const now = clampTick(state, t);
-    return { t: now, playing: state.playing && now < state.ticks };
+  tick: (state, action) => {
+    const now = clampTick(state, action.now);
+    return { now, playing: state.playing && now < state.ticks };
   },
-  seek: (state, { t }) => ({ t: clampTick(state, t), playing: false }),
+  seek: (state, { now }) => ({ now: clampTick(state, now), playing: false }),
   play: (state, { on }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
-    return { playing: true, t: state.t >= state.ticks ? 0 : state.t };
+    return { playing: true, now: state.now >= state.ticks ? 0 : state.now };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target }) =>

@@ -23,10 +23,10 @@ export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(1
 
 /**
  * The run and its moment, as the fragment of a link that leaves the page.
- * @param {Pick<State, 'scenario' | 't'>} state
+ * @param {Pick<State, 'scenario' | 'now'>} state
  */
-export function shareText({ scenario, t }) {
-  const rest = withoutParams(atTick(scenario, t), keysOf('text'));
+export function shareText({ scenario, now }) {
+  const rest = withoutParams(atTick(scenario, now), keysOf('text'));
   const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
   if (plain.length <= PACK_FROM) return plain;
   // The checksum comes last here: base64url may end with punctuation, which chat tools leave out.

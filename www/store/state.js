@@ -60,7 +60,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
- * @property {number} t the playhead, a tick @property {number} ticks the last tick
+ * @property {number} now the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
  * @property {Target | null} selection @property {Target | null} hover
  * @property {StageOptions} stage
@@ -87,7 +87,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
- *   | { type: 'tick', t: number } | { type: 'seek', t: number }
+ *   | { type: 'tick', now: number } | { type: 'seek', now: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
@@ -116,7 +116,7 @@ export const NO_CHECK = Object.freeze({
 
 /** What is known of a run; a new run begins with these values. */
 export const NO_RUN = Object.freeze({
-  t: 0,
+  now: 0,
   ticks: 0,
   playing: false,
   selection: null,
@@ -163,9 +163,9 @@ export function sameTarget(a, b) {
 }
 
 /**
- * @param {State} state @param {number} t
- * @returns {number} t as a tick of the run
+ * @param {State} state @param {number} tick
+ * @returns {number} the nearest tick of the run
  */
-export function clampTick(state, t) {
-  return Math.min(Math.max(Math.round(t), 0), state.ticks);
+export function clampTick(state, tick) {
+  return Math.min(Math.max(Math.round(tick), 0), state.ticks);
 }

@@ -117,8 +117,8 @@ const BLOCK = 128;
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from  by id
  * @param {Numbers} to    by id
- * @returns {(t: number, until?: number) => number[]}  the ids whose interval contains t, or any
- *   moment from t to `until`, sorted by their start
+ * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick, or any
+ *   moment from the tick to `until`, sorted by their start
  */
 export function intervals(ids, from, to) {
   const latest = new Float64Array(Math.ceil(ids.length / BLOCK));
@@ -126,14 +126,14 @@ export function intervals(ids, from, to) {
     if (i > 0 && i % BLOCK === 0) block++;
     if (to[ids[i]] > latest[block]) latest[block] = to[ids[i]];
   }
-  return (t, until = t) => {
+  return (tick, until = tick) => {
     /** @type {number[]} */
     const found = [];
     const begun = upperBoundBy(ids, from, until);
     for (let block = 0; block * BLOCK < begun; block++) {
-      if (latest[block] <= t) continue;
+      if (latest[block] <= tick) continue;
       const stop = Math.min(begun, (block + 1) * BLOCK);
-      for (let i = block * BLOCK; i < stop; i++) if (to[ids[i]] > t) found.push(ids[i]);
+      for (let i = block * BLOCK; i < stop; i++) if (to[ids[i]] > tick) found.push(ids[i]);
     }
     return found;
   };

@@ -34,15 +34,15 @@ export function causalPastOf({ trace, index }, row) {
 }
 
 /**
- * The row in which a node decided. If it has not decided by `t`, the row in which its value last changed.
+ * The row in which a node decided. If it has not decided by the tick, the row in which its value last changed.
  * @param {{trace: Trace, index: Index}} run
  * @param {number} node
- * @param {number} t
+ * @param {number} tick
  * @returns {number | null}  a row
  */
-export function decisionRow({ trace: { header, rows }, index }, node, t) {
+export function decisionRow({ trace: { header, rows }, index }, node, tick) {
   const kind = (/** @type {number} */ row) => header.kinds[rows.kind[row]];
-  const all = index.nodeEvents(node, 0, t);
+  const all = index.nodeEvents(node, 0, tick);
   const decided = all.findLast((row) => kind(row) === 'decide');
   if (decided !== undefined) return decided;
   const held = all.findLast((row) => kind(row) === 'hold');

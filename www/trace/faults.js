@@ -7,21 +7,21 @@ import { groupBy } from './binary-search.js';
 /** @import { Trace } from './decode.js' */
 /** @import { Kind, RowsByKind } from './rows-by-kind.js' */
 
-/** @typedef {{row: number, t: number, kind: Kind, node: number, peer: number | null,
+/** @typedef {{row: number, tick: number, kind: Kind, node: number, peer: number | null,
  *   message: number | null}} AppliedFault */
 /**
  * @typedef {Object} Faults
  * @property {AppliedFault[]} all  in order
  * @property {(row: number) => { side: number[], payload: string } | undefined} detail
- * @property {(t: number, node: number) => boolean} traitor  at a moment
- * @property {(t: number, node: number) => boolean} byzantine  a traitor that does more than crash
+ * @property {(tick: number, node: number) => boolean} traitor  at a moment
+ * @property {(tick: number, node: number) => boolean} byzantine  a traitor that does more than crash
  * @property {(node: number) => boolean} everTraitor
- * @property {(t: number, node: number) => boolean} crashed  it has crashed and not restarted
- * @property {(t: number, node: number) => boolean} offline  it has crashed, or is away for a while
- * @property {(t: number) => [number, number][]} cutLinks  the cut links to draw
- * @property {(t: number) => boolean} partitioned  whether a partition or a cut is in force
- * @property {(t: number, one: number, two: number) => boolean} isCut
- * @property {(t: number) => number[][]} groups  into which partitions divide the nodes, the largest
+ * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
+ * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a while
+ * @property {(tick: number) => [number, number][]} cutLinks  the cut links to draw
+ * @property {(tick: number) => boolean} partitioned  whether a partition or a cut is in force
+ * @property {(tick: number, one: number, two: number) => boolean} isCut
+ * @property {(tick: number) => number[][]} groups  into which partitions divide the nodes, the largest
  *   first
  * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
  * @property {(message: number) => AppliedFault[]} to  what happened to a message
@@ -56,7 +56,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
   const all = Array.from(kinds.rows(...KINDS), (row) => ({
     row,
     kind: /** @type {Kind} */ (header.kinds[rows.kind[row]]),
-    t: rows.time[row],
+    tick: rows.time[row],
     node: rows.node[row],
     peer: present(rows.peer, row),
     message: present(rows.message, row),
@@ -73,8 +73,8 @@ export function faultsOf({ header, rows, messages }, kinds) {
   );
   const traitors = new Set(header.byzantine);
   /** @type {Faults['traitor']} */
-  const traitor = (t, node) => {
-    const last = sides.get(node)?.findLast((fault) => fault.t <= t);
+  const traitor = (tick, node) => {
+    const last = sides.get(node)?.findLast((fault) => fault.tick <= tick);
     return last ? last.kind === 'corrupt' : traitors.has(node);
   };
   // A node that is set to crash is Byzantine only if its messages are altered as well.
@@ -85,17 +85,17 @@ export function faultsOf({ header, rows, messages }, kinds) {
   const ever = new Set([...header.byzantine, ...sides.keys()]);
   const outages = groupBy(kinds.rows('offline', 'online'), (row) => rows.node[row]);
   /** @type {Faults['crashed']} */
-  const crashed = (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash';
+  const crashed = (tick, node) => crashes.get(node)?.findLast((one) => one.tick <= tick)?.kind === 'crash';
   /** @type {Faults['offline']} */
-  function offline(t, node) {
-    const last = outages.get(node)?.findLast((row) => rows.time[row] <= t);
-    return header.kinds[rows.kind[last ?? -1]] === 'offline' || crashed(t, node);
+  function offline(tick, node) {
+    const last = outages.get(node)?.findLast((row) => rows.time[row] <= tick);
+    return header.kinds[rows.kind[last ?? -1]] === 'offline' || crashed(tick, node);
   }
   return {
     all,
     detail: (row) => details.get(row),
     traitor,
-    byzantine: (t, node) => traitor(t, node) && (liars?.has(node) ?? true),
+    byzantine: (tick, node) => traitor(tick, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
     crashed,
     offline,
@@ -130,18 +130,18 @@ function cutsOf({ n, edges }, all, sideOf) {
           if (!side.has(two)) links.push([one, two]);
         }
       }
-      const until = heals.find(({ row }) => row > cut.row)?.t ?? Infinity;
-      return { from: cut.t, until, side, separates, links: links.slice(0, LINKS_MAX) };
+      const until = heals.find(({ row }) => row > cut.row)?.tick ?? Infinity;
+      return { from: cut.tick, until, side, separates, links: links.slice(0, LINKS_MAX) };
     });
-  const at = (/** @type {number} */ t) => cuts.filter(({ from, until }) => from <= t && t < until);
+  const at = (/** @type {number} */ tick) => cuts.filter(({ from, until }) => from <= tick && tick < until);
   return {
-    partitioned: (t) => at(t).length > 0,
-    isCut: (t, one, two) => at(t).some(({ separates }) => separates(one, two)),
-    groups: (t) => {
-      const now = at(t);
+    partitioned: (tick) => at(tick).length > 0,
+    isCut: (tick, one, two) => at(tick).some(({ separates }) => separates(one, two)),
+    groups: (tick) => {
+      const now = at(tick);
       const sidesOf = (/** @type {number} */ node) => now.map(({ side }) => side.has(node)).join();
       return [...groupBy(Array(n).keys(), sidesOf).values()].sort((a, b) => b.length - a.length);
     },
-    cutLinks: (t) => at(t).flatMap(({ links }) => links),
+    cutLinks: (tick) => at(tick).flatMap(({ links }) => links),
   };
 }

@@ -10,11 +10,11 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
 
 /**
  * @typedef {Object} Knowledge
- * @property {(t: number, node: number) => number[]} heard  how often a node heard each value up to
- *   t
- * @property {(t: number, node: number) => Uint32Array} arrivals  the rows in which a node received
- *   something up to t, in order
- * @property {(t: number, node: number) => number | null} decision  a value, or null before the
+ * @property {(tick: number, node: number) => number[]} heard  how often a node heard each value up to
+ *   the tick
+ * @property {(tick: number, node: number) => Uint32Array} arrivals  the rows in which a node received
+ *   something up to the tick, in order
+ * @property {(tick: number, node: number) => number | null} decision  a value, or null before the
  *   decision
  * @property {(node: number) => number | null} decidedAt  the tick of its decision
  * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the rows with
@@ -36,16 +36,16 @@ export function knowledge(trace, kinds) {
   const events = groupItems(kinds.rows('hold', 'toss', 'decide', 'silence'), rows.node, header.n);
   const decisions = decisionsOf(trace, kinds.rows('decide'));
   /** @type {Knowledge['heard']} */
-  const heard = (t, node) => totals.map((total) => total(t, node));
+  const heard = (tick, node) => totals.map((total) => total(tick, node));
   /** @type {Knowledge['decision']} */
-  const decision = (t, node) => {
+  const decision = (tick, node) => {
     const made = decisions[node];
-    return made !== null && made.time <= t ? made.value : null;
+    return made !== null && made.time <= tick ? made.value : null;
   };
   const nodes = Array.from({ length: header.n }, (_, node) => node);
   return {
     heard,
-    arrivals: (t, node) => itemsUpTo(byNode, node, rows.time, t),
+    arrivals: (tick, node) => itemsUpTo(byNode, node, rows.time, tick),
     nodeEvents: (node, from, until) => {
       const past = itemsUpTo(events, node, rows.time, until);
       return past.subarray(upperBoundBy(past, rows.time, from - 0.5));

@@ -1,5 +1,5 @@
 // The messages of a run: which are queued, in flight or withheld at a tick, and who relayed, signed
-// or changed them. A message is in flight while departed <= t < arrived.
+// or changed them. A message is in flight while departed <= tick < arrived.
 
 import { absent } from './decode.js';
 import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
@@ -9,17 +9,17 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 
 /**
  * @typedef {Object} InTransit
- * @property {(t: number) => number[]} inFlight  messages in transit, by departure
+ * @property {(tick: number) => number[]} inFlight  messages in transit, by departure
  * @property {(from: number, until: number) => number[]} inFlightDuring  messages in transit at any
  *   moment of a period, by departure
- * @property {(t: number) => number[]} returning  messages whose messenger is on the way back; none
+ * @property {(tick: number) => number[]} returning  messages whose messenger is on the way back; none
  *   if every message has its own messenger
- * @property {(t: number, node: number) => {count: number, ids: Uint32Array}} waiting  messages that
+ * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting  messages that
  *   wait for the messenger of a node, the next one first
- * @property {(t: number, span: number) => Uint32Array} withheld  messages that a traitor did not
- *   send in (t - span, t]
- * @property {(t: number) => {departed: number, arrived: number}} counts  how many messages
- *   departed and were delivered up to t
+ * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a traitor did not
+ *   send in (tick - span, tick]
+ * @property {(tick: number) => {departed: number, arrived: number}} counts  how many messages
+ *   departed and were delivered up to the tick
  */
 
 /**
@@ -36,18 +36,18 @@ export function indexMessages(trace, kinds) {
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
   const inFlightDuring = intervals(departures, departed, arrived);
   return {
-    inFlight: (t) => inFlightDuring(t),
+    inFlight: (tick) => inFlightDuring(tick),
     inFlightDuring,
     ...provenance(trace, departures, kinds.messages('alter')),
     ...queues(header.n, sent, messages),
-    withheld: (t, span) =>
+    withheld: (tick, span) =>
       silences.subarray(
-        upperBoundBy(silences, queued, t - span),
-        upperBoundBy(silences, queued, t),
+        upperBoundBy(silences, queued, tick - span),
+        upperBoundBy(silences, queued, tick),
       ),
-    counts: (t) => ({
-      departed: upperBoundBy(departures, departed, t),
-      arrived: upperBoundBy(delivered, arrived, t),
+    counts: (tick) => ({
+      departed: upperBoundBy(departures, departed, tick),
+      arrived: upperBoundBy(delivered, arrived, tick),
     }),
   };
 }
@@ -68,35 +68,35 @@ function queues(n, sent, { from, queued, departed, arrived }) {
   for (let i = 0; i < items.length; i++) {
     leaves[i] = departed[items[i]] === never ? arrived[items[i]] : departed[items[i]];
   }
-  const queueHead = (/** @type {number} */ t, /** @type {number} */ node) =>
-    upperBound(leaves, t, start[node], start[node + 1]);
+  const queueHead = (/** @type {number} */ tick, /** @type {number} */ node) =>
+    upperBound(leaves, tick, start[node], start[node + 1]);
   return {
-    waiting: (t, node) => {
-      const first = queueHead(t, node);
-      const joined = upperBoundBy(items, queued, t, start[node], start[node + 1]);
+    waiting: (tick, node) => {
+      const first = queueHead(tick, node);
+      const joined = upperBoundBy(items, queued, tick, start[node], start[node + 1]);
       const ids = items.subarray(first, Math.max(first, joined));
       return { count: ids.length, ids };
     },
-    returning: (t) =>
+    returning: (tick) =>
       !shared
         ? []
         : Array.from({ length: n }, (_, node) => {
-            const last = queueHead(t, node) - 1;
+            const last = queueHead(tick, node) - 1;
             return last < start[node] ? -1 : items[last];
-          }).filter((id) => id >= 0 && isReturning(t, departed[id], arrived[id], never)),
+          }).filter((id) => id >= 0 && isReturning(tick, departed[id], arrived[id], never)),
   };
 }
 
 /**
  * The way back takes a messenger as long as the way out.
- * @param {number} t
+ * @param {number} tick
  * @param {number} departed
  * @param {number} arrived
  * @param {number} never
  * @returns {boolean}
  */
-function isReturning(t, departed, arrived, never) {
-  return departed !== never && arrived <= t && t < 2 * arrived - departed;
+function isReturning(tick, departed, arrived, never) {
+  return departed !== never && arrived <= tick && tick < 2 * arrived - departed;
 }
 
 /**

@@ -10,10 +10,10 @@ import { tickOf } from './time.js';
 /** @typedef {[string, number | undefined][]} MilestoneRows the name of each, and its row if the run
  *   has one. The most important comes first. */
 
-/** @type {(run: Run) => { kind: string, t: number }[]} the most important first */
+/** @type {(run: Run) => { kind: string, tick: number }[]} the most important first */
 export const milestonesOf = memoizeWeak((run) =>
   (run.family.milestones ?? decisionRows)(run).flatMap(([kind, row]) =>
-    row === undefined ? [] : { kind, t: run.trace.rows.time[row] },
+    row === undefined ? [] : { kind, tick: run.trace.rows.time[row] },
   ),
 );
 

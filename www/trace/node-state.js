@@ -32,24 +32,24 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
 );
 
 /** The last moment of a run includes the timers that fire after its last row.
- * @param {Trace} trace @param {number} t */
-const until = ({ header }, t) => (t >= header.ticks ? Number.MAX_VALUE : t);
+ * @param {Trace} trace @param {number} tick */
+const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 
-/** @param {Trace} trace @param {number} t @returns {boolean} whether states are known then */
-export const hasStates = (trace, t) =>
-  until(trace, t) < (trace.header.changes_truncated ?? Infinity);
+/** @param {Trace} trace @param {number} tick @returns {boolean} whether states are known then */
+export const hasStates = (trace, tick) =>
+  until(trace, tick) < (trace.header.changes_truncated ?? Infinity);
 
 /**
- * @param {Trace} trace @param {number} t @param {number} node
+ * @param {Trace} trace @param {number} tick @param {number} node
  * @returns {NodeState | null} null until the node has acted
  */
-export function stateAt(trace, t, node) {
-  if (!hasStates(trace, t)) return null;
+export function stateAt(trace, tick, node) {
+  if (!hasStates(trace, tick)) return null;
   const { start, items, last } = indexOf(trace);
   const end = upperBoundBy(
     items,
     trace.changes.time,
-    until(trace, t),
+    until(trace, tick),
     start[node],
     start[node + 1],
   );
@@ -100,7 +100,7 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   return new Map(
     byName.map(([name, all]) => [
       name,
-      all.map((at) => ({ t: time[at], node: node[at], json: values[at] })),
+      all.map((at) => ({ tick: time[at], node: node[at], json: values[at] })),
     ]),
   );
 });

@@ -86,44 +86,44 @@ export function startOf(trace) {
   return first < trace.header.ticks ? first : 0;
 }
 
-/** @param {Trace} trace @param {number} t @returns {PlaybackSection} the section at t */
-export function playbackSectionAt(trace, t) {
+/** @param {Trace} trace @param {number} tick @returns {PlaybackSection} the section at the tick */
+export function playbackSectionAt(trace, tick) {
   const all = playbackSections(trace);
-  return all.find(({ to }) => t < to) ?? all[all.length - 1];
+  return all.find(({ to }) => tick < to) ?? all[all.length - 1];
 }
 
-/** @param {Trace} trace @param {number} t @returns {number} ticks per millisecond at 1x */
-export const playbackSpeedAt = (trace, t) => playbackSectionAt(trace, t).pace;
+/** @param {Trace} trace @param {number} tick @returns {number} ticks per millisecond at 1x */
+export const playbackSpeedAt = (trace, tick) => playbackSectionAt(trace, tick).pace;
 
 /** When the state of a node changes or a fault happens, ascending. */
 const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
   Float64Array.from(
     [...fieldHistory(trace).values(), index.faults.all].flat(),
-    ({ t }) => t,
+    ({ tick }) => tick,
   ).sort(),
 );
 
-/** @param {Pick<Run, 'trace' | 'index'>} run @param {number} t */
-function isRoutine(run, t) {
+/** @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick */
+function isRoutine(run, tick) {
   const [ticks, delay] = [changeTicks(run), delayOf(run.trace)];
-  const next = ticks[upperBound(ticks, t - ROUTINE.after * delay)] ?? Infinity;
-  return hasStates(run.trace, t) && next > t + ROUTINE.before * delay;
+  const next = ticks[upperBound(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
+  return hasStates(run.trace, tick) && next > tick + ROUTINE.before * delay;
 }
 
 /**
  * Plays a run for some time. Where nodes only wait, as for a timer or a block, it hurries
  * to the next event.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} real in ms at 1x
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick @param {number} real in ms at 1x
  * @returns {number} the tick afterwards
  */
-export function playedFor(run, t, real) {
+export function playedFor(run, tick, real) {
   const { trace, index } = run;
   const { program, ticks } = trace.header;
-  const ms = program?.wake && isRoutine(run, t) ? ROUTINE.speed * real : real;
-  const usual = t + ms * playbackSpeedAt(trace, t);
-  const now = Math.floor(t);
+  const ms = program?.wake && isRoutine(run, tick) ? ROUTINE.speed * real : real;
+  const usual = tick + ms * playbackSpeedAt(trace, tick);
+  const now = Math.floor(tick);
   const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
   const waiting = program?.wake ? WAITING_MS : Infinity;
   const longest = index.inFlight(now).length === 0 ? IDLE_MS : waiting;
-  return Math.max(usual, Math.min(to, t + (ms * (to - from)) / longest));
+  return Math.max(usual, Math.min(to, tick + (ms * (to - from)) / longest));
 }

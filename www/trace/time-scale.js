@@ -13,7 +13,7 @@ import { memoizeWeak } from './memoize.js';
 /**
  * @typedef {Object} TimeScale
  * @property {number} length  the height of the whole run in steps
- * @property {(t: number) => number} height
+ * @property {(tick: number) => number} height
  * @property {(height: number) => number} moment
  */
 
@@ -36,7 +36,7 @@ export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'rounds') return byRounds(index.roundBands(), ticks);
-  const times = by === 'events' ? trace.rows.time.filter((t, row, all) => t !== all[row - 1]) : [];
+  const times = by === 'events' ? trace.rows.time.filter((tick, row, all) => tick !== all[row - 1]) : [];
   return times.length > 1
     ? linear(times, [...times.keys()])
     : linear([0, Math.max(ticks, 1)], [0, 1]);
@@ -49,9 +49,9 @@ function make(trace, index, by) {
  */
 function byRounds(bands, ticks) {
   const [times, heights] = [[0], [0]];
-  const add = (/** @type {number} */ t, /** @type {number} */ step) => {
-    if (t <= times[times.length - 1]) return;
-    times.push(t);
+  const add = (/** @type {number} */ tick, /** @type {number} */ step) => {
+    if (tick <= times[times.length - 1]) return;
+    times.push(tick);
     heights.push(heights[heights.length - 1] + step);
   };
   bands.forEach(({ from }, i) => add(from, i === 0 ? MARGIN : 1));
@@ -70,22 +70,22 @@ function linear(times, heights) {
   };
   return {
     length: heights[heights.length - 1],
-    height: (t) => across(times, heights, t),
+    height: (tick) => across(times, heights, tick),
     moment: (height) => across(heights, times, height),
   };
 }
 
 /** Stretches a scale so that some ticks have given heights. Of several, the last counts.
- * @param {TimeScale} scale @param {{ t: number, height: number }[]} marks both ascending
+ * @param {TimeScale} scale @param {{ tick: number, height: number }[]} marks both ascending
  * @param {number} after the height that follows the last mark @returns {TimeScale} */
 export function stretched(scale, marks, after) {
   const outer = linear(
-    [-1, ...marks.map(({ t }) => scale.height(t)), scale.length + 1],
+    [-1, ...marks.map(({ tick }) => scale.height(tick)), scale.length + 1],
     [0, ...marks.map(({ height }) => height), (marks.at(-1)?.height ?? 0) + after],
   );
   return {
     length: outer.length,
-    height: (t) => outer.height(scale.height(t)),
+    height: (tick) => outer.height(scale.height(tick)),
     moment: (height) => scale.moment(outer.moment(height)),
   };
 }

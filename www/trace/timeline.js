@@ -8,10 +8,10 @@ import { tickOf } from './time.js';
 /** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
  * @typedef {Object} Timeline
- * @property {(t: number) => number | null} nextTick      the next tick with a row
- * @property {(t: number) => number | null} previousTick  the last tick before t with a row
+ * @property {(tick: number) => number | null} nextTick      the next tick with a row
+ * @property {(tick: number) => number | null} previousTick  the last tick before the tick with a row
  * @property {() => Band[]} roundBands  the rounds, if there are any
- * @property {(t: number, property: string, subject?: number | null) => Judged} verdict  without
+ * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict  without
  *   a subject, the verdict is about the whole run
  */
 /** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} Judged */
@@ -20,20 +20,20 @@ import { tickOf } from './time.js';
 const OPEN = { verdict: 'open' };
 
 /** A deadline may come after the last event. The playhead stops at that event.
- * @param {{ ticks: number }} header @param {{ ms: number }} moment @param {number} t */
-export const hasCome = ({ ticks }, moment, t) => Math.min(tickOf(moment), ticks) <= t;
+ * @param {{ ticks: number }} header @param {{ ms: number }} moment @param {number} tick */
+export const hasCome = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
 /** @param {Trace} trace @returns {Timeline} */
 export function timeline({ header, rows }) {
   const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
-    nextTick: (t) => rows.time[upperBound(rows.time, t)] ?? null,
-    previousTick: (t) => rows.time[upperBound(rows.time, t - 1) - 1] ?? null,
+    nextTick: (tick) => rows.time[upperBound(rows.time, tick)] ?? null,
+    previousTick: (tick) => rows.time[upperBound(rows.time, tick - 1) - 1] ?? null,
     roundBands: () => bands,
-    verdict: (t, property, subject = null) =>
+    verdict: (tick, property, subject = null) =>
       verdicts
         .get(`${property} ${subject}`)
-        ?.findLast((event) => Math.min(event.t, header.ticks) <= t) ?? OPEN,
+        ?.findLast((event) => Math.min(event.t, header.ticks) <= tick) ?? OPEN,
   };
 }

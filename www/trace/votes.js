@@ -14,8 +14,8 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
- * @property {(t: number) => number} roundAt    the number of rounds that are over at t
- * @property {(t: number, node: number) => number | null} held  the value of a node
+ * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
+ * @property {(tick: number, node: number) => number | null} held  the value of a node
  * @property {(round: number, node: number) => number | null} heldAfter  round 0: at the start
  * @property {number} lastChange     the last tick at which an honest node took a value
  * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
@@ -103,8 +103,8 @@ export function voteHistory(trace, kinds) {
     rounds: ends.length - 1,
     deciders: loyal.filter((id) => id !== sender),
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
-    roundAt: (t) => upperBound(ends, t) - 1,
-    held: (t, node) => upTo(rows.time, t, node),
+    roundAt: (tick) => upperBound(ends, tick) - 1,
+    held: (tick, node) => upTo(rows.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
     proposal: phases > 1 ? proposals(trace) : () => null,
     toss: byRound(trace, kinds.rows('toss')),
@@ -166,11 +166,11 @@ function decisionRounds({ header, rows }, list, roundOf) {
 /**
  * The votes that count for a peer, newest first: the last one of each sender, and where rounds have
  * phases, only those of the newest phase. Clients send, but do not vote.
- * @param {import('./run.js').Run} run @param {number} t @param {number} node
+ * @param {import('./run.js').Run} run @param {number} tick @param {number} node
  * @returns {number[]} messages
  */
-export function latestVotes({ trace: { header, rows, messages }, index }, t, node) {
-  const arrivals = index.arrivals(t, node);
+export function latestVotes({ trace: { header, rows, messages }, index }, tick, node) {
+  const arrivals = index.arrivals(tick, node);
   const hasPhases = index.votes.phases === 2;
   /** @type {Map<number, number>} */
   const bySender = new Map();

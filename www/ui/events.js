@@ -186,7 +186,7 @@ export function eventButton(store, run, row, { classes = '', isCurrent = false }
   return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${row}
     aria-current=${isCurrent}
     @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
-    @click=${() => store.dispatch({ type: 'seek', t: tick })}>
+    @click=${() => store.dispatch({ type: 'seek', now: tick })}>
     ${eventSentence(run, row)}
   </button>`;
 }

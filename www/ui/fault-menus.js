@@ -42,12 +42,12 @@ const BUTTONS_MAX = 8;
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
  * @returns {Menu | null} */
-function menuOf({ preview, scenario, t, ticks }, { dispatch }, run, { openEdited }) {
+function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
   if (!valid) return null;
   const { name } = nodeNamesOf(run.trace.header);
-  const isOver = t > 0 && t >= ticks;
-  return { run, scenario, valid, t, dispatch, openEdited, name, isOver };
+  const isOver = now > 0 && now >= ticks;
+  return { run, scenario, valid, now, dispatch, openEdited, name, isOver };
 }
 
 /** @param {unknown} text */
@@ -138,7 +138,7 @@ function lieSelect(menu, node, id, lines) {
 function lieForms(menu, node) {
   const forms = [];
   let [total, omitted] = [0, 0];
-  for (const group of pendingMessages(menu.run, node, menu.t)) {
+  for (const group of pendingMessages(menu.run, node, menu.now)) {
     const { key, lines } = group;
     total += lines.length;
     if (forms.length > 0 && total > PENDING_MAX) {
@@ -161,7 +161,7 @@ function cutForm(menu, node) {
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
   const peers = [...Array(n).keys()]
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
-    .filter((peer) => !menu.run.index.faults.isCut(menu.t, node, peer));
+    .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
   if (peers.length === 0) return nothing;
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
   const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
@@ -187,9 +187,9 @@ function contentOf({ trace }, id) {
 }
 
 /** Buttons that select the messages from and to a node. @param {Menu} menu @param {number} node */
-function messagesInTransit({ run, t: tick, name, dispatch }, node) {
+function messagesInTransit({ run, now, name, dispatch }, node) {
   const { from, to } = run.trace.messages;
-  const all = [...run.index.inFlight(tick), ...run.index.waiting(tick, node).ids];
+  const all = [...run.index.inFlight(now), ...run.index.waiting(now, node).ids];
   const ids = all.filter((id) => from[id] === node || to[id] === node);
   if (ids.length === 0) return nothing;
   const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {
@@ -213,20 +213,20 @@ function actionsOf(menu, node) {
       trace,
       index: { faults },
     },
-    t: tick,
+    now,
     isOver,
   } = menu;
   const { request = false } = trace.header.program ?? {};
-  const isUp = !faults.crashed(tick, node);
-  const hasTimer = !hasStates(trace, tick) || Boolean(stateAt(trace, tick, node)?.timers.length);
-  const isAlone = faults.groups(tick).some((group) => group.length === 1 && group[0] === node);
+  const isUp = !faults.crashed(now, node);
+  const hasTimer = !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
+  const isAlone = faults.groups(now).some((group) => group.length === 1 && group[0] === node);
   /** @type {([Fault, boolean] | false)[]} */
   const all = [
     [{ kind: 'crash', node }, isUp && !isOver],
     [{ kind: 'restart', node }, !isUp],
     hasTimers(trace) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
     [{ kind: 'isolate', node }, !isAlone && !isOver],
-    [{ kind: 'heal' }, faults.partitioned(tick)],
+    [{ kind: 'heal' }, faults.partitioned(now)],
     request && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
   ];
   return all.filter((action) => action !== false);
@@ -250,12 +250,12 @@ export function nodeActions(state, store, run, node, commands) {
 /** @param {Menu} menu @param {number} node */
 function nodeForms(menu, node) {
   const faults = menu.run.index.faults;
-  if (faults.crashed(menu.t, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
+  if (faults.crashed(menu.now, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
-  const isFaulty = faults.traitor(menu.t, node);
+  const isFaulty = faults.traitor(menu.now, node);
   const label = tFor(
     menu.valid,
-    `fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`,
+    `fault-make-${menu.now === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`,
   );
   const toggle = html`<button data-fault="turn"
     @click=${() => menu.openEdited(toggleFaulty(menu, node))}>${label}</button>`;
@@ -305,10 +305,10 @@ function messageActions(menu, message) {
   if (run.index.faults.isExtra(message)) return nothing;
   const { queued, departed, arrived } = run.trace.messages;
   const sentAt = Math.max(queued[message], departed[message]);
-  if (!isInTransit(run, message, menu.t)) {
+  if (!isInTransit(run, message, menu.now)) {
     if (menu.isOver) return note(t('fault-over'));
     const seek = html` <button class="plain link" data-fault="go"
-      @click=${() => dispatch({ type: 'seek', t: sentAt })}>${t('fault-go-to-sending')}</button>`;
+      @click=${() => dispatch({ type: 'seek', now: sentAt })}>${t('fault-go-to-sending')}</button>`;
     return note([t('fault-not-in-transit'), isInTransit(run, message, sentAt) ? seek : nothing]);
   }
   /** @param {string} ms @returns {Fault} */
@@ -352,7 +352,7 @@ export function faultList(state, store, run, commands) {
     }
     const event = plainText(eventText(run, row)).replace(/\.$/, '');
     return html`<button class="plain link"
-      @click=${() => store.dispatch({ type: 'seek', t: tickOf({ ms }) })}
+      @click=${() => store.dispatch({ type: 'seek', now: tickOf({ ms }) })}
       >${t('fault-at', { event, ms })}</button>`;
   }
   const end = run.trace.rows.length;

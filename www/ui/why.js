@@ -25,7 +25,7 @@ function showCauses(store, run, row) {
 /** The question about a node, unless it is being answered.
  * @param {State} state @param {Store} store @param {Run} run @param {number} node */
 export function whySection(state, store, run, node) {
-  const row = decisionRow(run, node, state.t);
+  const row = decisionRow(run, node, state.now);
   if (row === null || row === state.why || !hasCauses(run, row)) return null;
   return html`<button class="why-ask" @click=${() => showCauses(store, run, row)}>
     <span>${coloredText(questionOf(run, row))}</span></button>`;

@@ -54,7 +54,7 @@ export function findEvent(run, query, { from, step, limit = SEARCH_ROWS_MAX }) {
 /** The match if the playhead is still there, or else the last row up to the playhead.
  * @param {Store} store @param {number | null} match */
 function currentRow(store, match = null) {
-  const [times, now] = [store.run()?.trace.rows.time ?? [], store.state().t];
+  const [times, now] = [store.run()?.trace.rows.time ?? [], store.state().now];
   return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
 }
 
@@ -66,7 +66,7 @@ function continueSearch(store, last, step) {
   const skipped = last.row === null ? last.searched : 0;
   const from = currentRow(store, last.row) + step * (1 + skipped);
   const { row, searched } = findEvent(run, last.query, { from, step });
-  if (row !== null) store.dispatch({ type: 'seek', t: run.trace.rows.time[row] });
+  if (row !== null) store.dispatch({ type: 'seek', now: run.trace.rows.time[row] });
   return { query: last.query, row, searched: skipped + searched };
 }
 
@@ -130,7 +130,7 @@ export const mount = defineView(({ el, store, query, update }) => {
     else scrollToCurrent();
   }
   return {
-    reads: ['t', 'preview', 'phase', 'why'],
+    reads: ['now', 'preview', 'phase', 'why'],
     responsive: true,
     render() {
       const run = store.run();
@@ -148,7 +148,7 @@ export const mount = defineView(({ el, store, query, update }) => {
       const { height, top } = measure();
       query('.log-spacer').style.setProperty('block-size', `${height}px`);
       query('.log-window').style.setProperty('transform', `translateY(${top}px)`);
-      const moved = state.t !== previous?.t || state.phase !== previous.phase;
+      const moved = state.now !== previous?.now || state.phase !== previous.phase;
       const resized = query('.log-list').clientHeight !== viewport;
       if (resized || (moved && !isHovered(el))) scrollToCurrent();
     },

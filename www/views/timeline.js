@@ -21,18 +21,18 @@ const ROUNDS_MAX = 30;
 /** The labels of so many milestones are placed before those of the rounds. */
 const BEFORE_ROUNDS = 2;
 
-/** @param {State} state @param {number} t */
-const share = (state, t) => (state.ticks > 0 ? Math.min(t / state.ticks, 1) : 0);
-/** @param {State} state @param {number} t */
-const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
+/** @param {State} state @param {number} tick */
+const share = (state, tick) => (state.ticks > 0 ? Math.min(tick / state.ticks, 1) : 0);
+/** @param {State} state @param {number} tick */
+const percent = (state, tick) => `${(100 * share(state, tick)).toFixed(3)}%`;
 
 /** The starts of rounds and the milestones. Their labels are placed in this order.
- * @param {State} state @param {Run} run @returns {{ kind: string, t: number, text: string }[]} */
+ * @param {State} state @param {Run} run @returns {{ kind: string, tick: number, text: string }[]} */
 export function marks({ lesson }, run) {
   const bands = run.index.roundBands();
   const rounds = bands
     .filter((_, i) => i % Math.ceil(bands.length / ROUNDS_MAX) === 0)
-    .map(({ round, from }) => ({ kind: 'round', t: from, text: t('timeline-round', { round }) }));
+    .map(({ round, from }) => ({ kind: 'round', tick: from, text: t('timeline-round', { round }) }));
   // Milestones would be those of only one world.
   const milestones = (lesson?.runs.length ? [] : milestonesOf(run)).map((one) => ({
     ...one,
@@ -42,7 +42,7 @@ export function marks({ lesson }, run) {
 }
 
 /** @param {State} state */
-function timeText({ t: now, ticks: end }) {
+function timeText({ now, ticks: end }) {
   const inMs = (/** @type {number} */ tick) => Number((tick / MS).toFixed(tick < 100 * MS ? 1 : 0));
   return t('timeline-slider.duration', { now: inMs(now), end: inMs(end) });
 }
@@ -75,7 +75,7 @@ function seekTo(store, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
   const along = Math.min(Math.max((event.clientX - left) / Math.max(width, 1), 0), 1);
-  store.dispatch({ type: 'seek', t: store.state().ticks * along });
+  store.dispatch({ type: 'seek', now: store.state().ticks * along });
 }
 
 /** @param {State} state @param {Store} store */
@@ -83,20 +83,20 @@ function slider(state, store) {
   const run = store.run();
   const ready = state.phase === 'ready' && run;
   const page = (/** @type {number} */ sign) =>
-    store.dispatch({ type: 'seek', t: state.t + sign * PAGE_STEP * state.ticks });
-  const x = percent(state, state.t);
+    store.dispatch({ type: 'seek', now: state.now + sign * PAGE_STEP * state.ticks });
+  const x = percent(state, state.now);
   const all = ready ? marks(state, run) : [];
   const lines = all.map(
-    ({ kind, t: tick }) => svg`<line class="mark mark-${kind}"
+    ({ kind, tick }) => svg`<line class="mark mark-${kind}"
     x1=${percent(state, tick)} x2=${percent(state, tick)} y1="4" y2="20" />`,
   );
   const labels = all.map(
-    ({ kind, t: tick, text }) => html`<span class="label label-${kind}"
+    ({ kind, tick, text }) => html`<span class="label label-${kind}"
     data-share=${share(state, tick)}>${text}</span>`,
   );
   return html`<div class="line">
     <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
-      aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}
+      aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
       aria-valuetext=${timeText(state)} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
@@ -128,7 +128,7 @@ function button(label, icon, onClick, off, extra = '') {
 /** @param {State} state @param {Store} store */
 function controls(state, store) {
   const off = state.phase !== 'ready';
-  const seek = (/** @type {number} */ t) => () => store.dispatch({ type: 'seek', t });
+  const seek = (/** @type {number} */ tick) => () => store.dispatch({ type: 'seek', now: tick });
   const { playing, ticks, speed } = state;
   return html`<div class="tools">
     ${button(t('timeline-start'), icons.toStart, seek(0), off)}
@@ -165,7 +165,7 @@ export const mount = defineView(({ el, store }) => {
     observer.observe(el);
   };
   return {
-    reads: ['t', 'phase', 'playing', 'speed', 'scenario', 'ticks'],
+    reads: ['now', 'phase', 'playing', 'speed', 'scenario', 'ticks'],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
     updated: onUpdate,
     dispose: () => observer.disconnect(),

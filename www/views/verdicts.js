@@ -62,9 +62,9 @@ export function badges(run, tick) {
 }
 
 /** @param {State} state @param {Run | null} run */
-export function verdicts({ t: tick, preview }, run) {
+export function verdicts({ now, preview }, run) {
   const all = run
-    ? badges(run, tick)
+    ? badges(run, now)
     : (preview?.valid?.properties ?? []).map((property) => badgeOf(property, 'open'));
   const items = all.map(
     ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
@@ -77,6 +77,6 @@ export function verdicts({ t: tick, preview }, run) {
 }
 
 export const mount = defineView(({ store }) => ({
-  reads: ['t', 'phase', 'preview'],
+  reads: ['now', 'phase', 'preview'],
   render: (state) => verdicts(state, store.run()),
 }));

@@ -52,8 +52,8 @@ export function narrateWorlds(runs, tick, hasEnded) {
  * @param {State} state @returns {World[]} */
 function worldsOf(state) {
   const { lesson } = state;
-  const tick = lesson?.phase === 'asking' ? 0 : state.t;
-  const own = { t: tick, selection: null, hover: null, why: null };
+  const tick = lesson?.phase === 'asking' ? 0 : state.now;
+  const own = { now: tick, selection: null, hover: null, why: null };
   return (lesson?.runs ?? []).map((run, i) => {
     const { label, groupSize } = lesson?.show.worlds[i] ?? { label: '', groupSize: 1 };
     const scene = { ...sceneOf(run, { ...state, ...own }), lastTick: run.trace.header.ticks };

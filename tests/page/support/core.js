@@ -19,8 +19,8 @@ export const parse = (text) => call({ parse: { text, file: false } });
 /** Runs a scenario to its end. @param {string} text */
 export const run = (text) => call({ run: { text } });
 
-/** @param {number} t @param {number} node */
-export const reportTree = (t, node) => call({ report_tree: { t, node } });
+/** @param {number} tick @param {number} node */
+export const reportTree = (tick, node) => call({ report_tree: { t: tick, node } });
 
 /** @param {string} question as lessons ask it @param {string} text */
 export const ask = (question, text) => call({ question: { question, text } });

@@ -29,9 +29,9 @@ export const UNSENT = ['fifteen-ten'];
 /** The part of the diagram around the playhead. @type {Draw} */
 function spacetimePicture(store, size) {
   const run = /** @type {Run} */ (store.run());
-  const { t } = store.state();
+  const { now } = store.state();
   const whole = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled: 0 });
-  const scrolled = whole.y(t) - size.height / 2;
+  const scrolled = whole.y(now) - size.height / 2;
   const layout = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled });
   return { size, draw: (pen) => drawSpacetime(pen, spacetime.sceneOf(store, run), layout) };
 }
@@ -39,7 +39,7 @@ function spacetimePicture(store, size) {
 /** @type {Draw} */
 function treeOfGeneral(store, size) {
   const scene = sceneOf(/** @type {Run} */ (store.run()), store.state());
-  return treePicture(scene, reportTree(scene.t, 1), size);
+  return treePicture(scene, reportTree(scene.now, 1), size);
 }
 
 /** One moment for each way of drawing that tests of the texts do not cover.

@@ -43,7 +43,7 @@ export function load(text) {
 export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
   const { n, ticks } = known.trace.header;
-  const t = Math.round(ticks * share);
+  const tick = Math.round(ticks * share);
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
     preview: parse(text),
@@ -51,7 +51,7 @@ export function storeAt(text, share = 0.5, change = {}) {
     scenario: text,
     notices: [],
   });
-  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, ticks, at: t });
+  state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, ticks, at: tick });
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };
   return {
     state: () => state,
@@ -67,8 +67,8 @@ export const inspect = (store, selection) =>
   markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
 
 /** The narration of a run at a tick.
- * @param {Run} known @param {number} t @param {Partial<State>} [change] */
-export function narrationAt(known, t, change) {
+ * @param {Run} known @param {number} tick @param {Partial<State>} [change] */
+export function narrationAt(known, tick, change) {
   const { ticks } = known.trace.header;
-  return plainText(narrate({ ...INITIAL_STATE, t, ticks, ...change }, known, null));
+  return plainText(narrate({ ...INITIAL_STATE, now: tick, ticks, ...change }, known, null));
 }

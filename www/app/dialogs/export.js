@@ -25,7 +25,7 @@ function stageOf(store, run) {
   const caption = t('export-caption', {
     title: titleOf(state),
     digest: run.report.digest,
-    now: timeText(state.t),
+    now: timeText(state.now),
     end: timeText(state.ticks),
   });
   const palette = readPalette(getComputedStyle(document.documentElement));
@@ -54,7 +54,7 @@ function filesOf(store) {
       png: () => asPng(...stageOf(store, run), document.createElement('canvas')),
       csv: () => eventsOf(run),
     }),
-    bivouac: () => new Blob([`${atTick(state.scenario, state.t)}\n`], { type: 'text/plain' }),
+    bivouac: () => new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' }),
     ...(programOf(state) && {
       py: () => new Blob([state.program.text], { type: 'text/x-python' }),
     }),

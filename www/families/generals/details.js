@@ -16,9 +16,9 @@ export const details = {
 
   node({ state, run }, node) {
     const { trace, index } = run;
-    const [count, all] = [state.t, Infinity].map((tick) => index.arrivals(tick, node).length);
-    const queued = index.waiting(state.t, node).count;
-    const decision = valueLabel(trace.header, index.decision(state.t, node), t('details-not-yet'));
+    const [count, all] = [state.now, Infinity].map((tick) => index.arrivals(tick, node).length);
+    const queued = index.waiting(state.now, node).count;
+    const decision = valueLabel(trace.header, index.decision(state.now, node), t('details-not-yet'));
     return {
       subtitle: node === COMMANDER ? '' : t('details-general.received', { count, all }),
       facts: [
@@ -27,7 +27,7 @@ export const details = {
         !isOral(run) && fact(t('details-decision'), decision),
         queued > 0 && fact(t('details-general.queue'), t('details-all-messages', { all: queued })),
       ],
-      sections: isOral(run) ? section(t('counts-title'), countsAt(run, state.t)) : null,
+      sections: isOral(run) ? section(t('counts-title'), countsAt(run, state.now)) : null,
     };
   },
 

@@ -23,7 +23,7 @@ export default {
   manyRuns,
   controls,
   skin: () => camps,
-  describe: (scene, node) => describeValues(scene, node, orderHeld(scene, scene.t, node)),
+  describe: (scene, node) => describeValues(scene, node, orderHeld(scene, scene.now, node)),
   narration,
   event,
   details,

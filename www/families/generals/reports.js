@@ -61,13 +61,13 @@ export const mount = defineView((host, { commands }) => {
       const [scene, node] = [sceneOf(run, state), shownNode(state, run)];
       if (!isOral(run) || node === COMMANDER) return nothing;
       const isDeep = Number(run.trace.header.settings.m) > 1;
-      const tree = isDeep ? ask({ report_tree: { t: state.t, node } }) : null;
+      const tree = isDeep ? ask({ report_tree: { t: state.now, node } }) : null;
       drawn = tree && { scene, tree };
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
         <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>
-        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.t, node)}
-        ${tracedGeneral(scene) === null ? resultLine(run, state.t, node) : nothing}</div>`;
+        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.now, node)}
+        ${tracedGeneral(scene) === null ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
       if (!drawn) return;

@@ -30,17 +30,17 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * @typedef {{t: number, node: number, left: number, row: number}} Reorganisation  how many blocks
+ * @typedef {{tick: number, node: number, left: number, row: number}} Reorganisation  how many blocks
  *   of its chain a node replaced
  */
 /**
  * @typedef {Object} Chain
  * @property {Block[]} blocks     in the order of mining
- * @property {(t: number) => number} minedBy  the number of blocks mined up to t
+ * @property {(tick: number) => number} minedBy  the number of blocks mined up to the tick
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
- * @property {(t: number, node: number) => number} head  the last block of the chain of a node
+ * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
  * @property {(node: number) => Uint32Array} headRows  the rows that changed it
- * @property {(t: number) => number} best  the last block of the chain that most peers have; among
+ * @property {(tick: number) => number} best  the last block of the chain that most peers have; among
  *   equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
@@ -68,15 +68,15 @@ export function chainOf(trace, kinds) {
   const byNode = groupItems(headList, rows.node, header.n);
   const headAt = (/** @type {number} */ row) => positions.get(rows.about[row]) ?? GENESIS;
   /** @type {Chain['head']} */
-  const head = (t, node) => {
-    const row = lastUpTo(byNode, node, rows.time, t);
+  const head = (tick, node) => {
+    const row = lastUpTo(byNode, node, rows.time, tick);
     return row === undefined ? GENESIS : headAt(row);
   };
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
-  const heads = (/** @type {number} */ t) => groupBy(Array(peers).keys(), (node) => head(t, node));
-  const best = memoizeLast((/** @type {number} */ t) => mostOf(heads(t), heightOf));
+  const heads = (/** @type {number} */ tick) => groupBy(Array(peers).keys(), (node) => head(tick, node));
+  const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
-  const minedBy = (/** @type {number} */ t) => upperBound(ticks, t);
+  const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
   const placements = placementsOf(blocks);
   const paid = (/** @type {number} */ item) => placements.get(item) ?? [];
   return {
@@ -94,7 +94,7 @@ export function chainOf(trace, kinds) {
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
     reorganisations: Array.from(kinds.rows('reorganise'), (row) => ({
-      t: rows.time[row],
+      tick: rows.time[row],
       node: rows.node[row],
       left: rows.round[row],
       row,

@@ -7,10 +7,10 @@ import { readersOf } from './readers.js';
 /** @import { Chain } from './chain.js' */
 /** @import { Item, Items } from './payments.js' */
 
-/** @param {Run} run @param {number} t @returns {Item[]} the payments made up to t */
-export function madeBy(run, t) {
+/** @param {Run} run @param {number} tick @returns {Item[]} the payments made up to the tick */
+export function madeBy(run, tick) {
   const { items } = readersOf(run);
-  return items.list.slice(0, items.madeBy(t));
+  return items.list.slice(0, items.madeBy(tick));
 }
 
 /** @param {Run} run @returns {Items | null} the payments, if a chain confirms any of them */
@@ -19,23 +19,23 @@ export function settlementOf(run) {
   return items.settles ? items : null;
 }
 
-/** The share of all payments that the honest nodes hold. @param {Run} run @param {number} t */
-export function shareHeld(run, t) {
+/** The share of all payments that the honest nodes hold. @param {Run} run @param {number} tick */
+export function shareHeld(run, tick) {
   const { items, network } = readersOf(run);
-  const held = network.loyal.reduce((sum, node) => sum + items.holds(t, node).count, 0);
-  return held / Math.max(1, items.madeBy(t) * network.loyal.length);
+  const held = network.loyal.reduce((sum, node) => sum + items.holds(tick, node).count, 0);
+  return held / Math.max(1, items.madeBy(tick) * network.loyal.length);
 }
 
 /** For how many payments a property holds.
- * @param {Run} run @param {number} t @param {string} property */
-export const countItems = (run, t, property) =>
-  madeBy(run, t).filter(({ id }) => run.index.verdict(t, property, id).verdict === 'held').length;
+ * @param {Run} run @param {number} tick @param {string} property */
+export const countItems = (run, tick, property) =>
+  madeBy(run, tick).filter(({ id }) => run.index.verdict(tick, property, id).verdict === 'held').length;
 
 /** How many honest nodes have the most common chain, and its height.
- * @param {Run} run @param {Chain} chain @param {number} t */
-export function headsAt(run, chain, t) {
+ * @param {Run} run @param {Chain} chain @param {number} tick */
+export function headsAt(run, chain, tick) {
   const { loyal } = readersOf(run).network;
-  const best = chain.best(t);
-  const same = loyal.filter((node) => chain.head(t, node) === best).length;
+  const best = chain.best(tick);
+  const same = loyal.filter((node) => chain.head(tick, node) === best).length;
   return { same, peers: loyal.length, height: chain.heightOf(best) };
 }

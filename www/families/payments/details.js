@@ -23,11 +23,11 @@ function followedFacts({ state, run }, node) {
   const wave = followedIn({ ...run, options: state.stage });
   if (!wave) return [];
   const label = t('details-peer.version', { item: itemName(wave) });
-  const decided = readersOf(run).network.decided(state.t, node, wave.id);
+  const decided = readersOf(run).network.decided(state.now, node, wave.id);
   const decision = decided !== null && fact(t('details-decision'), versionLabel(decided));
   const stored = wave.by[node];
-  if (!stored || stored.t > state.t) return [fact(label, versionLabel(null)), decision];
-  const { from, hop, t: tick } = stored;
+  if (!stored || stored.tick > state.now) return [fact(label, versionLabel(null)), decision];
+  const { from, hop, tick } = stored;
   const source =
     from === null
       ? t('details-peer.own')
@@ -47,9 +47,9 @@ function followedFacts({ state, run }, node) {
 function chainFact({ state, run }, node) {
   const { chain, network } = readersOf(run);
   if (!chain || node >= network.peers) return null;
-  const head = chain.head(state.t, node);
+  const head = chain.head(state.now, node);
   const blocks = t('narration-blocks', { height: chain.heightOf(head) });
-  const text = head === chain.best(state.t) ? blocks : t('details-peer.fork', { blocks });
+  const text = head === chain.best(state.now) ? blocks : t('details-peer.fork', { blocks });
   return fact(t('details-peer.chain'), text);
 }
 
@@ -72,7 +72,7 @@ function contentFact({ run }, id) {
 /** @type {Details} */
 export const details = {
   node(context, node) {
-    const { t: now } = context.state;
+    const { now } = context.state;
     const { trace, index } = context.run;
     const { items, network, ledger } = readersOf(context.run);
     const { regions, region_of: regionOf } = trace.header;

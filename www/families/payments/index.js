@@ -30,7 +30,7 @@ export default {
       ledger?.shop === node && t('stage-merchant'),
       value
         ? t('stage-node.holds', { value })
-        : t('event-payments', { count: items.holds(scene.t, node).count }),
+        : t('event-payments', { count: items.holds(scene.now, node).count }),
       chain !== null && describeMiner(scene, node),
     ];
   },

@@ -10,7 +10,7 @@ import { groupBy } from '../../trace/binary-search.js';
 /** @import { Chain } from './chain.js' */
 /** @import { Item, Items } from './payments.js' */
 
-/** @typedef {{t: number, value: number}} Moment  a tick and a version */
+/** @typedef {{tick: number, value: number}} Moment  a tick and a version */
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Item} item
@@ -27,8 +27,8 @@ import { groupBy } from '../../trace/binary-search.js';
  * @typedef {Object} Ledger
  * @property {number} shop  the merchant
  * @property {number} ship  the number of confirmations before it ships
- * @property {(t: number) => Entry[]} entries  every payment made up to t
- * @property {(t: number) => number} lost      in total
+ * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
+ * @property {(tick: number) => number} lost      in total
  */
 
 /**
@@ -46,60 +46,60 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
     momentsByItem(rows, kinds.rows(kind), shop),
   );
   const gone = departures(rows, shop, chain);
-  /** @type {(t: number, item: Item) => Entry} */
-  const entry = (t, item) => {
-    const held = items.held(t, shop, item.position);
-    const now = chain.depthIn(item.id, chain.head(t, shop));
-    const sent = shipped(t, item).at(0) ?? null;
+  /** @type {(tick: number, item: Item) => Entry} */
+  const entry = (tick, item) => {
+    const held = items.held(tick, shop, item.position);
+    const now = chain.depthIn(item.id, chain.head(tick, shop));
+    const sent = shipped(tick, item).at(0) ?? null;
     const paid = now !== null && sent !== null && now.value === sent.value;
     return {
       item,
-      seen: held && { t: held.since, value: held.value },
+      seen: held && { tick: held.since, value: held.value },
       depth: now?.depth ?? 0,
       shipped: sent,
-      reversed: reversed(t, item).at(-1) ?? (sent && gone(t, item.id, sent)),
+      reversed: reversed(tick, item).at(-1) ?? (sent && gone(tick, item.id, sent)),
       unpaid: sent !== null && !paid,
       lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
     };
   };
-  const entries = (/** @type {number} */ t) =>
-    items.list.slice(0, items.madeBy(t)).map((item) => entry(t, item));
-  return { shop, ship, entries, lost: (t) => entries(t).reduce((sum, { lost }) => sum + lost, 0) };
+  const entries = (/** @type {number} */ tick) =>
+    items.list.slice(0, items.madeBy(tick)).map((item) => entry(tick, item));
+  return { shop, ship, entries, lost: (tick) => entries(tick).reduce((sum, { lost }) => sum + lost, 0) };
 }
 
 /**
  * @param {Trace['rows']} rows @param {Uint32Array} list @param {number} shop
- * @returns {(t: number, item: Item) => Moment[]} the merchant's rows about an item, up to t
+ * @returns {(tick: number, item: Item) => Moment[]} the merchant's rows about an item, up to the tick
  */
 function momentsByItem(rows, list, shop) {
   const own = list.filter((row) => rows.node[row] === shop);
   const byItem = groupBy(own, (row) => rows.about[row]);
-  return (t, { id }) =>
+  return (tick, { id }) =>
     (byItem.get(id) ?? [])
-      .filter((row) => rows.time[row] <= t)
-      .map((row) => ({ t: rows.time[row], value: rows.value[row] }));
+      .filter((row) => rows.time[row] <= tick)
+      .map((row) => ({ tick: rows.time[row], value: rows.value[row] }));
 }
 
 /**
  * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
  * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
- * @returns {(t: number, item: number, sent: Moment) => Moment | null} null if it has not by t
+ * @returns {(tick: number, item: number, sent: Moment) => Moment | null} null if it has not by the tick
  */
 function departures(rows, shop, chain) {
   const heads = Array.from(chain.headRows(shop), (row) => ({
-    t: rows.time[row],
+    tick: rows.time[row],
     head: chain.positionOf(rows.about[row]) ?? GENESIS,
   }));
   /** @type {Map<number, number | undefined>} */
   const known = new Map();
-  return (t, item, sent) => {
+  return (tick, item, sent) => {
     if (!known.has(item)) {
       const found = heads.find(
-        (one) => one.t > sent.t && chain.depthIn(item, one.head)?.value !== sent.value,
+        (one) => one.tick > sent.tick && chain.depthIn(item, one.head)?.value !== sent.value,
       );
-      known.set(item, found?.t);
+      known.set(item, found?.tick);
     }
     const left = known.get(item) ?? Infinity;
-    return left <= t ? { t: left, value: sent.value } : null;
+    return left <= tick ? { tick: left, value: sent.value } : null;
   };
 }

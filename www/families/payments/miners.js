@@ -14,9 +14,9 @@ import { listOf } from '../../trace/scenario.js';
 /**
  * @typedef {object} Miners
  * @property {number[]} shares of the hash power, by peer; their sum is 1
- * @property {(t: number, node: number) => boolean} hides whether its strategy keeps blocks secret
- * @property {(t: number, position: number) => boolean} isSecret such a miner has not sent the block
- * @property {(t: number, node: number) => number} tip the block that it extends
+ * @property {(tick: number, node: number) => boolean} hides whether its strategy keeps blocks secret
+ * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the block
+ * @property {(tick: number, node: number) => number} tip the block that it extends
  */
 
 /** A private chain is given up when it is this many blocks behind, as in the core. */
@@ -43,19 +43,19 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
   const sent = firstSent(trace);
   const own = groupBy(chain.blocks, ({ miner }) => miner);
   /** @type {Miners['hides']} */
-  const hides = (t, node) => SECRETIVE.includes(strategy) && index.faults.traitor(t, node);
+  const hides = (tick, node) => SECRETIVE.includes(strategy) && index.faults.traitor(tick, node);
   /** @type {Miners['isSecret']} */
-  const isSecret = (t, position) => {
+  const isSecret = (tick, position) => {
     const block = chain.blocks[position];
-    return block && hides(block.tick, block.miner) && t < (sent.get(block.id) ?? Infinity);
+    return block && hides(block.tick, block.miner) && tick < (sent.get(block.id) ?? Infinity);
   };
   /** A private chain is not the chain of its miner until it is published.
    * @type {Miners['tip']} */
-  function tip(t, node) {
-    const head = chain.head(t, node);
-    if (strategy !== 'private' || !hides(t, node)) return head;
-    const last = own.get(node)?.findLast(({ tick }) => tick <= t);
-    if (last ? !isSecret(t, last.position) : !hides(0, node)) return head;
+  function tip(now, node) {
+    const head = chain.head(now, node);
+    if (strategy !== 'private' || !hides(now, node)) return head;
+    const last = own.get(node)?.findLast(({ tick }) => tick <= now);
+    if (last ? !isSecret(now, last.position) : !hides(0, node)) return head;
     const hasGivenUp = chain.heightOf(head) >= (last?.height ?? 0) + GIVE_UP;
     return hasGivenUp ? head : (last?.position ?? GENESIS);
   }

@@ -42,7 +42,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 /**
  * @typedef {Object} Receipt
  * @property {number} node
- * @property {number} t
+ * @property {number} tick
  * @property {number} value         the version of the item
  * @property {number | null} from   null if the node made it itself
  * @property {number} hop           the number of messages that it took
@@ -55,18 +55,18 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {Object} Items
  * @property {number} peers   ids from here on are clients
  * @property {Item[]} list    in the order of creation
- * @property {(t: number) => number} madeBy  the number of items made up to t
+ * @property {(tick: number) => number} madeBy  the number of items made up to the tick
  * @property {(id: number) => Item | null} item
- * @property {(t: number, node: number, position: number) => Holding | null} held
- * @property {(t: number, node: number, position: number) => Holding | null} settled  the version
+ * @property {(tick: number, node: number, position: number) => Holding | null} held
+ * @property {(tick: number, node: number, position: number) => Holding | null} settled  the version
  *   that a node has settled on: its decision, what its chain confirms, or its value so far
  * @property {(id: number) => Wave | null} wave  how an item spread
- * @property {(t: number, node: number) => {count: number, values: Map<number, number>}} holds  the
+ * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds  the
  *   number of items that a node holds, in total and for each version
  * @property {boolean} settles  whether nodes settle on versions in this run
- * @property {(t: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
- *   item up to t, in order
- * @property {(t: number) => number} stored  how many items all nodes together stored up to t
+ * @property {(tick: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
+ *   item up to the tick, in order
+ * @property {(tick: number) => number} stored  how many items all nodes together stored up to the tick
  * @property {(row: number) => number} positionAt  the position of the item that a row is about
  */
 
@@ -102,12 +102,12 @@ export function itemsOf(trace, kinds) {
     held: holder(trace, byNode, about, list.length),
     settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
     settles: settling.length > 0,
-    madeBy: (t) => upperBound(ticks, t),
+    madeBy: (tick) => upperBound(ticks, tick),
     item: itemOf,
     wave: (id) => itemOf(id) && wave(itemOf(id)),
     holds: holdings(trace, byNode, list),
-    arrivals: (t, node) => itemsUpTo(byNode, node, rows.time, t),
-    stored: (t) => upperBoundBy(stores, rows.time, t),
+    arrivals: (tick, node) => itemsUpTo(byNode, node, rows.time, tick),
+    stored: (tick) => upperBoundBy(stores, rows.time, tick),
     positionAt: (row) => about[row],
   };
 }
@@ -137,7 +137,7 @@ function itemAt({ items, hashes }, position) {
 }
 
 /**
- * Finds the last row up to t of a node about an item. The rows are grouped by item and sorted by
+ * Finds the last row up to the tick of a node about an item. The rows are grouped by item and sorted by
  * node inside, so two binary searches are enough.
  * @param {Trace} trace
  * @param {Groups} byNode  rows
@@ -149,10 +149,10 @@ function holder({ rows }, byNode, about, count) {
   const { node, time, value, peer } = rows;
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
-  return (t, who, position) => {
+  return (tick, who, position) => {
     const upToNode = itemsUpTo(within, position, node, who);
     const from = upperBoundBy(upToNode, node, who - 1);
-    const end = upperBoundBy(upToNode, time, t, from);
+    const end = upperBoundBy(upToNode, time, tick, from);
     if (end === from) return null;
     const row = upToNode[end - 1];
     const sender = peer[row] === nobody || peer[row] === who ? null : peer[row];
@@ -164,8 +164,8 @@ function holder({ rows }, byNode, about, count) {
 function settledHolding(trace, byNode, about, count) {
   const last = holder(trace, byNode, about, count);
   const reverse = trace.header.kinds.indexOf('reverse');
-  return (t, who, position) => {
-    const found = last(t, who, position);
+  return (tick, who, position) => {
+    const found = last(tick, who, position);
     return found && trace.rows.kind[found.row] !== reverse ? found : null;
   };
 }
@@ -175,11 +175,11 @@ function holdings({ rows }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === version)),
   );
-  return (t, node) => {
-    const counts = sums.map((sum) => sum(t, node));
+  return (now, node) => {
+    const counts = sums.map((sum) => sum(now, node));
     // No row says that a client stores its own items.
     if (node === list[0]?.client)
-      for (const { tick, record } of list) if (tick <= t) counts[record]++;
+      for (const { tick, record } of list) if (tick <= now) counts[record]++;
     return {
       count: counts.reduce((sum, count) => sum + count),
       values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),
@@ -197,7 +197,7 @@ function holdings({ rows }, byNode, list) {
 function waveOf({ header, rows }, item, stores, peers) {
   /** @type {(Receipt | null)[]} */
   const by = new Array(header.n).fill(null);
-  by[item.client] = { node: item.client, t: item.tick, value: item.record, from: null, hop: 0 };
+  by[item.client] = { node: item.client, tick: item.tick, value: item.record, from: null, hop: 0 };
   /** @type {Receipt[]} */
   const order = [];
   for (const row of stores) {
@@ -205,7 +205,7 @@ function waveOf({ header, rows }, item, stores, peers) {
     if (node !== item.client && by[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
     const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
-    const receipt = { node, t: rows.time[row], value: rows.value[row], from, hop };
+    const receipt = { node, tick: rows.time[row], value: rows.value[row], from, hop };
     by[node] = receipt;
     if (node < peers) order.push(receipt);
   }

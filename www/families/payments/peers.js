@@ -9,7 +9,7 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 /**
  * @typedef {Object} Links
  * @property {boolean} recorded  whether the trace records who listens to whom
- * @property {(t: number, one: number, two: number) => number} ways  0 if neither listens to the
+ * @property {(tick: number, one: number, two: number) => number} ways  0 if neither listens to the
  *   other, 1 if one does, 2 if both do
  */
 /**
@@ -17,10 +17,10 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {number} peers     ids from here on are clients
  * @property {number[]} loyal   the honest peers
  * @property {Links} links
- * @property {(t: number) => Map<number, number[]>} inboxes  the messages that wait at a node
- * @property {(t: number, span: number) => number[]} undelivered  the rows of messages that failed
- *   to arrive in (t - span, t]
- * @property {(t: number, node: number, item: number) => number | null} decided  the version that a
+ * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
+ * @property {(tick: number, span: number) => number[]} undelivered  the rows of messages that failed
+ *   to arrive in (tick - span, tick]
+ * @property {(tick: number, node: number, item: number) => number | null} decided  the version that a
  *   node treats as final
  */
 
@@ -58,15 +58,15 @@ function linksOf({ header, rows }, kinds) {
   const changes = kinds.rows('link', 'unlink');
   const link = header.kinds.indexOf('link');
   const byPair = groupBy(changes, (row) => rows.node[row] * header.n + rows.peer[row]);
-  /** @param {number} t @param {number} node @param {number} peer */
-  const listening = (t, node, peer) => {
+  /** @param {number} tick @param {number} node @param {number} peer */
+  const listening = (tick, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
-    const count = upperBoundBy(pair, rows.time, t);
+    const count = upperBoundBy(pair, rows.time, tick);
     return count > 0 && rows.kind[pair[count - 1]] === link;
   };
   return {
     recorded: changes.length > 0,
-    ways: (t, one, two) => Number(listening(t, one, two)) + Number(listening(t, two, one)),
+    ways: (tick, one, two) => Number(listening(tick, one, two)) + Number(listening(tick, two, one)),
   };
 }
 
@@ -82,7 +82,7 @@ function inboxesOf({ messages, header }) {
     .filter((id) => outcome[id] === delivered && handled[id] > arrived[id])
     .sort((one, other) => arrived[one] - arrived[other]);
   const waiting = intervals(pending, arrived, handled);
-  return (t) => groupBy(waiting(t), (id) => to[id]);
+  return (tick) => groupBy(waiting(tick), (id) => to[id]);
 }
 
 /**
@@ -92,9 +92,9 @@ function inboxesOf({ messages, header }) {
  */
 function undeliveredOf({ rows }, kinds) {
   const all = kinds.rows(...UNDELIVERED_KINDS);
-  return (t, span) =>
+  return (tick, span) =>
     Array.from(
-      all.subarray(upperBoundBy(all, rows.time, t - span), upperBoundBy(all, rows.time, t)),
+      all.subarray(upperBoundBy(all, rows.time, tick - span), upperBoundBy(all, rows.time, tick)),
     );
 }
 
@@ -111,8 +111,8 @@ function decisionsOf({ rows, header }, kinds) {
     (row) => `${rows.about[row]} ${rows.node[row]}`,
   );
   return {
-    decided: (t, node, item) => {
-      const found = decisions.get(`${item} ${node}`)?.findLast((row) => rows.time[row] <= t);
+    decided: (tick, node, item) => {
+      const found = decisions.get(`${item} ${node}`)?.findLast((row) => rows.time[row] <= tick);
       return found === undefined ||
         rows.kind[found] === reverse ||
         rows.value[found] >= header.values.length

@@ -17,7 +17,7 @@ const MOST = { nodes: 25, entries: 100 };
 
 /** @param {State} state @param {Run} run */
 export function logTable(state, { trace, index }) {
-  const scene = { trace, index, t: state.t };
+  const scene = { trace, index, now: state.now };
   const cards = Array.from({ length: Math.min(trace.header.n, MOST.nodes) }, (_, id) =>
     cardOf(scene, id),
   );
@@ -39,9 +39,9 @@ export function logTable(state, { trace, index }) {
   const row = (node) => html`<tr><th scope="row">${fullName(state, node)}
     ${cards[node].isLeader ? icons.crown : nothing}</th>
     ${indexes.map((at) => cell(node, at))}</tr>`;
-  const parts = index.faults.groups(state.t);
+  const parts = index.faults.groups(state.now);
   const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [[...cards.keys()]];
-  const note = t(hasStates(trace, state.t) ? 'logs.key' : 'details-state.truncated');
+  const note = t(hasStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
   return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
     <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>
       ${indexes.map((at) => html`<th scope="col">${at}</th>`)}</tr></thead>
@@ -51,7 +51,7 @@ export function logTable(state, { trace, index }) {
 }
 
 export const mount = defineView(({ store }) => ({
-  reads: ['t', 'phase'],
+  reads: ['now', 'phase'],
   render(state) {
     const run = store.run();
     return run ? logTable(state, run) : nothing;

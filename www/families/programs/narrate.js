@@ -26,7 +26,7 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
 
-/** @typedef {{t: number, node: number, kind: string, role?: string, index?: number}} StateEvent */
+/** @typedef {{tick: number, node: number, kind: string, role?: string, index?: number}} StateEvent */
 
 /** How many leaders a sentence names. */
 const LEADERS_MAX = 2;
@@ -36,9 +36,9 @@ const LEADERS_MAX = 2;
 function changesOf(trace, name) {
   /** @type {Data[]} */
   const last = [];
-  return (fieldHistory(trace).get(name) ?? []).flatMap(({ t, node, json }) => {
+  return (fieldHistory(trace).get(name) ?? []).flatMap(({ tick, node, json }) => {
     const [before, after] = [last[node], (last[node] = JSON.parse(json))];
-    return before === undefined ? [] : { t, node, before, after };
+    return before === undefined ? [] : { tick, node, before, after };
   });
 }
 
@@ -46,20 +46,20 @@ const eventsOf = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {StateEvent[]} */
   const events = [];
   let committed = 0;
-  for (const { t, node, after } of changesOf(trace, 'committed')) {
-    if (after > committed) events.push({ t, node, kind: 'commit', index: (committed = after) });
+  for (const { tick, node, after } of changesOf(trace, 'committed')) {
+    if (after > committed) events.push({ tick, node, kind: 'commit', index: (committed = after) });
   }
-  for (const { t, node, before, after } of changesOf(trace, 'role')) {
+  for (const { tick, node, before, after } of changesOf(trace, 'role')) {
     const role = clipped(shortText(after), 32);
-    if (shortText(before) !== shortText(after)) events.push({ t, node, kind: 'role', role });
+    if (shortText(before) !== shortText(after)) events.push({ tick, node, kind: 'role', role });
   }
-  for (const { t, node, before, after } of changesOf(trace, 'log')) {
+  for (const { tick, node, before, after } of changesOf(trace, 'log')) {
     const [old, now] = [before, after].map((log) => itemsOf(log).map(dataText));
     const index = old.findIndex((entry, i) => i < now.length && entry !== now[i]) + 1;
-    if (index > 0) events.push({ t, node, kind: 'replace', index });
+    if (index > 0) events.push({ tick, node, kind: 'replace', index });
   }
-  events.sort((a, b) => a.t - b.t);
-  return { events, ticks: events.map((event) => event.t) };
+  events.sort((a, b) => a.tick - b.tick);
+  return { events, ticks: events.map((event) => event.tick) };
 });
 
 /** Who acts as leader and how many nodes it reaches, and how many entries are committed.
@@ -73,7 +73,7 @@ function logText(run, tick) {
     .filter((id) => isLeader(stateAt(trace, tick, id)?.fields.get('role') ?? null))
     .slice(0, LEADERS_MAX)
     .map((id) => {
-      const { epoch } = cardOf({ trace, index, t: tick }, id);
+      const { epoch } = cardOf({ trace, index, now: tick }, id);
       const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('narration-leader', {
         node: nodeNamesOf(trace.header).name(id),
@@ -91,7 +91,7 @@ function logText(run, tick) {
 function stateChangeText(trace, since, tick) {
   const { events, ticks } = eventsOf(trace);
   const event = events[upperBound(ticks, tick) - 1];
-  if (!event || event.t <= since) return null;
+  if (!event || event.tick <= since) return null;
   const { kind, node, role, index } = event;
   return t(`narration-state.${kind}`, { node: nodeNamesOf(trace.header).name(node), role, index });
 }

@@ -12,8 +12,8 @@ export const details = {
     const { state, run } = context;
     const { header, messages } = run.trace;
     const { phases, roundAt, proposal, toss } = run.index.votes;
-    const round = roundAt(state.t);
-    const heard = latestVotes(run, state.t, node).map((id) => messages.value[id]);
+    const round = roundAt(state.now);
+    const heard = latestVotes(run, state.now, node).map((id) => messages.value[id]);
     const hasObserver = phases === 1 && header.settings.stop !== 'decided';
     return {
       facts: [
@@ -24,7 +24,7 @@ export const details = {
           fact(t('details-vote.coin'), valueLabel(header, toss(round, node))),
         ],
       ],
-      sections: note(run.index.faults.traitor(state.t, node) && t('details-vote.faulty')),
+      sections: note(run.index.faults.traitor(state.now, node) && t('details-vote.faulty')),
     };
   },
   message: messageRound,

@@ -49,7 +49,7 @@ export const mount = defineView(({ el, store, query }) => {
     const table = layOutDiagram(run, el.clientWidth);
     const id = nodeInTable(table, clientX - left, clientY - top);
     const round = roundInTable(sceneOf(run, store.state()), table, clientY - top);
-    if (round !== undefined) store.dispatch({ type: 'seek', t: run.index.votes.endOf(round) });
+    if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
   }
   return {

@@ -67,7 +67,7 @@ export function layOutTable(scene, { width, height }) {
 
 /** @param {Scene} scene @param {number} node @returns {number} the rounds that it has finished */
 function roundOf(scene, node) {
-  const { run, index, t: now } = scene;
+  const { run, index, now } = scene;
   const decided = index.decision(now, node) === null ? null : scene.index.votes.decidedIn(node);
   return Math.max(upperBound(turnTicks(run)[node], now), decided ?? 0);
 }
@@ -139,7 +139,7 @@ function drawCells(pen, scene, cells) {
   for (const { node, round, box } of cells) {
     const { value, hasDecided } = stateAfter(scene, node, round);
     const name = valueName(scene.trace.header, value) ?? 'u';
-    const tick = Math.min(scene.t, endOf(round));
+    const tick = Math.min(scene.now, endOf(round));
     const isFaulty = faults.traitor(tick, node) || faults.crashed(tick, node);
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (isFaulty || hasDecided || toss(round, node) === null)
@@ -209,7 +209,7 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
 }
 
 /** @param {Scene} scene @returns {{id: string, since: number} | null} how it ends, once it has */
-function endingOf({ run, trace, index, t: now }) {
+function endingOf({ run, trace, index, now }) {
   if (now < trace.header.ticks) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   const agrees = index.verdict(now, 'convergence').verdict === 'held' && !lost;

@@ -38,20 +38,20 @@ export const turnTicks = memoizeWeak(
 /**
  * The last vote of a peer. Where all vote at once, it is the next one as soon as a message for it
  * has arrived.
- * @param {Run} run @param {number} t @param {number} node @returns {Turn | null} null before the first
+ * @param {Run} run @param {number} tick @param {number} node @returns {Turn | null} null before the first
  */
-export function turnAt(run, t, node) {
+export function turnAt(run, tick, node) {
   const { header, messages } = run.trace;
   const { heldAfter, rounds } = run.index.votes;
   const ticks = turnTicks(run)[node];
-  const round = upperBound(ticks, t);
+  const round = upperBound(ticks, tick);
   const forgets = header.settings.update === 'sync';
   /** @param {number} until @param {number} since */
   const heard = (until, since = -1) =>
     latestVotes(run, until, node)
       .filter((id) => !forgets || messages.arrived[id] > since)
       .sort((a, b) => messages.from[a] - messages.from[b]);
-  const next = forgets && round < rounds ? heard(t, ticks[round - 1]) : [];
+  const next = forgets && round < rounds ? heard(tick, ticks[round - 1]) : [];
   const now = heldAfter(round, node);
   if (next.length > 0) return { round: round + 1, heard: next, before: now, after: null };
   if (round === 0) return null;

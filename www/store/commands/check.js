@@ -94,7 +94,7 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     step ??= story.length;
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = (story.at(step) ?? last)?.node ?? violation.nodes.at(-1);
-    dispatch({ type: 'seek', t: tickOf(story.at(step) ?? violation) });
+    dispatch({ type: 'seek', now: tickOf(story.at(step) ?? violation) });
     // The workbench shows the lines and the variables of the selected node.
     if (state().view === 'code' && id !== undefined)
       dispatch({ type: 'select', target: { kind: 'node', id } });

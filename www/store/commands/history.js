@@ -15,12 +15,12 @@ export function createHistoryCommands(store, client, openRun) {
   /** The playhead stays where it is if only an edit of the faults is undone or redone.
    * @param {1 | -1} direction */
   function move(direction) {
-    const { history, t } = store.state();
+    const { history, now } = store.state();
     const step = history.at + direction;
     const target = history.steps[step];
     if (!target) return;
     const isEdit = history.steps[Math.max(step, history.at)].edit !== null;
-    openRun(atTick(target.text, isEdit ? t : target.t), { from: 'history', step, confirmed: true });
+    openRun(atTick(target.text, isEdit ? now : target.tick), { from: 'history', step, confirmed: true });
   }
 
   return {
@@ -31,8 +31,8 @@ export function createHistoryCommands(store, client, openRun) {
      * lesson it starts to play, because small screens have no timeline there.
      * @param {EditedRun} edited */
     async openEdited({ text, edit }) {
-      const { history, opened, t, playing, lesson } = store.state();
-      const scenario = atTick(withoutStaleLabels(history, text), t);
+      const { history, opened, now, playing, lesson } = store.state();
+      const scenario = atTick(withoutStaleLabels(history, text), now);
       // If the worker is broken, the run says so.
       const preview = await client.parse(scenario, true).catch(() => null);
       if (store.state().opened !== opened) return;

@@ -138,7 +138,7 @@ function firstTick(store, preview, { from, moment }) {
   const run = store.run();
   const milestones = run ? milestonesOf(run) : [];
   const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.t ?? preview.valid?.at ?? 0;
+  if (found || !moment) return found?.tick ?? preview.valid?.at ?? 0;
   const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
   const message = t('notice-no-moment', { moment, allowed });
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });

@@ -35,13 +35,13 @@ function belongingTo({ trace }, row) {
 }
 
 /**
- * @param {Run} run @param {number} t @param {Algorithm[]} algorithms that the core knows
+ * @param {Run} run @param {number} tick @param {Algorithm[]} algorithms that the core knows
  * @returns {Step | null} null before the first event
  */
-export function algorithmStepAt(run, t, algorithms) {
+export function algorithmStepAt(run, tick, algorithms) {
   const { header, rows } = run.trace;
   const { steps = [] } = algorithms.find(({ name }) => name === header.algorithm) ?? {};
-  const end = upperBound(rows.time, t);
+  const end = upperBound(rows.time, tick);
   const since = rows.time[end - 1] - rows.time[rows.length - 1] * LASTING;
   let found = null;
   let weight = -1;

@@ -53,7 +53,7 @@ export function algorithmPage(state, store, services) {
   const [valid, run] = [state.preview?.valid, state.phase === 'ready' && store.run()];
   if (!valid) return nothing;
   const { algorithm } = valid;
-  const step = run ? algorithmStepAt(run, state.t, state.description?.algorithms ?? []) : null;
+  const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
   const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
   const answers = questions(state, algorithm, services);

@@ -57,4 +57,4 @@ export const link = (text, onClick) =>
 export const timeLink = ({ store }, tick) =>
   tick === null
     ? t('details-never')
-    : link(timeText(tick), () => store.dispatch({ type: 'seek', t: tick }));
+    : link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick }));

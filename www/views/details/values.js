@@ -11,13 +11,13 @@ import { fact } from './parts.js';
 export function valueFacts({ state, run }, node, pending) {
   const { header } = run.trace;
   const { hasRounds, held, heldAfter, decidedIn } = run.index.votes;
-  const value = run.index.decision(state.t, node);
+  const value = run.index.decision(state.now, node);
   const round =
     value !== null && hasRounds ? t('details-decision.round', { round: decidedIn(node) }) : '';
   const decision = html`${valueLabel(header, value, pending)} <span class="quiet">${round}</span>`;
   return [
     fact(t('details-input'), valueLabel(header, heldAfter(0, node))),
-    fact(t('details-value'), valueLabel(header, held(state.t, node))),
+    fact(t('details-value'), valueLabel(header, held(state.now, node))),
     fact(t('details-decision'), decision),
   ];
 }

@@ -54,8 +54,8 @@ function nodeChoice({ store, run }, node) {
 /** @param {Context} context @param {number} node */
 function roleOf({ state, run: { trace, index } }, node) {
   if (node >= trace.header.n - trace.header.clients) return t('details-role.client');
-  const isFaulty = index.faults.traitor(state.t, node);
-  const role = index.faults.crashed(state.t, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
+  const isFaulty = index.faults.traitor(state.now, node);
+  const role = index.faults.crashed(state.now, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
   return tFor(trace.header, `details-role.${role}`);
 }
 
@@ -99,13 +99,13 @@ function fieldFact([name, data]) {
 
 /** @param {Context} context @param {number} node */
 function nodeState({ state, run: { trace } }, node) {
-  if (!hasStates(trace, state.t)) return note(t('details-state.truncated'));
+  if (!hasStates(trace, state.now)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
       t('details-timer', { name: clipped(name, NAME_MAX) }),
-      t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
+      t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.now) / 1000) }),
     );
-  const own = stateAt(trace, state.t, node);
+  const own = stateAt(trace, state.now, node);
   if (!own) return null;
   const { fields, timers } = own;
   return html`<section class="part" data-part="state"><h3>${t('details-state')}</h3>
@@ -116,7 +116,7 @@ function nodeState({ state, run: { trace } }, node) {
 
 /** @param {Context} context @param {number} node */
 function latestMessages({ state, store, run }, node) {
-  const rows = run.index.arrivals(state.t, node);
+  const rows = run.index.arrivals(state.now, node);
   if (rows.length === 0) return null;
   const items = [...rows.slice(-MESSAGES_MAX)].map(
     (row) => html`<li>${eventButton(store, run, row)}</li>`,
@@ -182,9 +182,9 @@ function messageTimes(context, id) {
     );
   const arrived = present(messages.arrived, id) ?? 0;
   let outcome = header.outcomes[messages.outcome[id]];
-  if (outcome === 'delivered' && arrived <= state.t && state.t < messages.handled[id])
+  if (outcome === 'delivered' && arrived <= state.now && state.now < messages.handled[id])
     outcome = 'unread';
-  if (messages.departed[id] <= state.t && state.t < Math.min(arrived, state.ticks))
+  if (messages.departed[id] <= state.now && state.now < Math.min(arrived, state.ticks))
     outcome = 'in-transit';
   const to = nodeNamesOf(header).name(messages.to[id]);
   const text = tFor(header, `details-outcome.${outcome}`, { to });
@@ -213,7 +213,7 @@ const familyView = switchView(({ family }) => family?.details.view);
 export const mount = defineView(({ store }, { commands }) => {
   const own = document.createElement('div');
   return {
-    reads: ['t', 'phase', 'selection', 'why', 'preview', 'stage'],
+    reads: ['now', 'phase', 'selection', 'why', 'preview', 'stage'],
     render: (state) => html`<article class="card">${card(state, store, commands, own)}</article>`,
     dispose: familyView(own, store, { commands }),
   };

@@ -42,7 +42,7 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   const role = store.state().program.text === program ? 'alert' : nothing;
   const where = { who: nodeNamesOf(header).name(node), when: timeText(tick) };
   const goToMoment = () => {
-    store.dispatch({ type: 'seek', t: tick });
+    store.dispatch({ type: 'seek', now: tick });
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
     editor?.reveal(at.line);
   };
@@ -74,7 +74,7 @@ export function variables({ node, variables: all }, run) {
 }
 
 /** What the program has printed up to the playhead. @param {State} state @param {Run} run */
-export function printed({ t: now, ticks }, run) {
+export function printed({ now, ticks }, run) {
   const lines = run.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= now);
   if (!lines?.length) return nothing;
   const { name } = nodeNamesOf(run.trace.header);

@@ -127,7 +127,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
 
   /** Asks for the last call of the selected node's program, or of any node's.
    * @param {State} state */
-  function loadCall({ t: now, ticks, selection }) {
+  function loadCall({ now, ticks, selection }) {
     const node = selection?.kind === 'node' ? selection.id : null;
     // The timeline ends with the last event, and a timer may fail after that.
     const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });

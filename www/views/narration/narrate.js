@@ -38,10 +38,10 @@ const [RECENT_MESSAGE_ROWS, RECENT_ROWS] = [24, 3000];
 
 /** @param {State} state @param {Run} run @param {string | null} hint what to look for in this run */
 export function narrate(state, run, hint) {
-  if (state.t >= Math.min(state.ticks, run.trace.header.ticks)) return endingOf(run);
+  if (state.now >= Math.min(state.ticks, run.trace.header.ticks)) return endingOf(run);
   const change = recentChange(state, run);
   if (change) return change;
-  if (state.t === 0) return hint ?? run.family.narration.start(run);
+  if (state.now === 0) return hint ?? run.family.narration.start(run);
   const tick = narratedTick(state, run);
   const followed = followedNode(state, run);
   if (followed === null || !isFiltered({ followedNode: followed, trace: run.trace }))
@@ -53,24 +53,24 @@ export function narrate(state, run, hint) {
 
 /** While the run plays, a sentence stays long enough to be read.
  * @param {State} state @param {Run} run */
-function narratedTick({ t: tick, playing, speed }, { trace }) {
-  const { from, pace } = playbackSectionAt(trace, tick);
-  return playing ? tick - ((tick - from) % (READING_MS * pace * speed)) : tick;
+function narratedTick({ now, playing, speed }, { trace }) {
+  const { from, pace } = playbackSectionAt(trace, now);
+  return playing ? now - ((now - from) % (READING_MS * pace * speed)) : now;
 }
 
 /** The newest edit, as long as the playhead is near it. @param {State} state @param {Run} run */
-function recentChange({ history, t: tick, playing, speed }, run) {
+function recentChange({ history, now, playing, speed }, run) {
   const { schedule = [] } = run.report;
   const made = current(history)?.edit;
-  if (made?.t === tick && !playing && schedule.every(({ missed }) => missed === null)) {
+  if (made?.tick === now && !playing && schedule.every(({ missed }) => missed === null)) {
     return `${editText(made, run)}.`;
   }
-  const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
+  const since = now - READING_MS * playbackSpeedAt(run.trace, now) * (playing ? speed : 1);
   const rows = new Set(schedule.map(({ row }) => row));
   const last = run.index.faults.all.findLast(
-    (one) => since < one.t && one.t <= tick && rows.has(one.row),
+    (one) => since < one.tick && one.tick <= now && rows.has(one.row),
   );
-  return last && tick > 0 ? eventText(run, last.row) : null;
+  return last && now > 0 ? eventText(run, last.row) : null;
 }
 
 /** How a run ended. Verdicts and their reasons are those of the core. @param {Run} run */

@@ -12,29 +12,29 @@ const TICKS_MAX = 2000;
 /** @param {Store} store @param {1 | -1} by forward or back @returns {number} a tick */
 export function stepFrom(store, by) {
   const [state, run] = [store.state(), store.run()];
-  if (!run) return state.t;
+  if (!run) return state.now;
   const { nextTick, previousTick } = run.index;
   /** @type {Map<number, string>} */
   const known = new Map();
-  const sentenceAt = (/** @type {number} */ t) => {
-    const sentence = known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null);
-    known.set(t, sentence);
+  const sentenceAt = (/** @type {number} */ tick) => {
+    const sentence = known.get(tick) ?? narrationOf({ ...state, now: tick, playing: false }, run, null);
+    known.set(tick, sentence);
     return sentence;
   };
   // Beside the editor every event of the program is a step, because it runs other lines.
   const isEditing = state.view === 'code' && programOf(state) !== '';
   // The sentence above worlds tells no events.
-  const isNews = (/** @type {number} */ t) =>
+  const isNews = (/** @type {number} */ tick) =>
     Boolean(state.lesson?.runs.length) ||
     isEditing ||
-    t === 0 ||
-    t === state.ticks ||
-    sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);
-  const onward = (/** @type {number} */ t) =>
-    by === 1 ? (nextTick(t) ?? state.ticks) : (previousTick(t) ?? 0);
+    tick === 0 ||
+    tick === state.ticks ||
+    sentenceAt(tick) !== sentenceAt(previousTick(tick) ?? 0);
+  const onward = (/** @type {number} */ tick) =>
+    by === 1 ? (nextTick(tick) ?? state.ticks) : (previousTick(tick) ?? 0);
   const start = startOf(run.trace);
-  if (by === 1 && state.t < start) return start;
-  let t = onward(state.t);
-  for (let count = 1; count < TICKS_MAX && !isNews(t); count++) t = onward(t);
-  return t;
+  if (by === 1 && state.now < start) return start;
+  let tick = onward(state.now);
+  for (let count = 1; count < TICKS_MAX && !isNews(tick); count++) tick = onward(tick);
+  return tick;
 }

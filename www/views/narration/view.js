@@ -33,7 +33,7 @@ export function narrationOf(state, run, hint) {
   if (remark) return remark.text;
   const { phase, lesson } = state;
   if (lesson?.runs.length)
-    return narrateWorlds(lesson.runs, state.t, state.t > 0 && state.t >= state.ticks);
+    return narrateWorlds(lesson.runs, state.now, state.now > 0 && state.now >= state.ticks);
   if (phase === 'ready' && run) return narrate(state, run, hint);
   const valid = state.preview?.valid;
   if (phase === 'ready') return t('narration-running');
@@ -48,9 +48,9 @@ export function narrationOf(state, run, hint) {
 function action(state, store, commands) {
   const run = store.run();
   if (!run || state.phase !== 'ready' || state.playing) return null;
-  if (state.t >= state.ticks)
+  if (state.now >= state.ticks)
     return state.lesson ? null : run.family.narration.next?.(run, state, commands);
-  if (state.t > 0) return null;
+  if (state.now > 0) return null;
   return html`<button class="big" data-action="big-play"
     @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play} ${t('narration-button.play')}</button>`;
 }
@@ -75,7 +75,7 @@ export const mount = defineView(({ store }, /** @type {Services} */ services) =>
       services.announce(announcement(state, narration));
     },
     reads: [
-      't',
+      'now',
       'phase',
       'playing',
       'notices',

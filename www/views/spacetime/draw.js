@@ -21,7 +21,7 @@ import { timeText } from '../../ui/names.js';
  * @typedef {Object} SpacetimeScene
  * @property {Trace} trace
  * @property {Index} index
- * @property {number} t
+ * @property {number} now
  * @property {Target | null} selection
  * @property {Target | null} hover
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
@@ -121,7 +121,7 @@ function drawLifelines(pen, scene, { x, y, lane, head, foot, size, steps }) {
 
 /** Draws values, coin tosses and decisions on the lifelines.
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawMarks(pen, { trace: { header, rows }, index, past, t: tick }, layout) {
+function drawMarks(pen, { trace: { header, rows }, index, past, now }, layout) {
   const r = Math.min(9, Math.max(4, layout.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
     const marks = index.nodeEvents(node, layout.from, layout.until);
@@ -130,7 +130,7 @@ function drawMarks(pen, { trace: { header, rows }, index, past, t: tick }, layou
       const kind = header.kinds[rows.kind[row]];
       const value = valueName(header, rows.value[row]);
       if (value === null || kind === 'silence') continue;
-      const faint = (past && !past.rows[row]) || rows.time[row] > tick;
+      const faint = (past && !past.rows[row]) || rows.time[row] > now;
       // The number of a step is on the lifeline, so its mark stands beside it.
       const step = layout.steps.find((one) => one.row === row);
       const x = layout.x(node) + (step ? STEP_RADIUS + r + 3 : 0);
@@ -161,11 +161,11 @@ function drawSteps(pen, { steps, x }) {
 }
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawPlayhead(pen, { t: tick }, { size, head, foot, y, steps }) {
-  const at = steps.find((step) => step.isCurrent && step.t === tick)?.y ?? y(tick);
+function drawPlayhead(pen, { now }, { size, head, foot, y, steps }) {
+  const at = steps.find((step) => step.isCurrent && step.tick === now)?.y ?? y(now);
   if (at < head - 1 || at > size.height - foot + 1) return;
   pen.move(0, at).line(size.width, at).paint('playhead', { width: 1.6 });
-  pen.text(timeText(tick), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
+  pen.text(timeText(now), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
 }
 
 /** Draws the nodes above their lifelines. In narrow lanes, only some have their number.
@@ -187,11 +187,11 @@ function drawHead(pen, scene, { x, lane, head, size }) {
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {number} node @param {number} r */
 function drawNode(pen, scene, node, r) {
-  const { trace, index, t: tick } = scene;
-  const value = valueName(trace.header, index.decision(tick, node) ?? index.votes.held(tick, node));
+  const { trace, index, now } = scene;
+  const value = valueName(trace.header, index.decision(now, node) ?? index.votes.held(now, node));
   if (focused(scene, 'node').includes(node))
     pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
-  if (index.faults.byzantine(tick, node)) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
+  if (index.faults.byzantine(now, node)) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
   pen.text(String(node), 0, size * 0.36, 'node-text', { size });
@@ -232,7 +232,7 @@ export function lineOf({ trace: { messages } }, { x, y, firstY, steps }, id) {
   const [departed, arrived] = [messages.departed[id], messages.arrived[id]];
   // One tick may have several steps. A message leaves or arrives at the one that tells of it.
   const stepAt = (/** @type {number} */ tick) =>
-    steps.find(({ message, t }) => message === id && t === tick);
+    steps.find((step) => step.message === id && step.tick === tick);
   return {
     x1: x(messages.from[id]),
     y1: stepAt(departed)?.y ?? y(departed),
@@ -255,7 +255,7 @@ const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
 function opacityOf(scene, id) {
   if (scene.past && !scene.past.messages[id]) return ASIDE;
   if (scene.told?.size && !scene.past) return scene.told.has(id) || isSelected(scene, id) ? 1 : 0.4;
-  if (scene.trace.messages.departed[id] > scene.t) return LATER;
+  if (scene.trace.messages.departed[id] > scene.now) return LATER;
   return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
 }
 
@@ -275,7 +275,7 @@ function drawMessages(pen, scene, layout, ids) {
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number} id */
 function drawMessage(pen, scene, layout, id) {
-  const [{ header, messages }, tick] = [scene.trace, scene.t];
+  const [{ header, messages }, tick] = [scene.trace, scene.now];
   const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
   const value = valueName(header, messages.value[id]) ?? 'u';
   const selected = isSelected(scene, id);
@@ -317,13 +317,13 @@ function failureOf({ trace: { header, messages } }, id) {
 
 /** Draws a dotted arrow for each message that a Byzantine node did not send. @param {Pen} pen
  * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawWithheld(pen, { trace: { messages }, index, t: tick }, layout) {
+function drawWithheld(pen, { trace: { messages }, index, now }, layout) {
   const ids = index.withheld(layout.until, layout.until - layout.from + 1);
   for (const id of ids.slice(0, WITHHELD_MAX)) {
     const [x, queued] = [layout.x(messages.from[id]), messages.queued[id]];
     const y = layout.steps.find(({ message }) => message === id)?.y ?? layout.y(queued);
     const reach = (layout.x(messages.to[id]) - x) * 0.82;
-    pen.group({ x, y, opacity: queued > tick ? LATER : 1, data: { message: id } }, () => {
+    pen.group({ x, y, opacity: queued > now ? LATER : 1, data: { message: id } }, () => {
       pen.move(0, 0).line(reach, 10).paint('silence');
       pen.ellipse(reach, 10, 3).paint('silence');
     });
@@ -335,7 +335,7 @@ function drawWithheld(pen, { trace: { messages }, index, t: tick }, layout) {
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  const { told, trace, past, t: tick } = scene;
+  const { told, trace, past, now } = scene;
   const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
   const selected = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id) && !(past && !past.messages[id]));
@@ -343,7 +343,7 @@ function drawLabels(pen, scene, layout, ids) {
     scene.many || (hasFocus(scene) && !told?.size)
       ? []
       : others.filter(
-          (id) => !isMain(id) && trace.messages.departed[id] <= tick && programKindOf(trace, id),
+          (id) => !isMain(id) && trace.messages.departed[id] <= now && programKindOf(trace, id),
         );
   /** @type {(Box & { text: string })[]} */
   const taken = [];

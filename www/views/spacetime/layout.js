@@ -17,8 +17,8 @@ import { stretched, timeScaleOf } from '../../trace/time-scale.js';
  * @property {number} left    where the lanes begin; before them stand the rounds' names
  * @property {number} lane    the width of a lane
  * @property {(node: number) => number} x
- * @property {(t: number) => number} y   in the window, below 0 or beyond its size too
- * @property {(t: number) => number} firstY  of a tick's first step; `y` is that of its last
+ * @property {(tick: number) => number} y   in the window, below 0 or beyond its size too
+ * @property {(tick: number) => number} firstY  of a tick's first step; `y` is that of its last
  * @property {(y: number) => number} moment
  * @property {number} from    the first visible tick
  * @property {number} until   the last one
@@ -51,7 +51,7 @@ export const ZOOM_MAX = 7;
  */
 export function layOutSpacetime(run, size, { by, zoom, scrolled, steps = [] }) {
   const { n } = run.trace.header;
-  const marks = steps.map(({ t, top }) => ({ t, height: top - HEAD - PAD }));
+  const marks = steps.map(({ tick, top }) => ({ tick, height: top - HEAD - PAD }));
   const isStory = steps.length > 0;
   const scale = isStory ? stretched(timeScaleOf(run, 'events'), marks, PAD) : timeScaleOf(run, by);
   const available = windowHeight(size);
@@ -63,7 +63,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, steps = [] }) {
   const lane = (size.width - left - RIGHT) / n;
   const moment = (/** @type {number} */ y) =>
     Math.min(Math.max(scale.moment((y - HEAD - PAD + above) / unit), 0), run.trace.header.ticks);
-  const y = (/** @type {number} */ t) => HEAD + PAD - above + scale.height(t) * unit;
+  const y = (/** @type {number} */ tick) => HEAD + PAD - above + scale.height(tick) * unit;
   const placed = steps.map((step) => ({ ...step, y: step.top - above }));
   return {
     size,
@@ -76,7 +76,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, steps = [] }) {
     steps: placed,
     x: (node) => left + lane * (node + 0.5),
     y,
-    firstY: (t) => placed.find((step) => step.t === t)?.y ?? y(t),
+    firstY: (tick) => placed.find((step) => step.tick === tick)?.y ?? y(tick),
     from: moment(HEAD),
     until: moment(size.height - FOOT),
   };

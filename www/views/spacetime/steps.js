@@ -16,7 +16,7 @@ import { resultLine } from '../check.js';
 /**
  * @typedef {object} Step
  * @property {string} text
- * @property {number} t
+ * @property {number} tick
  * @property {number | null} node null if it is about several nodes
  * @property {number | null} row
  * @property {number | null} message that it tells of
@@ -38,12 +38,12 @@ export function stepsOf(state, run) {
   const ticks = [...story, violation].map((one) => Math.min(tickOf(one), run.trace.header.ticks));
   // Several steps may have the same tick.
   const current =
-    ticks[chosen] === state.t ? chosen : ticks.findLastIndex((tick) => tick <= state.t);
+    ticks[chosen] === state.now ? chosen : ticks.findLastIndex((tick) => tick <= state.now);
   return ticks.map((tick, index) => {
     const step = story.at(index);
     return {
       text: step ? storyText(step) : titleOf(violation),
-      t: tick,
+      tick,
       node: step && !['inputs', 'byzantines', 'no_faults'].includes(step.code) ? step.node : null,
       row: step?.row ?? null,
       message: step?.message && step.row !== null ? run.trace.rows.message[step.row] : null,
@@ -64,8 +64,8 @@ export const heading = (violation) => html`<div class="check-heading" tabindex="
 export function stepList(steps, run, show) {
   const { height } = timeScaleOf(run, 'events');
   /** @param {Step} step @param {number} index */
-  function item({ text, t: tick, isCurrent }, index) {
-    const events = height(tick) - height(steps[index - 1]?.t ?? 0);
+  function item({ text, tick, isCurrent }, index) {
+    const events = height(tick) - height(steps[index - 1]?.tick ?? 0);
     return html`<li .style=${`margin-block-start: ${Math.min(GAP.event * events, GAP.most)}px`}>
       <button aria-current=${isCurrent ? 'step' : 'false'} @click=${() => show(index)}>
         <b>${index + 1}</b><span>${text}</span></button></li>`;

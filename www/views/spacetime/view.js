@@ -29,12 +29,12 @@ const SCROLL_HEIGHT_MAX = 8_000_000;
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 export function sceneOf(store, run) {
-  const { t: tick, selection, hover, why } = store.state();
+  const { now, selection, hover, why } = store.state();
   const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
   return {
     trace: run.trace,
     index: run.index,
-    t: tick,
+    now,
     selection,
     hover,
     past: causalPastOf(run, why),
@@ -82,7 +82,7 @@ function viewportOf(box, run, state, scale) {
     /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
      * scrolls only if the tick is not visible. */
     scrollTo(tick, position) {
-      const step = layout.steps.find((one) => one.isCurrent && one.t === tick);
+      const step = layout.steps.find((one) => one.isCurrent && one.tick === tick);
       const y = (step?.y ?? layout.y(tick)) - layout.head;
       if (position === undefined && y > visible * 0.08 && y < visible * 0.85) return;
       box.scrollTop += (y - visible * (position ?? 0.5)) / stretch;
@@ -97,9 +97,9 @@ function follow({ scrollTo }, run, state, previous, isHeld) {
   if (state.why !== null && state.why !== previous?.why) {
     scrollTo(run.trace.rows.time[state.why], 0.85);
   } else if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
-    scrollTo(state.t);
-  } else if ((state.t !== previous.t || state.check !== previous.check) && !isHeld) {
-    scrollTo(state.t);
+    scrollTo(state.now);
+  } else if ((state.now !== previous.now || state.check !== previous.check) && !isHeld) {
+    scrollTo(state.now);
   }
 }
 
@@ -117,7 +117,7 @@ export const mount = defineView((host, { commands }) => {
 
   /** Keeps the playhead in sight, or else the middle. @param {Partial<Scale>} change */
   function setScale(change) {
-    const [run, { t: now }] = [store.run(), store.state()];
+    const [run, { now }] = [store.run(), store.state()];
     if (!run || !painted) return;
     const { from, until } = painted;
     scale = { ...scale, ...change };
@@ -149,7 +149,7 @@ export const mount = defineView((host, { commands }) => {
     const hit = targetAt(event);
     if (hit) store.dispatch({ type: 'select', target: hit });
     else if (painted && event.offsetY > painted.head) {
-      store.dispatch({ type: 'seek', t: painted.moment(event.offsetY) });
+      store.dispatch({ type: 'seek', now: painted.moment(event.offsetY) });
     }
   }
 
@@ -224,10 +224,10 @@ function distanceTo({ x1, y1, x2, y2 }, x, y) {
  * @param {number} step  1 or -1
  * @returns {number | null}
  */
-export function nextMessage({ trace: { messages }, index, selection, t: tick }, step) {
+export function nextMessage({ trace: { messages }, index, selection, now }, step) {
   const before = selection?.kind === 'message' ? selection.id : null;
   if (before === null) {
-    const all = index.inFlightDuring(tick, step > 0 ? Infinity : tick);
+    const all = index.inFlightDuring(now, step > 0 ? Infinity : now);
     return all.length === 0 ? null : step > 0 ? all[0] : all[all.length - 1];
   }
   const from = messages.departed[before];

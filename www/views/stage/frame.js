@@ -121,7 +121,7 @@ function nearest(items, distanceOf) {
 export function describeNode(scene, id) {
   const { header } = scene.trace;
   const fault = faultOf(scene, id);
-  const { count } = scene.index.waiting(scene.t, id);
+  const { count } = scene.index.waiting(scene.now, id);
   return [
     capitalize(nodeNamesOf(header).name(id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
@@ -135,15 +135,15 @@ export function describeNode(scene, id) {
 
 /** What a node has decided or holds, and how often it has heard each value.
  * @param {Scene} scene @param {number} id @param {number | null} [held] */
-export function describeValues(scene, id, held = scene.index.votes.held(scene.t, id)) {
+export function describeValues(scene, id, held = scene.index.votes.held(scene.now, id)) {
   const { header } = scene.trace;
   const words = header.values.map((value) => wordOf(header, value) || value);
-  const decision = scene.index.decision(scene.t, id);
+  const decision = scene.index.decision(scene.now, id);
   const status = decision !== null ? 'decided' : held !== null ? 'holds' : 'empty';
   return [
     tFor(header, `stage-node.${status}`, { value: words[decision ?? held ?? -1] ?? '?' }),
     ...scene.index
-      .heard(scene.t, id)
+      .heard(scene.now, id)
       .map((times, value) => times > 0 && `${times} × ${words[value]}`)
       .reverse(),
   ];

@@ -123,13 +123,13 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 
 /** Which faults occur at any time of a run. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
-  crashes: index.faults.all.some(({ t, node }) => index.faults.crashed(t, node)),
+  crashes: index.faults.all.some(({ tick, node }) => index.faults.crashed(tick, node)),
   lies: index.lies.length > 0,
   withheld: index.withheld(header.ticks, Infinity).length > 0,
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
-function faultEntries({ run, index, trace, skin, t: now }) {
+function faultEntries({ run, index, trace, skin, now }) {
   const { crashes, lies, withheld } = faultsIn(run);
   /** @param {string} id @param {Entry['draw']} draw */
   const fault = (id, draw, width = 26) => {

@@ -33,7 +33,7 @@ function drawTopology(pen, frame, styleOf) {
   const { edges } = frame.trace.header;
   const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
   const styles = groupBy(shown, (edge) =>
-    frame.index.faults.isCut(frame.t, ...edge) ? 'link-cut' : styleOf(frame, edge),
+    frame.index.faults.isCut(frame.now, ...edge) ? 'link-cut' : styleOf(frame, edge),
   );
   for (const [style, links] of styles) {
     if (style === 'link-cut') continue;
@@ -41,7 +41,7 @@ function drawTopology(pen, frame, styleOf) {
     pen.paint(style);
   }
   const listed = edges.length > 0 && edges.length <= LINKS_MAX;
-  const cut = listed ? styles.get('link-cut') : frame.index.faults.cutLinks(frame.t);
+  const cut = listed ? styles.get('link-cut') : frame.index.faults.cutLinks(frame.now);
   if (!cut?.length) return;
   for (const link of cut) along(pen, route(...link));
   pen.paint('link-cut');
@@ -54,7 +54,7 @@ const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', 
 
 /** @param {Scene} scene @param {[number, number]} ends @returns {string} */
 export function linkStyle(scene, ends) {
-  if (ends.some((id) => scene.index.faults.offline(scene.t, id))) return 'link-closed';
+  if (ends.some((id) => scene.index.faults.offline(scene.now, id))) return 'link-closed';
   if (isRelated(scene, ends)) return 'link-related';
   return scene.trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
 }
@@ -63,11 +63,11 @@ export function linkStyle(scene, ends) {
  * Who contributed to the event that the reader asked about.
  * @param {Pen} pen @param {Frame} frame
  */
-export function drawCausalPast(pen, { past, trace, layout, t }) {
+export function drawCausalPast(pen, { past, trace, layout, now }) {
   if (!past) return;
   const { from, to, departed } = trace.messages;
   const senders = from.filter(
-    (_, id) => past.messages[id] && to[id] === past.node && departed[id] <= t,
+    (_, id) => past.messages[id] && to[id] === past.node && departed[id] <= now,
   );
   for (const sender of new Set(senders)) {
     const route = layout.route(sender, past.node);

@@ -55,7 +55,7 @@ export function formFor(count, { nodesOnly, figuresMax }) {
 /** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
   const isShown = (/** @type {number} */ id) => (skin.isShown ?? isMessageShown)(scene, id);
-  const all = scene.index.inFlight(scene.t);
+  const all = scene.index.inFlight(scene.now);
   const inFlight = isFiltered(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
@@ -73,15 +73,15 @@ export function locateMessages(scene, layout, skin) {
 }
 
 /** @param {Scene} scene @param {number} id @returns {number} 0 at departure, 1 at arrival */
-export function progress({ trace, t }, id) {
+export function progress({ trace, now }, id) {
   const { departed, arrived } = trace.messages;
-  return (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+  return (now - departed[id]) / Math.max(1, arrived[id] - departed[id]);
 }
 
 /** @param {Scene} scene */
-function justWithheld({ trace, index, t }) {
+function justWithheld({ trace, index, now }) {
   const span = Math.min(index.votes.endOf(1) / 4, trace.header.ticks / 20);
-  return index.withheld(t, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
+  return index.withheld(now, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
 
 /**

@@ -61,12 +61,12 @@ import { namesIn } from '../../ui/names.js';
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
-  const { t, selection, hover } = state;
+  const { now, selection, hover } = state;
   return {
     run,
     trace: run.trace,
     index: run.index,
-    t,
+    now,
     selection,
     hover,
     names: namesIn(run.trace.header),
@@ -111,12 +111,12 @@ export function highlightOf({ selection, hover, remarked }, kind, id) {
  * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
  */
 export function faultOf(scene, id) {
-  if (!scene.index.faults.traitor(scene.t, id)) return null;
-  return scene.index.faults.byzantine(scene.t, id) ? 'byzantine' : 'crash';
+  if (!scene.index.faults.traitor(scene.now, id)) return null;
+  return scene.index.faults.byzantine(scene.now, id) ? 'byzantine' : 'crash';
 }
 
 /** @param {Scene} scene @param {number} id */
-export const isCrashed = ({ index, t }, id) => index.faults.crashed(t, id);
+export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
 
 /** @param {Scene} scene @param {number} id */
 export const nodeOpacity = (scene, id) =>

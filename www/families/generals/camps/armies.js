@@ -21,7 +21,7 @@ const LABEL_FROM = 70;
 
 /** @param {CampFrame} frame */
 export function armiesOf(frame) {
-  const { trace, index, layout, t: now, lastTick } = frame;
+  const { trace, index, layout, now, lastTick } = frame;
   const { n, ticks, values } = trace.header;
   if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;

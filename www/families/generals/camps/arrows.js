@@ -64,7 +64,7 @@ export function arrowsOf(frame) {
   };
   const hasFaint = n > 2 && followedNode !== null && traced === null;
   const over = [...Array(length).keys()].filter(
-    (id) => arrived[id] <= frame.t && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
+    (id) => arrived[id] <= frame.now && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
   );
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: layout.route(from[ids[0]], to[ids[0]]),

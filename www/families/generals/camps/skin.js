@@ -195,7 +195,7 @@ function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale, figure } = frame.layout;
   const [traitor, commands] = [isTraitor(frame, id), id === COMMANDER];
-  const value = traitor ? null : (header.values[orderHeld(frame, frame.t, id) ?? -1] ?? null);
+  const value = traitor ? null : (header.values[orderHeld(frame, frame.now, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
@@ -239,7 +239,7 @@ function drawEmptyRiders(pen, frame) {
       pen.cached(`empty ${style}`, HORSE_BOX, (pen) => rider(pen, style)),
     );
   for (const message of frame.withheld) draw(message, size, 'rider-ghost');
-  for (const id of frame.form === 'figures' ? index.returning(frame.t) : []) {
+  for (const id of frame.form === 'figures' ? index.returning(frame.now) : []) {
     const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
     draw(back.at(progress(frame, id) - 1), size * 0.86, 'rider-home');
   }

@@ -46,11 +46,11 @@ export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 
  * @returns {{counts: number[], worth: number, decided: boolean}}
  */
 function countsOf(scene, id) {
-  const decided = scene.index.decision(scene.t, id) !== null;
+  const decided = scene.index.decision(scene.now, id) !== null;
   const counts = decided && isDeep(scene.trace.header) && reportOf(scene.run).votes?.[id];
   return counts
     ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
-    : { counts: scene.index.heard(scene.t, id), decided, worth: messagesPerBrick(scene) };
+    : { counts: scene.index.heard(scene.now, id), decided, worth: messagesPerBrick(scene) };
 }
 
 /**
@@ -157,7 +157,7 @@ function drawScore(pen, { x, y }, [first, second], decided) {
  * @param {Camp} camp
  */
 export function drawQueue(pen, scene, layout, { id, x, y, side }) {
-  const { count } = scene.index.waiting(scene.t, id);
+  const { count } = scene.index.waiting(scene.now, id);
   if (count === 0) return;
   const at = x - side * QUEUE_AT * layout.scale;
   const shown = Math.min(count, 5);

@@ -84,7 +84,7 @@ export function drawGraph(pen, scene, layout) {
   for (const { arc, style } of arcs) drawArc(pen, scene, arc, style);
   drawNodes(pen, scene, layout);
   drawLabels(pen, scene, layout, relayPath);
-  const sent = scene.index.counts(scene.t).departed;
+  const sent = scene.index.counts(scene.now).departed;
   const caption = layout.arcs.length <= LABELS_MAX || focus(scene) ? 'labelled' : 'unlabelled';
   drawCaption(pen, t(`graph-caption.${caption}`, { sent, all: messages.length }), layout.size);
 }
@@ -117,8 +117,8 @@ function relayPathOf(scene) {
  * @param {Arc} arc
  * @returns {number}  how many of its messages departed by now, the first ones
  */
-function sentOn({ trace: { messages }, t: tick }, arc) {
-  return upperBoundBy(arc.messages, messages.departed, tick);
+function sentOn({ trace: { messages }, now }, arc) {
+  return upperBoundBy(arc.messages, messages.departed, now);
 }
 
 /**
@@ -200,8 +200,8 @@ function drawNodes(pen, scene, { nodes, radius }) {
     const isHighlighted = [scene.selection, scene.hover].some(
       (one) => one?.kind === 'node' && one.id === id,
     );
-    const traitor = scene.index.faults.traitor(scene.t, id);
-    const held = orderHeld(scene, scene.t, id);
+    const traitor = scene.index.faults.traitor(scene.now, id);
+    const held = orderHeld(scene, scene.now, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {
       if (isHighlighted) pen.ellipse(x, y, radius + 7).paint('selected');

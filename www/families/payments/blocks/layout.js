@@ -108,7 +108,7 @@ function slidingColumns(scene, tree, capacity, now) {
   const since = tree.mined.at(-1)?.tick ?? 0;
   const left = 1 - (now - since) / (SLIDE_MS * playbackSpeedAt(scene.trace, now));
   if (scene.paused || left <= 0 || since === 0) return columns;
-  const before = columnsOf(treeOf({ ...scene, t: since - 1 }).heights, capacity);
+  const before = columnsOf(treeOf({ ...scene, now: since - 1 }).heights, capacity);
   let shift = 0;
   for (const [height, column] of columns) {
     shift = (before.get(height) ?? column + shift) - column;
@@ -149,11 +149,11 @@ function discsIn(scene, team, { x, y, width, height }) {
 
 /** Everything in one picture of the tree, with its place. */
 export const placeTree = memoizeWeak((/** @type {Frame} */ frame) => {
-  const scene = { ...frame, t: steadyTick(frame) };
+  const scene = { ...frame, now: steadyTick(frame) };
   const chain = chainIn(scene);
   const tree = treeOf(scene);
   const grid = gridOf(scene, tree.lanes, frame.layout.size);
-  const columns = slidingColumns(scene, tree, grid.capacity, frame.t);
+  const columns = slidingColumns(scene, tree, grid.capacity, frame.now);
   const { block, pitch } = grid;
   /** @param {number} height @param {number} lane @returns {Point} */
   const at = (height, lane) => ({

@@ -45,9 +45,9 @@ function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
 
 /** A partition explains a fork, also when it is over.
  * @param {Placed} tree @returns {string} empty if there was none */
-function splitText({ scene: { index, names, t: now } }) {
+function splitText({ scene: { index, names, now } }) {
   const last = index.faults.all.findLast(
-    ({ kind, t: tick }) => kind === 'partition' && tick <= now,
+    ({ kind, tick }) => kind === 'partition' && tick <= now,
   );
   const part = index.faults.detail(last?.row ?? -1)?.side ?? [];
   if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
@@ -230,7 +230,7 @@ function drawTally(pen, tree) {
   const text = [
     grid.isRoomy && ties.all > 0 && t('blocks-lost.ties', ties),
     t('blocks-lost.attacker', shares),
-    grid.isRoomy && scene.t >= scene.trace.header.ticks && effect && t(`blocks-lost.${effect}`),
+    grid.isRoomy && scene.now >= scene.trace.header.ticks && effect && t(`blocks-lost.${effect}`),
   ]
     .filter(Boolean)
     .join(' ');

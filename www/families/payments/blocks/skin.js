@@ -58,11 +58,11 @@ export const blocks = {
 export function describeMiner(scene, id) {
   const { shares, tip, isSecret } = minersOf(scene.run);
   if (id >= shares.length) return '';
-  const block = tip(scene.t, id);
+  const block = tip(scene.now, id);
   return t('blocks-miner', {
     share: formatShortPercent(shares[id]),
     height: chainIn(scene).heightOf(block),
-    secret: block !== GENESIS && isSecret(scene.t, block),
+    secret: block !== GENESIS && isSecret(scene.now, block),
   });
 }
 
@@ -239,7 +239,7 @@ function drawMiner(pen, tree, { node, count, x, y, r }) {
   const [{ scene, isAttacker }, hue] = [tree, hueOf(tree, node)];
   const kind = isAttacker(node) ? 'attacker' : 'honest';
   const name = count > 1 ? `×${count}` : nodeName(scene.names, node);
-  const opacity = count === 1 && scene.index.faults.offline(scene.t, node) ? 0.4 : 1;
+  const opacity = count === 1 && scene.index.faults.offline(scene.now, node) ? 0.4 : 1;
   pen.group({ x, y, opacity, data: { node } }, () => {
     const highlight = highlightOf(scene, 'node', node);
     if (highlight) pen.ellipse(0, 0, r + 3).paint(highlight);

@@ -71,12 +71,12 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, rows } }) =
 });
 
 /** @param {Scene} scene @returns {number} the tick to show */
-export function steadyTick({ run, t, paused }) {
-  if (paused) return t;
-  const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, t)];
-  let shown = t;
-  for (let i = upperBound(ticks, t) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
-    if (t - ticks[i] > 3 * brief) return t;
+export function steadyTick({ run, now, paused }) {
+  if (paused) return now;
+  const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, now)];
+  let shown = now;
+  for (let i = upperBound(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
+    if (now - ticks[i] > 3 * brief) return now;
     shown = ticks[i] - 1;
   }
   return shown;
@@ -86,14 +86,14 @@ export function steadyTick({ run, t, paused }) {
 export function treeOf(scene) {
   const chain = chainIn(scene);
   const lanes = lanesOf(scene.run);
-  const mined = chain.blocks.slice(0, chain.minedBy(scene.t));
+  const mined = chain.blocks.slice(0, chain.minedBy(scene.now));
   /** The greatest height in each lane. */
   const ends = new Map([[0, 0]]);
   for (const { position, height } of mined)
     ends.set(lanes.of(position), Math.max(height, ends.get(lanes.of(position)) ?? 0));
   const top = Math.max(...ends.values());
   const teams = teamsOf(scene, lanes, ends);
-  const honest = teams.find(({ hides }) => !hides)?.tip ?? chain.best(scene.t);
+  const honest = teams.find(({ hides }) => !hides)?.tip ?? chain.best(scene.now);
   const { isSecret } = minersOf(scene.run);
   const payment = paymentOf(scene);
   return {
@@ -105,7 +105,7 @@ export function treeOf(scene) {
     best: honest,
     /** From the most important one on. */
     heights: [top + 1, top, ...pinnedHeights(scene, teams, payment, lanes.secret === 0)],
-    isSecret: (/** @type {number} */ position) => isSecret(scene.t, position),
+    isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
       !teams.some(({ tip }) => chain.within(position, tip)),
@@ -116,16 +116,16 @@ export function treeOf(scene) {
 /** @param {Scene} scene @param {ReturnType<typeof lanesOf>} lanes
  * @param {Map<number, number>} ends @returns {Team[]} the highest first */
 function teamsOf(scene, lanes, ends) {
-  const { t } = scene;
+  const { now } = scene;
   const chain = chainIn(scene);
   const miners = minersOf(scene.run);
   const active = [...miners.shares.keys()].filter((node) => !isCrashed(scene, node));
   const total = sum(active.map((node) => miners.shares[node])) || 1;
-  const hides = (/** @type {number} */ node) => lanes.secret > 0 && miners.hides(t, node);
-  const groups = groupBy(active, (node) => `${miners.tip(t, node)} ${hides(node)}`);
+  const hides = (/** @type {number} */ node) => lanes.secret > 0 && miners.hides(now, node);
+  const groups = groupBy(active, (node) => `${miners.tip(now, node)} ${hides(node)}`);
   /** @type {Team[]} */
   const teams = Array.from(groups.values(), (nodes) => ({
-    tip: miners.tip(t, nodes[0]),
+    tip: miners.tip(now, nodes[0]),
     nodes,
     share: sum(nodes.map((node) => miners.shares[node])) / total,
     hides: hides(nodes[0]),
@@ -172,16 +172,16 @@ export function tiesOf(chain, { mined, best, isAttacker }) {
 /** The followed payment; else one that is lost, the next to be shipped, or the last.
  * @param {Scene} scene @returns {Payment | null} */
 function paymentOf(scene) {
-  const [{ t }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
+  const [{ now }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
   const chain = chainIn(scene);
-  const entries = ledger?.entries(t) ?? [];
+  const entries = ledger?.entries(now) ?? [];
   const entry =
     entries.find(({ item }) => item.id === followed?.id) ??
     entries.find(({ unpaid }) => unpaid) ??
     entries.find(({ shipped }) => !shipped) ??
     entries.at(-1);
   if (!ledger || !entry) return null;
-  const end = chain.head(entry.unpaid && entry.reversed ? entry.reversed.t - 1 : t, ledger.shop);
+  const end = chain.head(entry.unpaid && entry.reversed ? entry.reversed.tick - 1 : now, ledger.shop);
   const found = chain.depthIn(entry.item.id, end);
   const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
   return { entry, value, block: found?.block ?? null, end };
@@ -197,7 +197,7 @@ function pinnedHeights(scene, teams, payment, isOpen) {
   if (payment && payment.block !== null) {
     const first = heightOf(payment.block);
     const rivals = placements(payment.entry.item.id).filter(
-      ({ block, value }) => value !== payment.value && block < minedBy(scene.t),
+      ({ block, value }) => value !== payment.value && block < minedBy(scene.now),
     );
     const shipped = first + (readersOf(scene).ledger?.ship ?? 1) - 1;
     heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
@@ -205,9 +205,9 @@ function pinnedHeights(scene, teams, payment, isOpen) {
     heights.push(Math.min(shipped, heightOf(payment.end)), isOpen ? first : first - 1);
   }
   heights.push(heightOf(fork) + 1, heightOf(fork));
-  const deep = isOpen && reorganisations.findLast(({ t, left }) => t <= scene.t && left >= DEEP);
+  const deep = isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);
   if (!deep) return heights;
-  const last = heightOf(head(deep.t - 1, deep.node));
+  const last = heightOf(head(deep.tick - 1, deep.node));
   return [...heights, last - deep.left + 1, last - deep.left, last, last + 1];
 }
 

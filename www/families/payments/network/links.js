@@ -19,7 +19,7 @@ const UNDELIVERED_MS = 700;
 /** @type {typeof linkStyle} */
 export function connectionStyle(scene, ends) {
   const { links } = readersOf(scene).network;
-  const ways = links.recorded ? links.ways(scene.t, ...ends) : 2;
+  const ways = links.recorded ? links.ways(scene.now, ...ends) : 2;
   const usual = linkStyle(scene, ends);
   if (ways === 0 || usual === 'link-closed') return 'link-closed';
   if (ways === 1) return 'link-one-way';
@@ -30,12 +30,12 @@ export function connectionStyle(scene, ends) {
 /** From whom each node got the followed payment. In a small network these are arrows, and the copies
  * that were rejected stay too. @param {Pen} pen @param {Frame} frame */
 export function drawSpread(pen, frame) {
-  const [{ layout, trace, t: now }, followed] = [frame, followedIn(frame)];
+  const [{ layout, trace, now }, followed] = [frame, followedIn(frame)];
   if (!followed) return;
   const { header, messages } = trace;
   const isSmall = followed.order.length <= ARROWS_MAX;
-  for (const { node, from, value, t } of followed.order) {
-    if (from === null || t > now) continue;
+  for (const { node, from, value, tick } of followed.order) {
+    if (from === null || tick > now) continue;
     const [route, name] = [layout.route(from, node), valueName(header, value)];
     const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
     along(pen, route).paint(isForgery ? 'lie' : `spread.${name}`);
@@ -52,22 +52,22 @@ export function drawSpread(pen, frame) {
 export function rejectedCopies(scene) {
   const [{ header, rows, messages }, followed] = [scene.trace, followedIn(scene)];
   if (!followed || followed.order.length > ARROWS_MAX) return [];
-  return Array.from(readersOf(scene).network.undelivered(scene.t, Infinity))
+  return Array.from(readersOf(scene).network.undelivered(scene.now, Infinity))
     .filter((row) => header.kinds[rows.kind[row]] === 'reject')
     .map((row) => rows.message[row])
     .filter((id) => messages.about[id] === followed.id);
 }
 
 /** Marks where messages were just lost or refused. @param {Pen} pen @param {Frame} frame */
-export function drawUndelivered(pen, { trace, layout, t }) {
+export function drawUndelivered(pen, { trace, layout, now }) {
   const { header, rows, messages } = trace;
-  const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, t)));
-  for (const row of readersOf({ trace }).network.undelivered(t, span)) {
+  const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
+  for (const row of readersOf({ trace }).network.undelivered(now, span)) {
     const [id, kind] = [rows.message[row], header.kinds[rows.kind[row]]];
     if (id >= messages.length) continue;
     const route = layout.route(messages.from[id], messages.to[id]);
     const { x, y, angle } = route.at(kind === 'lose' ? 0.5 : 1);
-    const opacity = 1 - (0.75 * (t - rows.time[row])) / span;
+    const opacity = 1 - (0.75 * (now - rows.time[row])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
       if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });
       else cross(pen, 4);

@@ -30,16 +30,16 @@ const STRIPES = 5;
  * @param {Scene} scene @param {Wave} wave @param {number} id */
 function versionAt(scene, wave, id) {
   const receipt = wave.by[id];
-  const received = receipt && receipt.t <= scene.t ? receipt.value : null;
+  const received = receipt && receipt.tick <= scene.now ? receipt.value : null;
   return versionLetter(
-    readersOf(scene).items.settled(scene.t, id, wave.position)?.value ?? received,
+    readersOf(scene).items.settled(scene.now, id, wave.position)?.value ?? received,
   );
 }
 
 /** How many payments these nodes hold together, by version.
  * @param {Scene} scene @param {number[]} ids @returns {[string, number][]} */
 function countVersions(scene, ids) {
-  const held = ids.map((id) => readersOf(scene).items.holds(scene.t, id).values);
+  const held = ids.map((id) => readersOf(scene).items.holds(scene.now, id).values);
   return VERSIONS.flatMap((version) => {
     const count = sum(held.map((counts) => counts.get(version) ?? 0));
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
@@ -58,12 +58,12 @@ export function contentOf(scene, id) {
   if (id >= items.peers && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
   if (!chain) return { parts: countVersions(scene, [id]) };
-  const head = chain.head(scene.t, id);
-  return { height: chain.heightOf(head), behind: head !== chain.best(scene.t) };
+  const head = chain.head(scene.now, id);
+  return { height: chain.heightOf(head), behind: head !== chain.best(scene.now) };
 }
 
 const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
-  readersOf(scene).network.inboxes(scene.t),
+  readersOf(scene).network.inboxes(scene.now),
 );
 
 /** @type {NodeLook} */
@@ -71,7 +71,7 @@ export const look = {
   disc(pen, frame, id) {
     const [{ r }, { items }] = [frame.layout, readersOf(frame)];
     const { value = null, parts, height, behind } = contentOf(frame, id);
-    if (parts) drawPie(pen, r, parts, items.madeBy(frame.t));
+    if (parts) drawPie(pen, r, parts, items.madeBy(frame.now));
     else if (height !== undefined) drawHeight(pen, r, height, behind);
     else drawDisc(pen, r, value, id >= items.peers);
   },
@@ -80,11 +80,11 @@ export const look = {
     const { r } = frame.layout;
     const [{ ledger, network }, followed] = [readersOf(frame), followedIn(frame)];
     if (followed) drawRipple(pen, frame, followed.by[id]);
-    const isFinal = followed && network.decided(frame.t, id, followed.id) !== null;
+    const isFinal = followed && network.decided(frame.now, id, followed.id) !== null;
     if (isFinal && faultOf(frame, id) !== 'byzantine') drawDecided(pen, r);
     if (ledger?.shop === id && r >= 6) {
       drawAwning(pen, r);
-      const amount = ledger.lost(frame.t);
+      const amount = ledger.lost(frame.now);
       if (amount > 0) pen.text(t('stage-merchant.loss', { amount }), 0, r + 14, 'label-lie');
     }
     const waiting = inboxesOf(frame).get(id);
@@ -97,15 +97,15 @@ export const look = {
     if (value) return `cell.${value}`;
     if (height !== undefined) return behind ? 'peer-behind' : 'square-all';
     if (parts.length === 0) return 'mark';
-    const hasAll = sum(parts.map(([, count]) => count)) === readersOf(scene).items.madeBy(scene.t);
+    const hasAll = sum(parts.map(([, count]) => count)) === readersOf(scene).items.madeBy(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };
 
 /** @param {Pen} pen @param {DotFrame} frame @param {Wave['by'][number]} receipt */
-function drawRipple(pen, { trace, layout, t: now }, receipt) {
-  if (!receipt || receipt.t > now || now >= trace.header.ticks) return;
-  const age = (now - receipt.t) / (RIPPLE_MS * playbackSpeedAt(trace, now));
+function drawRipple(pen, { trace, layout, now }, receipt) {
+  if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
+  const age = (now - receipt.tick) / (RIPPLE_MS * playbackSpeedAt(trace, now));
   if (age > 1) return;
   pen.group({ opacity: 1 - 0.8 * age }, () =>
     pen
@@ -186,11 +186,11 @@ export function tallyOf(scene) {
     return { title, segments: segmentsOf(countValues(versions), count) };
   }
   if (!chain) {
-    const segments = segmentsOf(countVersions(scene, nodes), count * items.madeBy(scene.t));
+    const segments = segmentsOf(countVersions(scene, nodes), count * items.madeBy(scene.now));
     return { title: t('stage-count.items', { count }), segments };
   }
-  const best = chain.best(scene.t);
-  const heads = [...groupBy(nodes, (id) => chain.head(scene.t, id))].sort(
+  const best = chain.best(scene.now);
+  const heads = [...groupBy(nodes, (id) => chain.head(scene.now, id))].sort(
     ([a, as], [b, bs]) => Number(b === best) - Number(a === best) || bs.length - as.length || a - b,
   );
   const segments = heads.map(([head, { length }]) => ({

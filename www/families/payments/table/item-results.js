@@ -14,7 +14,7 @@ import { readersOf } from '../readers.js';
  * @typedef {object} ItemResult
  * @property {Item} item
  * @property {Counts} before  what they received first
- * @property {Counts} after   what they have decided at t; `none` counts those without a result
+ * @property {Counts} after   what they have decided at the tick; `none` counts those without a result
  * @property {'agreed' | 'split' | 'undecided' | 'open'} state  undecided: some never get a result
  * @property {number | null} value  the version that they agree on
  * @property {'nobody' | 'most' | 'few' | null} held  how many held that version before
@@ -48,24 +48,24 @@ function stateOf({ verdict, violation }) {
   return verdict === 'held' ? 'agreed' : 'open';
 }
 
-/** @param {Run} run @param {number} t @param {Item} item @returns {ItemResult} */
-function resultOf(run, t, item) {
+/** @param {Run} run @param {number} tick @param {Item} item @returns {ItemResult} */
+function resultOf(run, tick, item) {
   const { items, network } = readersOf(run);
   const { loyal } = network;
-  const values = loyal.map((node) => network.decided(t, node, item.id));
+  const values = loyal.map((node) => network.decided(tick, node, item.id));
   const before = count(
     loyal.map((node) => items.held(Infinity, node, item.position)?.value ?? null),
   );
   const after = count(values);
-  const state = stateOf(run.index.verdict(t, 'confirmation', item.id));
+  const state = stateOf(run.index.verdict(tick, 'confirmation', item.id));
   const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
   return { item, before, after, state, value, held };
 }
 
 /**
- * @param {Run} run @param {number} t
- * @returns {ItemResult[]}  for every item made up to t
+ * @param {Run} run @param {number} tick
+ * @returns {ItemResult[]}  for every item made up to the tick
  */
-export const itemResults = (run, t) =>
-  settlementOf(run) ? madeBy(run, t).map((item) => resultOf(run, t, item)) : [];
+export const itemResults = (run, tick) =>
+  settlementOf(run) ? madeBy(run, tick).map((item) => resultOf(run, tick, item)) : [];

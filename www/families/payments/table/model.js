@@ -64,21 +64,21 @@ function windowOf(from, all, most) {
 }
 
 /**
- * @param {Run} run @param {number} t @param {TableSettings} settings
+ * @param {Run} run @param {number} tick @param {TableSettings} settings
  * @returns {TableModel}
  */
-export function tableModel(run, t, settings) {
+export function tableModel(run, tick, settings) {
   const { items } = readersOf(run);
   const stage = settlementOf(run) ? settings.stage : 'before';
-  const made = items.madeBy(t);
+  const made = items.madeBy(tick);
   const columns = windowOf(settings.column, items.list.length, COLUMNS_MAX);
   const peers = windowOf(settings.row, items.peers, ROWS_MAX);
   const shown = items.list.slice(columns.from, columns.to);
   const byzantine = new Set(
-    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(t, node)),
+    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(tick, node)),
   );
   const held = stage === 'after' ? items.settled : items.held;
-  const sums = sumsOf(items, held, t, made);
+  const sums = sumsOf(items, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
   const scene = { list: items.list, columns, made, show: settings.show, balance };
   const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
@@ -89,11 +89,11 @@ export function tableModel(run, t, settings) {
     record: cellsOf(scene, (item) => item.record),
     rows: ids.map((node) => ({
       node,
-      cells: cellsOf(scene, (item) => held(t, node, item.position)?.value),
+      cells: cellsOf(scene, (item) => held(tick, node, item.position)?.value),
       byzantine: byzantine.has(node),
       falses: sums.falses[node],
       nones: sums.nones[node],
-      balance: balanceAt(items, t, node, balance),
+      balance: balanceAt(items, tick, node, balance),
     })),
     heads: shown.map((item) => ({
       item,
@@ -112,9 +112,9 @@ export function tableModel(run, t, settings) {
 const sum = (list) => list.reduce((all, one) => all + one, 0);
 
 /** The client's balance, as a node computes it from its items.
- * @param {Items} items @param {number} t @param {number} node @param {number} start */
-export const balanceAt = (items, t, node, start) =>
-  start - sum(items.list.map((item) => paid(item, items.held(t, node, item.position)?.value)));
+ * @param {Items} items @param {number} tick @param {number} node @param {number} start */
+export const balanceAt = (items, tick, node, start) =>
+  start - sum(items.list.map((item) => paid(item, items.held(tick, node, item.position)?.value)));
 
 /** A version that was tampered with pays nobody. @param {Item} item @param {number} [value] */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
@@ -122,14 +122,14 @@ const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
 /** Counts false and empty cells over the whole table.
- * @param {Items} items @param {Items['held']} held @param {number} t @param {number} made
+ * @param {Items} items @param {Items['held']} held @param {number} tick @param {number} made
  * @returns {Sums} */
-function sumsOf(items, held, t, made) {
+function sumsOf(items, held, tick, made) {
   const [falses, nones] = [new Array(items.peers).fill(0), new Array(items.peers).fill(0)];
   const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
   for (let position = 0; position < made; position++) {
     for (let node = 0; node < items.peers; node++) {
-      const truth = truthOf(held(t, node, position)?.value, items.list[position]);
+      const truth = truthOf(held(tick, node, position)?.value, items.list[position]);
       if (truth === 'true') continue;
       const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
       rows[node]++;
@@ -176,10 +176,10 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * @property {number} missing
  */
 
-/** @param {Items} items @param {number} t @param {number} node @param {ArrayLike<number>} values
+/** @param {Items} items @param {number} tick @param {number} node @param {ArrayLike<number>} values
  *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
-export function storeOf(items, t, node, values, times) {
-  return Array.from(items.arrivals(t, node), (row, i) => ({
+export function storeOf(items, tick, node, values, times) {
+  return Array.from(items.arrivals(tick, node), (row, i) => ({
     rank: i + 1,
     item: items.list[items.positionAt(row)],
     value: values[row],

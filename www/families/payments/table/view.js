@@ -128,14 +128,14 @@ function legend(run, model, { table }) {
 const isFollowed = ({ stage }, item) => stage.follow === String(item.id);
 
 /** @param {State} state @param {Run} run @param {Item} item */
-function cellSentence({ table, names, t: tick }, run, item) {
+function cellSentence({ table, names, now }, run, item) {
   const { items } = readersOf(run);
   if (!table.cell || table.cell.item !== item.id) return null;
   const { node } = table.cell;
   const who = t('table-node', { name: nodeName(names, node) });
   const name = itemName(item);
-  const held = items.held(tick, node, item.position);
-  const came = settlementOf(run)?.settled(tick, node, item.position) ?? null;
+  const held = items.held(now, node, item.position);
+  const came = settlementOf(run)?.settled(now, node, item.position) ?? null;
   const from = held?.from ?? null;
   const received = held
     ? t('table-cell-holds', {
@@ -185,7 +185,7 @@ function versionCounts({ a, b, tampered, none }) {
 function details(state, run) {
   const { items } = readersOf(run);
   const item = items.item(Number(state.stage.follow));
-  if (!item || item.position >= items.madeBy(state.t)) return null;
+  if (!item || item.position >= items.madeBy(state.now)) return null;
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${t('table-item', { name: itemName(item), time: formatTime(item.tick) })}</h3>
     ${cellSentence(state, run, item)}
@@ -196,7 +196,7 @@ function details(state, run) {
 
 /** @param {State} state @param {Run} run */
 function view(state, run) {
-  const model = tableModel(run, state.t, state.table);
+  const model = tableModel(run, state.now, state.table);
   const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
   return html`<div class="table-section">
     <h2>${t('table-title')}</h2>
@@ -213,14 +213,14 @@ function view(state, run) {
 
 /** A key of everything that the table shows. It only changes with the time if an item was made,
  * stored or settled.
- * @param {{ t: number, ticks: number }} state @param {Store} store */
-function contentKey({ t: tick, ticks }, store) {
+ * @param {{ now: number, ticks: number }} state @param {Store} store */
+function contentKey({ now, ticks }, store) {
   const run = store.run();
   if (!run) return '';
   const { items } = readersOf(run);
   const settling = settlementOf(run) !== null;
-  const rows = settling ? upperBound(run.trace.rows.time, tick) : 0;
-  return [items.stored(tick), items.madeBy(tick), settling, rows, tick >= ticks].join();
+  const rows = settling ? upperBound(run.trace.rows.time, now) : 0;
+  return [items.stored(now), items.madeBy(now), settling, rows, now >= ticks].join();
 }
 
 /** @param {Event} event @returns {number | null} the peer whose row is under the pointer */
@@ -422,13 +422,13 @@ function chooser({ names, change }, items, side, pair) {
 function twoStores(state, run) {
   const { items } = readersOf(run);
   const { rows, header } = run.trace;
-  const { t: tick, names } = state;
+  const { now, names } = state;
   const pair = storesShown(state, items.peers);
-  const [left, right] = pair.map((node) => storeOf(items, tick, node, rows.value, rows.time));
+  const [left, right] = pair.map((node) => storeOf(items, now, node, rows.value, rows.time));
   const { lines, both, versions, places, missing } = compareStores(left, right);
   const [one, other] = pair.map((node) => nodeName(names, node));
   const [mine, yours] = pair.map((node) =>
-    balanceAt(items, tick, node, header.payments?.balance ?? 0),
+    balanceAt(items, now, node, header.payments?.balance ?? 0),
   );
   return {
     controls: html`<p class="pair-choice">${chooser(state, items, 0, pair)}
@@ -470,8 +470,8 @@ export function verdictSentence({ item, state, value, held, after }) {
 
 /** @param {State} state @param {Run} run */
 function verdicts(state, run) {
-  const { t: tick } = state;
-  const found = itemResults(run, tick);
+  const { now } = state;
+  const found = itemResults(run, now);
   if (found.length === 0) return null;
   const agreed = found.filter((one) => one.state === 'agreed');
   const good = agreed.filter(({ value, item }) => value === item.record);

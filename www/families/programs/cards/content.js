@@ -164,13 +164,13 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   };
 });
 
-/** @param {Pick<Scene, 'trace' | 'index' | 't'>} scene @param {number} id a node */
-export function cardOf({ trace, index, t }, id) {
+/** @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene @param {number} id a node */
+export function cardOf({ trace, index, now }, id) {
   const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
-  const { fields = new Map(), timers = [] } = stateAt(trace, t, id) ?? {};
+  const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
-  const decision = index.decision(t, id);
-  const value = valueName(trace.header, decision ?? index.votes.held(t, id));
+  const decision = index.decision(now, id);
+  const value = valueName(trace.header, decision ?? index.votes.held(now, id));
   const [timer] = timers;
   return {
     role,
@@ -193,7 +193,7 @@ export function cardOf({ trace, index, t }, id) {
     /** The next timer, and the share of its time that is left. */
     timer: timer && {
       name: timer.name,
-      left: Math.max(0, timer.due - t) / Math.max(1, timer.due - timer.since),
+      left: Math.max(0, timer.due - now) / Math.max(1, timer.due - timer.since),
     },
   };
 }

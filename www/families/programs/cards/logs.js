@@ -19,26 +19,26 @@ export const isReplicatedLog = (trace) =>
 function* statesOf({ trace, index }, names) {
   const changes = names
     .flatMap((name) => (fieldHistory(trace).get(name) ?? []).map((one) => ({ ...one, name })))
-    .sort((a, b) => a.t - b.t);
+    .sort((a, b) => a.tick - b.tick);
   /** @type {Record<string, Data>[]} */
   const states = [];
-  for (const all of groupBy(changes, ({ t, node }) => `${t} ${node}`).values()) {
-    const [{ t, node }] = all;
+  for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
+    const [{ tick, node }] = all;
     for (const { name, json } of all) (states[node] ??= {})[name] = JSON.parse(json);
-    if (!index.faults.byzantine(t, node)) yield { t, node, state: states[node] };
+    if (!index.faults.byzantine(tick, node)) yield { tick, node, state: states[node] };
   }
 }
 
 const logHistory = memoizeWeak((/** @type {Run} */ run) => {
-  /** By index: the entry that was committed first. @type {{t: number, command: string}[]} */
+  /** By index: the entry that was committed first. @type {{tick: number, command: string}[]} */
   const commits = [];
   /** When each command first stood in a log. @type {Map<string, number>} */
   const appended = new Map();
-  for (const { t, state } of statesOf(run, ['log', 'committed'])) {
+  for (const { tick, state } of statesOf(run, ['log', 'committed'])) {
     itemsOf(state.log ?? []).forEach((entry, i) => {
       const { command } = entryOf(entry);
-      if (!appended.has(command)) appended.set(command, t);
-      if (i < Number(state.committed)) commits[i] ??= { t, command };
+      if (!appended.has(command)) appended.set(command, tick);
+      if (i < Number(state.committed)) commits[i] ??= { tick, command };
     });
   }
   return { commits, appended };
@@ -46,7 +46,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ run) => {
 
 /** @param {Run} run @param {number} tick @returns {number} how many entries any node has committed */
 export const committedBy = (run, tick) =>
-  logHistory(run).commits.filter(({ t }) => t <= tick).length;
+  logHistory(run).commits.filter((one) => one.tick <= tick).length;
 
 /**
  * @param {Run} run @param {number} tick @param {string} command
@@ -54,7 +54,7 @@ export const committedBy = (run, tick) =>
  */
 export function fateOf(run, tick, command) {
   const { commits, appended } = logHistory(run);
-  if (commits.some((one) => one.command === command && one.t <= tick)) return 'committed';
+  if (commits.some((one) => one.command === command && one.tick <= tick)) return 'committed';
   const hasIt = (/** @type {number} */ node) =>
     itemsOf(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
       (entry) => entryOf(entry).command === command,

@@ -197,7 +197,7 @@ export function drawLoss(pen) {
  * clear of each other, and of the tags of a card.
  * @param {Scene} scene @param {CardLayout} layout */
 export function lossesOf(scene, layout) {
-  const { trace, index, t: now } = scene;
+  const { trace, index, now } = scene;
   const { from, to, outcome } = trace.messages;
   /** @type {{id: number, route: Route, box: Box}[]} */
   const marks = [];

@@ -222,9 +222,9 @@ function drawValue(pen, { value, hasDecided }) {
 const commandIn = ({ index }, row) => index.faults.detail(row)?.payload.replace(/["']/g, '') ?? '';
 
 /** @param {Scene} scene @param {number} id @returns the last request to a node of a replicated log */
-const requestTo = ({ trace, index, t: now }, id) =>
+const requestTo = ({ trace, index, now }, id) =>
   isReplicatedLog(trace) &&
-  index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.t <= now);
+  index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
 
 /** The tags on the lower edges of cards: commands of clients, and decisions.
  * @param {Scene} scene @param {CardLayout} layout @returns {Box[]} */
@@ -232,7 +232,7 @@ export function lowerTags(scene, { boxes, scale }) {
   const { hasFoot } = formatOf(scene.trace);
   return boxes
     .filter((_, id) =>
-      hasFoot ? requestTo(scene, id) : scene.index.decision(scene.t, id) !== null,
+      hasFoot ? requestTo(scene, id) : scene.index.decision(scene.now, id) !== null,
     )
     .map((box) => ({ ...box, y: box.y + box.height, height: 11 * scale }));
 }
@@ -243,7 +243,7 @@ function drawClient(pen, frame, id, height) {
   const request = requestTo(frame, id);
   if (!request) return;
   const command = commandIn(frame, request.row);
-  const fate = fateOf(frame.run, frame.t, command);
+  const fate = fateOf(frame.run, frame.now, command);
   const text = t(`stage-command.${fate}`, { command: clipped(command, 6) });
   const size = Math.min(12, (12 * INNER) / textWidth(text, 12, 700));
   pen.group({ x: WIDTH / 2, y: height + 3, data: { command, fate } }, () => {
@@ -256,10 +256,10 @@ function drawClient(pen, frame, id, height) {
 /** A tag on the upper edge tells of a request, an early timer or a restart.
  * @param {Pen} pen @param {CardFrame} frame @param {number} id */
 function drawEvent(pen, frame, id) {
-  const { trace, index, t: now } = frame;
+  const { trace, index, now } = frame;
   const since = now - EVENT_MS * playbackSpeedAt(trace, now);
   const event = index.faults.all.findLast(
-    (one) => one.node === id && EVENTS.includes(one.kind) && since < one.t && one.t <= now,
+    (one) => one.node === id && EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
   );
   if (!event || (event.kind === 'request' && isReplicatedLog(trace))) return;
   const command = clipped(commandIn(frame, event.row), 6);

@@ -133,7 +133,7 @@ export function reachOf(scene, layout, id) {
 /** The background covers the inner half of the lines, and all lines inside the border.
  * @param {Pen} pen @param {CardFrame} frame */
 export function drawBorders(pen, frame) {
-  for (const { ids, polygons } of bordersAt(frame, frame.layout, frame.t)) {
+  for (const { ids, polygons } of bordersAt(frame, frame.layout, frame.now)) {
     pen.group({ data: { partition: ids.join(' ') } }, () => {
       for (const style of ['partition', 'partition-ground', 'partition-area']) {
         for (const polygon of polygons) {
@@ -184,7 +184,7 @@ function placeLabel({ polygons }, { width, height }, layout, taken) {
 /** @param {Scene} scene @param {CardLayout} layout @returns {{text: string, box: Box}[]} */
 export function borderLabels(scene, layout) {
   const { nodes, scale } = layout;
-  return bordersAt(scene, layout, scene.t).map((border, _, all) => {
+  return bordersAt(scene, layout, scene.now).map((border, _, all) => {
     const { group, ids } = border;
     const text = t(ids === group ? 'stage-group' : 'stage-group.named', {
       count: group.length,

@@ -62,7 +62,7 @@ export const cards = {
 };
 
 /** Links that are cut by themselves, and not by a partition. @param {Scene} scene */
-function singleCuts({ index: { faults }, t: now }) {
+function singleCuts({ index: { faults }, now }) {
   const groups = faults.groups(now);
   const isInGroup = (/** @type {number[]} */ ends) =>
     groups.some((group) => ends.every((end) => group.includes(end)));
@@ -144,7 +144,7 @@ function legend(frame) {
 export function describeCard(scene, id) {
   const { trace, index, names } = scene;
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
-  const groups = index.faults.groups(scene.t);
+  const groups = index.faults.groups(scene.now);
   const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];
   const nodes = peers.map((peer) => nodeName(names, peer)).join(', ');
   return [

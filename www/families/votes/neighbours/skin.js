@@ -82,7 +82,7 @@ export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
 
 /** What a node hears, for screen readers. @param {Scene} scene @param {number} node */
 export function describeTurn(scene, node) {
-  const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.t, node);
+  const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
   return turn ? sentenceOf(scene, { node, turn }) : '';
 }
 
@@ -115,7 +115,7 @@ const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 /** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
 function isVoting(scene, node) {
   const { peers, decidedIn, roundAt } = scene.index.votes;
-  const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.t) - 1;
+  const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.now) - 1;
   const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
   return node < peers && !hasStopped && !isFaulty;
 }
@@ -126,7 +126,7 @@ function isVoting(scene, node) {
  * @param {Scene} scene @returns {Focus | null}
  */
 function focusOf(scene) {
-  const { run, t: now, selection, trace } = scene;
+  const { run, now, selection, trace } = scene;
   const { heldAfter, held } = scene.index.votes;
   const ticks = turnTicks(run);
   const voters = [...ticks.keys()].filter((node) => isVoting(scene, node));
@@ -230,7 +230,7 @@ function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
   if (heard.length > FEW || r < 16) return;
   for (const id of heard) {
     const { x, y } = nodes[from[id]];
-    if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.t, from[id]) === value[id])
+    if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.now, from[id]) === value[id])
       continue;
     const was = valueStyle(nameOf(frame, value[id])).letter;
     const isCovered = bubble && overlap(bubble, boxAround({ x, y: y + r + 10 }, 22, 8));

@@ -31,7 +31,7 @@ function createTools({ el, store, update, signal }, commands) {
 
   /** The change is at the start, so the run is shown from there. @param {EditedRun} edited */
   function open(edited) {
-    store.dispatch({ type: 'seek', t: 0 });
+    store.dispatch({ type: 'seek', now: 0 });
     commands.openEdited(edited);
   }
 

@@ -28,14 +28,14 @@ const BASELINES = { up: 0.52, down: 0.14 };
  */
 
 /** @param {Scene} scene @param {number} id */
-export const heldBy = ({ trace, index, t: now }, id) =>
+export const heldBy = ({ trace, index, now }, id) =>
   valueName(trace.header, index.votes.held(now, id));
 
 /** A node shows the value that it holds, and whether it has decided. @type {NodeLook} */
 const HOLDING = {
   disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldBy(frame, id)),
   marks(pen, frame, id) {
-    if (faultOf(frame, id) !== 'byzantine' && frame.index.decision(frame.t, id) !== null)
+    if (faultOf(frame, id) !== 'byzantine' && frame.index.decision(frame.now, id) !== null)
       drawDecided(pen, frame.layout.r);
   },
   square: (scene, id) => (heldBy(scene, id) ? `cell.${heldBy(scene, id)}` : 'mark'),
@@ -54,7 +54,7 @@ function drawDiscs(pen, frame, look) {
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r * 1.5 + 2).paint(highlight);
-      if (isUp && frame.index.faults.offline(frame.t, id)) {
+      if (isUp && frame.index.faults.offline(frame.now, id)) {
         pen.group({ data: { offline: id } }, () => drawOffline(pen, r, body));
         if (highlight) pen.text(t('stage-offline'), 0, -r * 1.5 - 6, 'label-lie');
       } else body();
