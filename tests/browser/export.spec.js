@@ -56,7 +56,7 @@ test('the picture and the events can be saved and read again @firefox', async ({
     height: SHARP * drawn.height,
   });
   const csv = await take(page, 'csv');
-  expect(csv.bytes.toString().trimEnd().split('\n')).toHaveLength(decode(buffer).rows.length + 1);
+  expect(csv.bytes.toString().trimEnd().split('\n')).toHaveLength(decode(buffer).events.length + 1);
 });
 
 test('a browser that returns noise instead of a picture gets advice and no PNG', async ({

@@ -62,9 +62,9 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
 test('an offline node is marked, and the end has its sentence', async ({ page }) => {
   const wrong = troubles(page);
   const { trace } = realIndex(CRASHES);
-  const row = trace.rows.kind.indexOf(trace.header.kinds.indexOf('offline'));
-  const node = trace.rows.node[row];
-  await page.goto(`./#${CRASHES}&at=${trace.rows.time[row]}us`);
+  const event = trace.events.kind.indexOf(trace.header.kinds.indexOf('offline'));
+  const node = trace.events.node[event];
+  await page.goto(`./#${CRASHES}&at=${trace.events.time[event]}us`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};

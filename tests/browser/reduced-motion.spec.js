@@ -17,8 +17,8 @@ test('with reduced motion a run plays in steps, and nothing moves between them',
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, GENERALS);
-  const { rows } = decode(run(GENERALS).buffer);
-  const ticks = new Set(rows.time);
+  const { events } = decode(run(GENERALS).buffer);
+  const ticks = new Set(events.time);
   await page.keyboard.press('Space');
   const seen = await page.evaluate(async () => {
     const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('#stage canvas'));

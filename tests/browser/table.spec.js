@@ -48,13 +48,13 @@ const summed = (page) =>
 /** The same counted from the rows. @param {string} text @param {number} tick */
 function counted(text, tick) {
   const trace = decode(run(text).buffer);
-  const { rows, header } = trace;
+  const { events, header } = trace;
   const { item } = readersOf({ trace }).items;
   const falses = new Array(header.n - header.clients).fill(0);
-  for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
-    if (header.kinds[rows.kind[row]] !== 'store') continue;
-    const made = item(rows.about[row]);
-    if (made && rows.value[row] !== made.record) falses[rows.node[row]]++;
+  for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
+    if (header.kinds[events.kind[event]] !== 'store') continue;
+    const made = item(events.about[event]);
+    if (made && events.value[event] !== made.record) falses[events.node[event]]++;
   }
   return falses;
 }

@@ -21,18 +21,18 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
     ['flat', 'count'],
   ]) {
     const run = load(`v=2&alg=om&n=4&faulty=3&order=attack&rule=${rule}`);
-    const { messages, rows } = run.trace;
+    const { messages, events } = run.trace;
     const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
     assert.equal(algorithmStepAt(run, 0)?.step, 'order');
     assert.equal(algorithmStepAt(run, messages.departed[first])?.step, 'relay');
-    assert.equal(algorithmStepAt(run, rows.time[rows.length - 1])?.step, last);
+    assert.equal(algorithmStepAt(run, events.time[events.length - 1])?.step, last);
     assert.equal(algorithmStepAt(run, -1), null);
   }
 });
 
 test('a vote tells, chooses and stops; random agreement goes through both phases', () => {
   const vote = load('v=2&alg=majority&n=7&t=1&values=2');
-  const last = vote.trace.rows.time[vote.trace.rows.length - 1];
+  const last = vote.trace.events.time[vote.trace.events.length - 1];
   assert.equal(algorithmStepAt(vote, 1)?.step, 'tell');
   assert.equal(algorithmStepAt(vote, last)?.step, 'stop');
   const coins = load('v=2&alg=ben-or&n=11&t=2&strategy=split');
@@ -48,9 +48,9 @@ test('each step of each page is lit in some shipped run, and no other', () => {
   for (const { scenario, digest } of goldens()) {
     if (digest === REFUSED) continue;
     const run = load(scenario);
-    const { time, length } = run.trace.rows;
-    for (let row = 0; row < length; row += Math.max(1, Math.floor(length / 400))) {
-      const at = algorithmStepAt(run, time[row]);
+    const { time, length } = run.trace.events;
+    for (let event = 0; event < length; event += Math.max(1, Math.floor(length / 400))) {
+      const at = algorithmStepAt(run, time[event]);
       if (at) lit.add(`${builtInName(at.algorithm)} ${at.step}`);
     }
     const end = algorithmStepAt(run, time[length - 1]);

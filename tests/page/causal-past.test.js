@@ -9,7 +9,7 @@ import { plainText } from '../../www/ui/values.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { absent } from '../../www/trace/decode.js';
-import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
+import { decisionEvent, causalPastOf } from '../../www/trace/causal-past.js';
 import { load } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -31,7 +31,7 @@ test('a message led to a general’s decision if it was relayed to that general'
       [...index.path(id), messages.to[id]].join('.'),
     );
     for (let node = 1; node < header.n; node++) {
-      const past = causalPastOf(known, decisionRow(known, node, header.ticks));
+      const past = causalPastOf(known, decisionEvent(known, node, header.ticks));
       const mine = ways.filter((_, id) => messages.to[id] === node);
       const led = ways.flatMap((way, id) =>
         mine.some((end) => end === way || end.startsWith(`${way}.`)) ? [id] : [],
@@ -43,19 +43,19 @@ test('a message led to a general’s decision if it was relayed to that general'
 });
 
 /** All rows before a row, by Lamport: of the same node, or the cause. @param {Run} known
- * @param {number} row @returns {Set<number>} */
-function before({ trace: { header, rows } }, row) {
-  const found = new Set([row]);
+ * @param {number} event @returns {Set<number>} */
+function before({ trace: { header, events } }, event) {
+  const found = new Set([event]);
   const heard = header.kinds.indexOf('arrive');
   /** @type {number[][]} what each node heard, in the order of time */
   const heardBy = Array.from({ length: header.n }, () => []);
-  rows.kind.forEach((kind, one) => {
-    if (kind === heard) heardBy[rows.node[one]].push(one);
+  events.kind.forEach((kind, one) => {
+    if (kind === heard) heardBy[events.node[one]].push(one);
   });
   for (const one of found) {
-    if (rows.cause[one] !== absent(rows.cause)) found.add(rows.cause[one]);
-    const acts = !['arrive', 'depart', 'lose', 'cut'].includes(header.kinds[rows.kind[one]]);
-    for (const other of acts ? (heardBy[rows.node[one]] ?? []) : []) {
+    if (events.cause[one] !== absent(events.cause)) found.add(events.cause[one]);
+    const acts = !['arrive', 'depart', 'lose', 'cut'].includes(header.kinds[events.kind[one]]);
+    for (const other of acts ? (heardBy[events.node[one]] ?? []) : []) {
       if (other >= one) break;
       found.add(other);
     }
@@ -70,20 +70,20 @@ test('among nodes all that a node heard before led to what it holds', () => {
     'v=2&alg=majority&n=5&t=1&stop=decided&rounds=9',
   ]) {
     const known = load(text);
-    const { rows, header } = known.trace;
+    const { events, header } = known.trace;
     let asked = 0;
     for (let node = 0; node < header.n; node++) {
-      const row = decisionRow(known, node, header.ticks);
-      if (row === null) continue;
+      const event = decisionEvent(known, node, header.ticks);
+      if (event === null) continue;
       asked++;
-      const past = causalPastOf(known, row);
-      const rowsFound = set(past?.rows ?? new Uint8Array());
+      const past = causalPastOf(known, event);
+      const rowsFound = set(past?.events ?? new Uint8Array());
       assert.deepEqual(
         rowsFound,
-        [...before(known, row)].sort((a, b) => a - b),
+        [...before(known, event)].sort((a, b) => a - b),
         `${text} ${node}`,
       );
-      assert.ok(rowsFound.every((one) => one <= row && rows.time[one] <= rows.time[row]));
+      assert.ok(rowsFound.every((one) => one <= event && events.time[one] <= events.time[event]));
     }
     assert.ok(asked > 0, text);
   }
@@ -91,39 +91,39 @@ test('among nodes all that a node heard before led to what it holds', () => {
 
 test('silence that a general noticed belongs to the past of its decision', () => {
   const known = load('v=2&alg=om&n=5&t=1&strategy=silent');
-  const { rows, header } = known.trace;
-  const past = causalPastOf(known, decisionRow(known, 1, header.ticks));
-  const silent = set(past?.rows ?? new Uint8Array()).filter(
-    (row) => header.kinds[rows.kind[row]] === 'silence',
+  const { events, header } = known.trace;
+  const past = causalPastOf(known, decisionEvent(known, 1, header.ticks));
+  const silent = set(past?.events ?? new Uint8Array()).filter(
+    (event) => header.kinds[events.kind[event]] === 'silence',
   );
   assert.equal(silent.length, 1);
-  assert.ok(silent.every((row) => rows.node[row] === 1));
+  assert.ok(silent.every((event) => events.node[event] === 1));
 });
 
 test('for a node without a decision the question is why it holds its value now', () => {
   const known = load('v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync');
-  const { header, rows } = known.trace;
+  const { header, events } = known.trace;
   const asked = Array.from({ length: header.n }, (_, node) =>
-    decisionRow(known, node, header.ticks),
-  ).filter((row) => row !== null);
+    decisionEvent(known, node, header.ticks),
+  ).filter((event) => event !== null);
   assert.ok(asked.length > 5);
-  for (const row of asked) {
-    assert.equal(header.kinds[rows.kind[row]], 'hold');
-    assert.match(plainText(questionOf(known, row)), /^Why does node \d+ hold [A-D]\?$/);
+  for (const event of asked) {
+    assert.equal(header.kinds[events.kind[event]], 'hold');
+    assert.match(plainText(questionOf(known, event)), /^Why does node \d+ hold [A-D]\?$/);
   }
-  assert.equal(decisionRow(known, 0, 0), null, 'what a node starts with has no past');
+  assert.equal(decisionEvent(known, 0, 0), null, 'what a node starts with has no past');
 });
 
 test('there is no question about a node that ends without a value', () => {
   const known = load('v=2&alg=lottery&n=4&blocks=8');
-  const row = decisionRow(known, 0, known.trace.header.ticks) ?? assert.fail();
-  assert.equal(whyButton(/** @type {any} */ (null), known, row), null);
+  const event = decisionEvent(known, 0, known.trace.header.ticks) ?? assert.fail();
+  assert.equal(whyButton(/** @type {any} */ (null), known, event), null);
 });
 
 test('a question stays while something else is selected, and ends when nothing is', () => {
   const asked = [
     { type: 'select', target: { kind: 'node', id: 3 } },
-    { type: 'why', row: 40 },
+    { type: 'why', event: 40 },
   ];
   const state = /** @type {any[]} */ (asked).reduce(reduce, INITIAL_STATE);
   assert.equal(state.why, 40);

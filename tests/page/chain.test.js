@@ -139,7 +139,7 @@ test('the merchant loses what it shipped if its chain does not hold the payment'
 for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
-    const { blocks, rows, header, payments } = trace;
+    const { blocks, events, header, payments } = trace;
     const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /** The ids from a block down to the first one. @param {number} id */
@@ -163,8 +163,8 @@ for (const text of LOTTERIES) {
     for (const share of [0.2, 0.7, 1]) {
       const tick = Math.floor(header.ticks * share);
       const last = new Map();
-      for (let at = 0; at < rows.length && rows.time[at] <= tick; at++) {
-        if (moves.includes(rows.kind[at])) last.set(rows.node[at], rows.about[at]);
+      for (let at = 0; at < events.length && events.time[at] <= tick; at++) {
+        if (moves.includes(events.kind[at])) last.set(events.node[at], events.about[at]);
       }
       for (let node = 0; node < header.n - header.clients; node++) {
         assert.equal(chain.blocks[chain.head(tick, node)]?.id, last.get(node));

@@ -49,7 +49,7 @@ test('with reduced motion time goes in steps of 800 ms, each to a tick at which 
   const steps = new Set();
   for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
   assert.equal(steps.size, 6, 'the start and five steps in four seconds');
-  const ticks = new Set(trace.rows.time);
+  const ticks = new Set(trace.events.time);
   for (const tick of steps) assert.ok(tick === 0 || ticks.has(tick), `tick ${tick}`);
 });
 

@@ -65,9 +65,9 @@ GENERALS.forEach((text, position) => {
       const decided = index.decision(tick, node);
       const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
       if (decided !== null) assert.equal(trace.header.values[decided], answer);
-      const row = recentMessage(known, tick);
-      if (row === null) continue;
-      const told = eventOf(known, row);
+      const event = recentMessage(known, tick);
+      if (event === null) continue;
+      const told = eventOf(known, event);
       assert.ok(told.tick <= tick, `what is told at ${tick} has happened`);
       const { message } = told;
       if (message === null) continue;
@@ -174,13 +174,13 @@ function countIn(text, letter) {
 /** The last value that each peer took up in a run that is given up after so many rounds.
  * @param {string} text @param {number} rounds @param {number} n @returns {(number | null)[]} */
 function heldAfter(text, rounds, n) {
-  const { header, rows } = decode(compute(withParams(text, { rounds: String(rounds) })).buffer);
+  const { header, events } = decode(compute(withParams(text, { rounds: String(rounds) })).buffer);
   const hold = header.kinds.indexOf('hold');
   /** @type {(number | null)[]} */
   const held = new Array(n).fill(null);
-  for (let row = 0; row < rows.length; row++) {
-    if (rows.kind[row] === hold && rows.round[row] <= rounds) {
-      held[rows.node[row]] = rows.value[row];
+  for (let event = 0; event < events.length; event++) {
+    if (events.kind[event] === hold && events.round[event] <= rounds) {
+      held[events.node[event]] = events.value[event];
     }
   }
   return held;

@@ -9,43 +9,43 @@ import { findEvent } from '../../www/views/events.js';
 import { load } from './support/store.js';
 
 const SEVEN = load('v=2&alg=om&n=7&t=2&rule=flat');
-const sentence = (/** @type {number} */ row) => plainText(eventText(SEVEN, row));
+const sentence = (/** @type {number} */ event) => plainText(eventText(SEVEN, event));
 
 test('a message without a kind or a value is named by its fields', () => {
   const py = 'def start(me):\n    me.send(1 - me.id, origin=me.id)\n';
   const run = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
-  const all = Array.from(run.trace.rows.time, (_, row) => plainText(eventText(run, row)));
+  const all = Array.from(run.trace.events.time, (_, event) => plainText(eventText(run, event)));
   assert.ok(all.includes('Node 0 sends “origin=0” to node 1.'), all.join('\n'));
 });
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
-  const { length } = SEVEN.trace.rows;
-  const all = Array.from({ length }, (_, row) => row).filter((row) =>
-    sentence(row).toLowerCase().includes('general 2 decides'),
+  const { length } = SEVEN.trace.events;
+  const all = Array.from({ length }, (_, event) => event).filter((event) =>
+    sentence(event).toLowerCase().includes('general 2 decides'),
   );
   assert.equal(all.length, 1);
   for (const from of [0, all[0], all[0] + 1, length - 1, length, -1]) {
     for (const step of /** @type {const} */ ([1, -1])) {
       const found = findEvent(SEVEN, ' GENERAL 2 Decides', { from, step });
-      assert.equal(found.row, all[0], `${from} by ${step}`);
+      assert.equal(found.event, all[0], `${from} by ${step}`);
     }
   }
 });
 
 test('repeated searches find each matching event once', () => {
-  const { length } = SEVEN.trace.rows;
-  const lies = Array.from({ length }, (_, row) => row).filter((row) =>
-    sentence(row).includes('This is a lie'),
+  const { length } = SEVEN.trace.events;
+  const lies = Array.from({ length }, (_, event) => event).filter((event) =>
+    sentence(event).includes('This is a lie'),
   );
   assert.ok(lies.length > 20);
   for (const step of /** @type {const} */ ([1, -1])) {
     const met = [];
     let from = step === 1 ? 0 : length - 1;
     while (met.length < lies.length) {
-      const { row } = findEvent(SEVEN, 'This is a lie', { from, step });
-      assert.notEqual(row, null);
-      met.push(row);
-      from = Number(row) + step;
+      const { event } = findEvent(SEVEN, 'This is a lie', { from, step });
+      assert.notEqual(event, null);
+      met.push(event);
+      from = Number(event) + step;
     }
     assert.deepEqual(step === 1 ? met : met.reverse(), lies);
   }
@@ -53,11 +53,11 @@ test('repeated searches find each matching event once', () => {
 
 test('a search finds neither a missing text nor the empty text', () => {
   const how = /** @type {const} */ ({ from: 0, step: 1 });
-  const { length } = SEVEN.trace.rows;
-  assert.deepEqual(findEvent(SEVEN, 'no such words', how), { row: null, searched: length });
-  assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, searched: 0 });
+  const { length } = SEVEN.trace.events;
+  assert.deepEqual(findEvent(SEVEN, 'no such words', how), { event: null, searched: length });
+  assert.deepEqual(findEvent(SEVEN, '  ', how), { event: null, searched: 0 });
   assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, limit: 10 }), {
-    row: null,
+    event: null,
     searched: 10,
   });
 });

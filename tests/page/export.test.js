@@ -25,16 +25,16 @@ const MINED =
 test('every event of a run is a line that reads back', () => {
   for (const text of [GENERALS, VOTE, 'v=2&alg=ben-or&n=6&t=1']) {
     const { trace } = load(text);
-    const { header, rows } = trace;
+    const { header, events } = trace;
     const [keys, ...lines] = readBack(csvOf(trace));
-    assert.equal(lines.length, rows.length);
-    lines.forEach((line, row) => {
+    assert.equal(lines.length, events.length);
+    lines.forEach((line, event) => {
       assert.equal(line.length, keys.length);
       const cell = Object.fromEntries(line.map((one, i) => [keys[i], one]));
-      assert.equal(cell.value, valueName(header, rows.value[row]) ?? '');
-      assert.equal(cell.cause, rows.cause[row] === absent(rows.cause) ? '' : `${rows.cause[row]}`);
-      assert.equal(cell.kind, header.kinds[rows.kind[row]]);
-      assert.equal(cell.time, String(rows.time[row]));
+      assert.equal(cell.value, valueName(header, events.value[event]) ?? '');
+      assert.equal(cell.cause, events.cause[event] === absent(events.cause) ? '' : `${events.cause[event]}`);
+      assert.equal(cell.kind, header.kinds[events.kind[event]]);
+      assert.equal(cell.time, String(events.time[event]));
     });
   }
 });

@@ -34,7 +34,7 @@ function at(text, tick) {
 /** The events up to a moment, without faults and row numbers. @param {Now} now */
 function past({
   run: {
-    trace: { rows, header },
+    trace: { events, header },
   },
   now,
 }) {
@@ -51,14 +51,14 @@ function past({
     'heal',
     'fire_early',
   ];
-  return Array.from({ length: upperBound(rows.time, now) }, (_, row) => row)
-    .filter((row) => !kinds.includes(header.kinds[rows.kind[row]]))
-    .map((row) => [
-      rows.time[row],
-      rows.kind[row],
-      rows.node[row],
-      rows.peer[row],
-      rows.message[row],
+  return Array.from({ length: upperBound(events.time, now) }, (_, event) => event)
+    .filter((event) => !kinds.includes(header.kinds[events.kind[event]]))
+    .map((event) => [
+      events.time[event],
+      events.kind[event],
+      events.node[event],
+      events.peer[event],
+      events.message[event],
     ]);
 }
 

@@ -28,7 +28,7 @@ const program = (lines, settings = 'alg=program&n=2&t=0') =>
 
 /** @param {Run} run @returns {string} */
 const log = (run) =>
-  Array.from({ length: run.trace.rows.length }, (_, row) => plainText(eventText(run, row))).join(
+  Array.from({ length: run.trace.events.length }, (_, event) => plainText(eventText(run, event))).join(
     '\n',
   );
 

@@ -14,7 +14,7 @@ const { coloredText, plainText } = await import('../../www/ui/values.js');
 /** @param {string} scenario */
 function eventsOf(scenario) {
   const run = load(scenario);
-  return Array.from(run.trace.rows.time, (_, row) => plainText(eventText(run, row)));
+  return Array.from(run.trace.events.time, (_, event) => plainText(eventText(run, event)));
 }
 
 test('every event of every shipped run is a German sentence', () => {

@@ -194,25 +194,25 @@ for (const text of [
   test(`the index agrees with the rows: ${text.slice(0, 60)} …`, () => {
     const { buffer, report } = run(text);
     const trace = decode(buffer);
-    const { header, rows } = trace;
+    const { header, events } = trace;
     const items = readersOf({ trace }).items;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
       const tick = Math.floor(header.ticks * share);
       const held = items.list.map(() => new Map());
-      for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
-        const item = items.item(rows.about[row]);
-        if (rows.kind[row] === stored && item) held[item.position].set(rows.node[row], row);
+      for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
+        const item = items.item(events.about[event]);
+        if (events.kind[event] === stored && item) held[item.position].set(events.node[event], event);
       }
       const table = tableModel(runOf(trace, report), tick, DEFAULT_TABLE);
       let falses = 0;
       for (let node = 0; node < items.peers; node++) {
         let [wrong, spent] = [0, 0];
         for (const item of items.list) {
-          const row = held[item.position].get(node);
-          assert.equal(items.held(tick, node, item.position)?.row, row);
-          if (row !== undefined && rows.value[row] !== item.record) wrong++;
-          if (row !== undefined) spent += item.versions[rows.value[row]]?.diff ?? 0;
+          const event = held[item.position].get(node);
+          assert.equal(items.held(tick, node, item.position)?.event, event);
+          if (event !== undefined && events.value[event] !== item.record) wrong++;
+          if (event !== undefined) spent += item.versions[events.value[event]]?.diff ?? 0;
         }
         assert.equal(table.rows[node].falses, wrong);
         assert.equal(balanceAt(items, tick, node, 100), 100 - spent);

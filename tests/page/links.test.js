@@ -17,7 +17,7 @@ const table = readFileSync(new URL('../data/golden/links.tsv', import.meta.url),
 const rows = table
   .trim()
   .split('\n')
-  .map((row) => row.split('\t'));
+  .map((event) => event.split('\t'));
 
 /** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
 const isHarmless = ({ code }) =>

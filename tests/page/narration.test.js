@@ -69,7 +69,7 @@ test('each kind of end has its own sentence', () => {
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1');
   assert.equal(narrationOf(state, run, 'Look here.'), 'Look here.');
-  for (const tick of new Set(run.trace.rows.time)) {
+  for (const tick of new Set(run.trace.events.time)) {
     const sentence = narrationOf({ ...state, now: tick }, run, null);
     assert.ok(/[.”]$/.test(plainText(sentence)), `${tick}: ${sentence}`);
     assert.doesNotMatch(sentence, /undefined|null|NaN/);
@@ -169,7 +169,7 @@ test('the log shows its first and its last row, however many there are', () => {
 
 test('every sentence about a general uses its given name', () => {
   const { run, state } = open('v=2&alg=om&n=4&t=1&names=,Bob');
-  const texts = Array.from(run.trace.rows.time, (tick) =>
+  const texts = Array.from(run.trace.events.time, (tick) =>
     plainText(narrationOf({ ...state, now: tick }, run, null)),
   ).join(' ');
   assert.match(texts, /the commander/i);

@@ -98,10 +98,10 @@ test('coverage never falls, and delivery is violated only at the end', () => {
 test('events that only long runs have also have sentences', () => {
   const run = small();
   const { trace } = run;
-  const row = Array.from(trace.rows.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
+  const event = Array.from(trace.events.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
   const textAs = (/** @type {string} */ kind) => {
     const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
-    return eventText({ ...run, trace: { ...trace, header } }, row);
+    return eventText({ ...run, trace: { ...trace, header } }, event);
   };
   for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'cut']) {
     const text = plainText(textAs(kind));

@@ -38,8 +38,8 @@ test('a message is in transit until it arrives, then in the inbox until it is ha
 
 test('a message to an offline node is lost and never waits', () => {
   const { trace, net } = smallIndex();
-  const [row, ...others] = net.undelivered(5600, 200);
-  assert.equal(trace.rows.message[row], 3);
+  const [event, ...others] = net.undelivered(5600, 200);
+  assert.equal(trace.events.message[event], 3);
   assert.deepEqual(others, []);
   assert.deepEqual(net.undelivered(5800, 200), []);
   assert.ok(![...net.inboxes(5500).keys()].includes(3));

@@ -71,9 +71,9 @@ test('the commander records nothing of what it hears', () => {
 // Seed row 15.
 test('a run ends with its last message, a time-out loses what is still under way', () => {
   const plain = traceOf('v=2&alg=om&n=7&t=2');
-  const { messages, rows, header } = plain;
+  const { messages, events, header } = plain;
   const last = Math.max(...messages.arrived);
-  assert.ok(header.ticks >= last && rows.time[rows.length - 1] === header.ticks);
+  assert.ok(header.ticks >= last && events.time[events.length - 1] === header.ticks);
   assert.equal(reportOf('v=2&alg=om&n=7&t=2').messages.dropped, 0);
   const early = reportOf('v=2&alg=om&n=7&t=2&until=200ms');
   assert.ok(early.messages.dropped > 0 && early.messages.delivered > 0);

@@ -32,9 +32,9 @@ test('every message names those who signed it, in the order of signing', () => {
     const from = messages.from[id];
     assert.deepEqual(run.index.signers(id), from === 0 ? [0] : [0, from]);
   }
-  const row = run.trace.rows.message.findIndex((id) => messages.from[id] === 2);
+  const event = run.trace.events.message.findIndex((id) => messages.from[id] === 2);
 
-  assert.match(eventText(run, row), /The message is signed by node 0, then by node 2\.$/);
+  assert.match(eventText(run, event), /The message is signed by node 0, then by node 2\.$/);
 });
 
 test('the signatures stand in the label, and in words where a message is selected', () => {

@@ -64,7 +64,7 @@ test('later moments are never above earlier ones, and a height leads back to its
 
 test('by events every tick with a row is one step', () => {
   const scene = sceneOf(SEVEN);
-  const ticks = [...new Set(scene.trace.rows.time)];
+  const ticks = [...new Set(scene.trace.events.time)];
   const { height } = timeScaleOf(scene, 'events');
   assert.deepEqual(
     ticks.map(height),
@@ -180,7 +180,7 @@ def receive(me, message):
 test('the steps of a counterexample happen at the height of their sentences', () => {
   const scene = sceneOf('v=2&alg=om&n=3&t=1');
   const { departed, arrived } = scene.trace.messages;
-  const step = { text: '', node: 0, row: null, isCurrent: false };
+  const step = { text: '', node: 0, event: null, isCurrent: false };
   const steps = [
     { ...step, tick: departed[0], message: 0, top: 100 },
     { ...step, tick: departed[1], message: 1, top: 150 },

@@ -127,9 +127,9 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
   for (const [settings, needed] of Object.entries(NEEDED)) {
     for (let seed = 1; seed <= 5; seed++) {
       const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
-      const { header, messages, rows } = trace;
+      const { header, messages, events } = trace;
       for (const node of index.votes.loyal ?? []) {
-        const heard = Array.from(index.arrivals(Infinity, node), (row) => rows.message[row])
+        const heard = Array.from(index.arrivals(Infinity, node), (event) => events.message[event])
           .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
           .map((id) => messages.value[id]);
         // The trace does not record the message of a node to itself, which comes first.

@@ -82,15 +82,15 @@ test('balances agree with the stores', () => {
 // Seed row 44.
 test('a store is in the order of arrival, which is not always the order of the client', () => {
   const { items, trace } = open(BASE);
-  const { rows, header } = trace;
+  const { events, header } = trace;
   const stores = Array.from({ length: items.peers }, (_, node) => {
-    const store = storeOf(items, header.ticks, node, rows.value, rows.time);
-    const stored = [...rows.kind.keys()].filter(
-      (row) => header.kinds[rows.kind[row]] === 'store' && rows.node[row] === node,
+    const store = storeOf(items, header.ticks, node, events.value, events.time);
+    const stored = [...events.kind.keys()].filter(
+      (event) => header.kinds[events.kind[event]] === 'store' && events.node[event] === node,
     );
     assert.deepEqual(
       store.map(({ item }) => item.id),
-      stored.map((row) => rows.about[row]),
+      stored.map((event) => events.about[event]),
     );
     return store.map(({ item }) => item.counter);
   });
@@ -101,10 +101,10 @@ test('a store is in the order of arrival, which is not always the order of the c
 test('two stores side by side: what is in both, in which version, at which place', () => {
   const {
     items,
-    trace: { rows, header },
+    trace: { events, header },
   } = open(BASE);
   const [one, other] = [2, 9].map((node) =>
-    storeOf(items, header.ticks, node, rows.value, rows.time),
+    storeOf(items, header.ticks, node, events.value, events.time),
   );
   const found = compareStores(one, other);
   const twins = one.filter(({ item }) => other.some((entry) => entry.item === item));

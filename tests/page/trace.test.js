@@ -192,9 +192,9 @@ test('a buffer is refused if it is no trace, has another version or is truncated
 });
 
 /** The same questions, answered by scanning the whole trace. @param {Trace} trace */
-function slowly({ header, rows, messages }) {
+function slowly({ header, events, messages }) {
   const ids = Array.from({ length: messages.length }, (_, id) => id);
-  const all = Array.from({ length: rows.length }, (_, row) => row);
+  const all = Array.from({ length: events.length }, (_, event) => event);
   const { queued, departed, arrived, from } = messages;
   const told = (/** @type {number} */ id) => header.outcomes[messages.outcome[id]] !== 'withheld';
   const left = (/** @type {number} */ id) =>
@@ -208,11 +208,11 @@ function slowly({ header, rows, messages }) {
       header.values.map(
         (_, value) =>
           all.filter(
-            (row) =>
-              rows.time[row] <= tick &&
-              header.kinds[rows.kind[row]] === 'arrive' &&
-              rows.node[row] === node &&
-              rows.value[row] === value,
+            (event) =>
+              events.time[event] <= tick &&
+              header.kinds[events.kind[event]] === 'arrive' &&
+              events.node[event] === node &&
+              events.value[event] === value,
           ).length,
       ),
   };

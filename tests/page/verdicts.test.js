@@ -23,7 +23,7 @@ function open(text) {
     markup,
     end: run.trace.header.ticks,
     ending: plainText(endingOf(run)),
-    moments: [...new Set(run.trace.rows.time)],
+    moments: [...new Set(run.trace.events.time)],
     narration: (/** @type {number} */ tick) => narrationOf({ ...store.state(), now: tick }, run, null),
     shown: (/** @type {number} */ tick) =>
       Object.fromEntries(

@@ -39,12 +39,12 @@ const moments = ({ trace: { header } }) =>
 for (const text of RUNS) {
   test(`what nodes hold agrees with the rows: ${text}`, () => {
     const run = open(text);
-    const { rows, header } = run.trace;
+    const { events, header } = run.trace;
     const hold = header.kinds.indexOf('hold');
     for (const tick of moments(run)) {
       const held = new Array(header.n).fill(null);
-      for (let row = 0; row < rows.length && rows.time[row] <= tick; row++) {
-        if (rows.kind[row] === hold) held[rows.node[row]] = rows.value[row];
+      for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
+        if (events.kind[event] === hold) held[events.node[event]] = events.value[event];
       }
       held.forEach((value, node) => assert.equal(run.votes.held(tick, node), value));
     }

@@ -45,7 +45,7 @@ const WITH_FEW_CONTROLS = [
 /** What Escape closes: first the question “Why?”, then the selection.
  * @param {State} state @returns {Action} */
 function escapeAction({ why }) {
-  return why === null ? { type: 'select', target: null } : { type: 'why', row: null };
+  return why === null ? { type: 'select', target: null } : { type: 'why', event: null };
 }
 
 /** @param {Store} store @param {Commands} commands

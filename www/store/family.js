@@ -2,7 +2,7 @@
 // app/families.js loads it. Nothing else knows which one it is.
 
 /** @import { Size } from '../draw/pen.js' */
-/** @import { MilestoneRows } from '../trace/milestones.js' */
+/** @import { MilestoneEvents } from '../trace/milestones.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { EventWords, RunEvent } from '../ui/events.js' */
 /** @import { Mount } from '../ui/view.js' */
@@ -33,7 +33,7 @@
  * @property {FamilyView} [toolbar] over the stage
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual
- * @property {(run: Run) => MilestoneRows} [milestones] replace those of lies and decisions
+ * @property {(run: Run) => MilestoneEvents} [milestones] replace those of lies and decisions
  * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [epilogue] a lesson plays on after the end, for this share of the run's time

@@ -92,7 +92,7 @@ export function nextCommand({ run: { index }, now }) {
   const letters = 'xyzpqrst';
   const sent = index.faults.all
     .filter((fault) => fault.kind === 'request' && fault.tick <= now)
-    .map(({ row }) => index.faults.detail(row)?.payload.slice(1, -1));
+    .map(({ event }) => index.faults.detail(event)?.payload.slice(1, -1));
   for (let i = 0; ; i++) {
     const lap = Math.floor(i / letters.length);
     const command = letters[i % letters.length] + (lap === 0 ? '' : lap + 1);

@@ -100,7 +100,7 @@ const CHANGES = {
         },
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
-  why: (_, { row }) => ({ why: row }),
+  why: (_, { event }) => ({ why: event }),
   view: (_, { view }) => ({ view }),
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),

@@ -65,7 +65,7 @@ export function groupItems(items, groupOf, count) {
 }
 
 /**
- * The items of a group whose key is at most `limit`, such as the rows of a node up to a tick.
+ * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.
  * @param {Groups} groups @param {number} group @param {Numbers} key by item @param {number} limit
  */
 export function itemsUpTo({ start, items }, group, key, limit) {

@@ -7,27 +7,27 @@ import { reportedValue } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
 
-/** @typedef {(row: number) => string | number} Writer */
+/** @typedef {(event: number) => string | number} Writer */
 
 const LINES = 4000;
 
 /** @param {Trace} trace @returns {Generator<string, void>} the heading, then some lines at a time */
 export function* csvOf(trace) {
-  const { rows, fields, fields_utf8: bytes } = trace;
+  const { events, fields, fields_utf8: bytes } = trace;
   const columns = /** @type {[string, Column][]} */ (
-    Object.entries(rows).filter(([key]) => key !== 'length')
+    Object.entries(events).filter(([key]) => key !== 'length')
   );
   /** @type {Writer[]} */
   const writers = [
     ...columns.map(([key, column]) => writerOf(trace, key, column)),
-    (row) => written(kindOf(trace, rows.message[row])),
-    (row) => written(textAt(fields, bytes, rows.message[row])),
+    (event) => written(kindOf(trace, events.message[event])),
+    (event) => written(textAt(fields, bytes, events.message[event])),
   ];
   yield `row,${columns.map(([key]) => key).join(',')},message_kind,fields\n`;
-  for (let first = 0; first < rows.length; first += LINES) {
+  for (let first = 0; first < events.length; first += LINES) {
     let text = '';
-    for (let row = first; row < Math.min(first + LINES, rows.length); row++) {
-      text += `${row},${writers.map((write) => write(row)).join(',')}\n`;
+    for (let event = first; event < Math.min(first + LINES, events.length); event++) {
+      text += `${event},${writers.map((write) => write(event)).join(',')}\n`;
     }
     yield text;
   }
@@ -35,10 +35,10 @@ export function* csvOf(trace) {
 
 /** @param {Trace} trace @param {string} key @param {Column} column @returns {Writer} */
 function writerOf({ header }, key, column) {
-  if (key === 'kind') return (row) => header.kinds[column[row]];
-  if (key === 'value') return (row) => written(reportedValue(header, column[row]));
+  if (key === 'kind') return (event) => header.kinds[column[event]];
+  if (key === 'value') return (event) => written(reportedValue(header, column[event]));
   const none = absent(column);
-  return (row) => (column[row] === none ? '' : column[row]);
+  return (event) => (column[event] === none ? '' : column[event]);
 }
 
 /**

@@ -9,10 +9,10 @@
  *   f64 in very long runs
  */
 /**
- * One row for each event, in the order of the run. `about` is the item or the block of the event;
+ * The events, in the order of the run. `about` is the item or the block of the event;
  * it is empty except in networks that pass items on.
  * @typedef {{length: number, time: Column, kind: Column, node: Column, peer: Column,
- *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Rows
+ *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Events
  */
 /**
  * One entry for each message: `from[id]` is the sender of message `id`. `queued`, `departed` and
@@ -57,7 +57,7 @@
  * @typedef {{length: number, start: Column, end: Column}} Texts
  * @typedef {{length: number, byte: Column}} Bytes
  */
-/** @typedef {{header: Header, rows: Rows, messages: Messages, hops: Hops, contents: Versions,
+/** @typedef {{header: Header, events: Events, messages: Messages, hops: Hops, contents: Versions,
  *   items: Items, blocks: Blocks, payments: Versions, hashes: Hashes,
  *   fields: Texts, fields_utf8: Bytes, changes: Changes, change_names: Texts,
  *   change_names_utf8: Bytes, change_values: Texts, change_values_utf8: Bytes,
@@ -79,7 +79,7 @@ const ARRAYS = {
  * @type {Record<string, string[]>}
  */
 const COLUMNS = {
-  rows: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round', 'about'],
+  events: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round', 'about'],
   messages: [
     'from',
     'to',
@@ -169,7 +169,8 @@ export function decode(buffer) {
 /** @param {ArrayBuffer} buffer @param {Header} header @param {number} start of the columns
  * @param {string} name */
 function readTable(buffer, header, start, name) {
-  const { length = 0, columns = {} } = header.tables?.[name] ?? {};
+  // The core calls the events rows.
+  const { length = 0, columns = {} } = header.tables?.[name === 'events' ? 'rows' : name] ?? {};
   /** @param {string} key @returns {Column} */
   function read(key) {
     const column = columns[key];

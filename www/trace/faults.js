@@ -1,18 +1,18 @@
 // The faults in a run: who changed sides or crashed, which links were cut, and what happened
-// to messages in transit. Each fault is a row of the trace.
+// to messages in transit. Each fault is an event of the trace.
 
 import { present } from './decode.js';
 import { groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kind, RowsByKind } from './rows-by-kind.js' */
+/** @import { Kind, EventsByKind } from './events-by-kind.js' */
 
-/** @typedef {{row: number, tick: number, kind: Kind, node: number, peer: number | null,
+/** @typedef {{event: number, tick: number, kind: Kind, node: number, peer: number | null,
  *   message: number | null}} AppliedFault */
 /**
  * @typedef {Object} Faults
  * @property {AppliedFault[]} all  in order
- * @property {(row: number) => { side: number[], payload: string } | undefined} detail
+ * @property {(event: number) => { side: number[], payload: string } | undefined} detail
  * @property {(tick: number, node: number) => boolean} traitor  at a moment
  * @property {(tick: number, node: number) => boolean} byzantine  a traitor that does more than crash
  * @property {(node: number) => boolean} everTraitor
@@ -49,19 +49,19 @@ const LINKS_MAX = 300;
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Faults}
  */
-export function faultsOf({ header, rows, messages }, kinds) {
-  const all = Array.from(kinds.rows(...KINDS), (row) => ({
-    row,
-    kind: /** @type {Kind} */ (header.kinds[rows.kind[row]]),
-    tick: rows.time[row],
-    node: rows.node[row],
-    peer: present(rows.peer, row),
-    message: present(rows.message, row),
+export function faultsOf({ header, events, messages }, kinds) {
+  const all = Array.from(kinds.events(...KINDS), (event) => ({
+    event,
+    kind: /** @type {Kind} */ (header.kinds[events.kind[event]]),
+    tick: events.time[event],
+    node: events.node[event],
+    peer: present(events.peer, event),
+    message: present(events.message, event),
   }));
-  const details = new Map(header.schedule.map(({ row, ...detail }) => [row, detail]));
+  const details = new Map(header.schedule.map(({ row: event, ...detail }) => [event, detail]));
   const crashes = groupBy(
     all.filter(({ kind }) => kind === 'crash' || kind === 'restart'),
     ({ node }) => node,
@@ -83,23 +83,23 @@ export function faultsOf({ header, rows, messages }, kinds) {
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
       : null;
   const ever = new Set([...header.byzantine, ...sides.keys()]);
-  const outages = groupBy(kinds.rows('offline', 'online'), (row) => rows.node[row]);
+  const outages = groupBy(kinds.events('offline', 'online'), (event) => events.node[event]);
   /** @type {Faults['crashed']} */
   const crashed = (tick, node) => crashes.get(node)?.findLast((one) => one.tick <= tick)?.kind === 'crash';
   /** @type {Faults['offline']} */
   function offline(tick, node) {
-    const last = outages.get(node)?.findLast((row) => rows.time[row] <= tick);
-    return header.kinds[rows.kind[last ?? -1]] === 'offline' || crashed(tick, node);
+    const last = outages.get(node)?.findLast((event) => events.time[event] <= tick);
+    return header.kinds[events.kind[last ?? -1]] === 'offline' || crashed(tick, node);
   }
   return {
     all,
-    detail: (row) => details.get(row),
+    detail: (event) => details.get(event),
     traitor,
     byzantine: (tick, node) => traitor(tick, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
     crashed,
     offline,
-    ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
+    ...cutsOf(header, all, (event) => details.get(event)?.side ?? []),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),
   };
@@ -108,7 +108,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
 /**
  * @param {Trace['header']} header
  * @param {AppliedFault[]} all
- * @param {(row: number) => number[]} sideOf
+ * @param {(event: number) => number[]} sideOf
  * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
  */
 function cutsOf({ n, edges }, all, sideOf) {
@@ -116,7 +116,7 @@ function cutsOf({ n, edges }, all, sideOf) {
   const cuts = all
     .filter(({ kind }) => kind === 'cut_link' || kind === 'partition')
     .map((cut) => {
-      const side = new Set(sideOf(cut.row));
+      const side = new Set(sideOf(cut.event));
       /** @type {(one: number, two: number) => boolean} */
       const separates = (one, two) =>
         cut.peer === null
@@ -130,7 +130,7 @@ function cutsOf({ n, edges }, all, sideOf) {
           if (!side.has(two)) links.push([one, two]);
         }
       }
-      const until = heals.find(({ row }) => row > cut.row)?.tick ?? Infinity;
+      const until = heals.find(({ event }) => event > cut.event)?.tick ?? Infinity;
       return { from: cut.tick, until, side, separates, links: links.slice(0, LINKS_MAX) };
     });
   const at = (/** @type {number} */ tick) => cuts.filter(({ from, until }) => from <= tick && tick < until);

@@ -5,7 +5,7 @@ import { absent } from './decode.js';
 import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { RowsByKind } from './rows-by-kind.js' */
+/** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
  * @typedef {Object} InTransit
@@ -24,14 +24,14 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {InTransit & Provenance}
  */
 export function indexMessages(trace, kinds) {
   const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
   const sent = kinds.messages('send');
-  // Without messengers a message departs when it is sent, so there is no second row.
+  // Without messengers a message departs when it is sent, so there is no second event.
   const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sent;
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
   const inFlightDuring = intervals(departures, departed, arrived);

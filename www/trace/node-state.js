@@ -31,7 +31,7 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
   changes.kind.includes(header.change_kinds.indexOf('timer_set')),
 );
 
-/** The last moment of a run includes the timers that fire after its last row.
+/** The last moment of a run includes the timers that fire after its last event.
  * @param {Trace} trace @param {number} tick */
 const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 

@@ -5,7 +5,7 @@
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
 import { fieldHistory, hasStates } from './node-state.js';
-import { byKind } from './rows-by-kind.js';
+import { byKind } from './events-by-kind.js';
 import { parseTime } from './time.js';
 
 /** @import { Trace } from './decode.js' */
@@ -82,7 +82,7 @@ export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
 /** @param {Trace} trace @returns {number} the tick at which something happens first: before a
  * client acts, nodes only connect */
 export function startOf(trace) {
-  const first = trace.rows.time[byKind(trace).rows('produce')[0]] ?? 0;
+  const first = trace.events.time[byKind(trace).events('produce')[0]] ?? 0;
   return first < trace.header.ticks ? first : 0;
 }
 

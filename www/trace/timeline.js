@@ -8,8 +8,8 @@ import { tickOf } from './time.js';
 /** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
  * @typedef {Object} Timeline
- * @property {(tick: number) => number | null} nextTick      the next tick with a row
- * @property {(tick: number) => number | null} previousTick  the last tick before the tick with a row
+ * @property {(tick: number) => number | null} nextTick      the next tick with an event
+ * @property {(tick: number) => number | null} previousTick  the last tick before it with an event
  * @property {() => Band[]} roundBands  the rounds, if there are any
  * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict  without
  *   a subject, the verdict is about the whole run
@@ -24,12 +24,12 @@ const OPEN = { verdict: 'open' };
 export const hasCome = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
 /** @param {Trace} trace @returns {Timeline} */
-export function timeline({ header, rows }) {
+export function timeline({ header, events }) {
   const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
-    nextTick: (tick) => rows.time[upperBound(rows.time, tick)] ?? null,
-    previousTick: (tick) => rows.time[upperBound(rows.time, tick - 1) - 1] ?? null,
+    nextTick: (tick) => events.time[upperBound(events.time, tick)] ?? null,
+    previousTick: (tick) => events.time[upperBound(events.time, tick - 1) - 1] ?? null,
     roundBands: () => bands,
     verdict: (tick, property, subject = null) =>
       verdicts

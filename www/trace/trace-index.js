@@ -5,7 +5,7 @@
 import { faultsOf } from './faults.js';
 import { knowledge } from './knowledge.js';
 import { indexMessages } from './messages.js';
-import { byKind } from './rows-by-kind.js';
+import { byKind } from './events-by-kind.js';
 import { timeline } from './timeline.js';
 import { voteHistory } from './votes.js';
 
@@ -30,18 +30,18 @@ export function indexTrace(trace) {
   return step.value;
 }
 
-/** Fewer rows are indexed in one step, because a pause would take longer than the work. */
-const ROWS_AT_ONCE = 20_000;
+/** Fewer events are indexed in one step, because a pause would take longer than the work. */
+const EVENTS_AT_ONCE = 20_000;
 
 /**
- * The same in steps, so that the page can react in between if there are many rows; a step takes
- * about 10 ms for 325,000 rows.
+ * The same in steps, so that the page can react in between if there are many events; a step takes
+ * about 10 ms for 325,000 events.
  * @param {Trace} trace
  * @param {() => Promise<unknown>} pause  lets the page react
  * @returns {Promise<Index>}
  */
 export async function indexInSlices(trace, pause) {
-  if (trace.rows.length < ROWS_AT_ONCE) return indexTrace(trace);
+  if (trace.events.length < EVENTS_AT_ONCE) return indexTrace(trace);
   const steps = build(trace);
   let step = steps.next();
   while (!step.done) {

@@ -1,10 +1,10 @@
 // What peers hold at a tick and after a round: the value of each peer, the proposals and the coin
-// tosses. It reads the rows and does not count votes again.
+// tosses. It reads the events and does not count votes again.
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { RowsByKind } from './rows-by-kind.js' */
+/** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
  * @typedef {Object} VoteHistory
@@ -70,11 +70,11 @@ export function valueCode(header, name) {
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {VoteHistory}
  */
 export function voteHistory(trace, kinds) {
-  const { header, rows } = trace;
+  const { header, events } = trace;
   const faulty = new Set(header.faulty);
   const peers = header.n;
   const hasSender = header.settings.problem === 'generals';
@@ -84,12 +84,12 @@ export function voteHistory(trace, kinds) {
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
   const { holds, rounds } = hasSender
     ? ofReceivers(trace, kinds, ends)
-    : { holds: kinds.rows('hold'), rounds: rows.round };
-  const byNode = groupItems(holds, rows.node, header.n);
+    : { holds: kinds.events('hold'), rounds: events.round };
+  const byNode = groupItems(holds, events.node, header.n);
   /** @param {ArrayLike<number>} key @param {number} limit @param {number} node */
   const upTo = (key, limit, node) => {
-    const row = lastUpTo(byNode, node, key, limit);
-    if (row !== undefined) return rows.value[row];
+    const event = lastUpTo(byNode, node, key, limit);
+    if (event !== undefined) return events.value[event];
     return node === sender ? header.inputs[node] : null;
   };
   // What the messages of a reader's own program mean, only the program knows.
@@ -97,32 +97,32 @@ export function voteHistory(trace, kinds) {
   return {
     peers,
     loyal,
-    lastChange: rows.time[holds.findLast((row) => !faulty.has(rows.node[row])) ?? -1] ?? 0,
+    lastChange: events.time[holds.findLast((event) => !faulty.has(events.node[event])) ?? -1] ?? 0,
     phases,
     hasRounds,
     rounds: ends.length - 1,
     deciders: loyal.filter((id) => id !== sender),
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (tick) => upperBound(ends, tick) - 1,
-    held: (tick, node) => upTo(rows.time, tick, node),
+    held: (tick, node) => upTo(events.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
     proposal: phases > 1 ? proposals(trace) : () => null,
-    toss: byRound(trace, kinds.rows('toss')),
-    decidedIn: decisionRounds(trace, kinds.rows('decide'), rounds),
+    toss: byRound(trace, kinds.events('toss')),
+    decidedIn: decisionRounds(trace, kinds.events('decide'), rounds),
   };
 }
 
 /**
- * Where node 0 sends its value to all, a node gets its value by its decision. The row of such a decision
+ * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a decision
  * names no round, so the round follows from its time.
- * @param {Trace} trace @param {RowsByKind} kinds @param {number[]} ends
+ * @param {Trace} trace @param {EventsByKind} kinds @param {number[]} ends
  */
-function ofReceivers({ rows }, kinds, ends) {
-  const rounds = rows.round.slice();
-  for (const row of kinds.rows('decide')) {
-    rounds[row] = Math.min(upperBound(ends, rows.time[row]), ends.length - 1);
+function ofReceivers({ events }, kinds, ends) {
+  const rounds = events.round.slice();
+  for (const event of kinds.events('decide')) {
+    rounds[event] = Math.min(upperBound(ends, events.time[event]), ends.length - 1);
   }
-  return { holds: kinds.rows('hold', 'decide'), rounds };
+  return { holds: kinds.events('hold', 'decide'), rounds };
 }
 
 /**
@@ -141,25 +141,25 @@ function proposals({ header, messages }) {
 
 /**
  * @param {Trace} trace
- * @param {Uint32Array} list  rows
+ * @param {Uint32Array} list  events
  * @returns {(round: number, node: number) => number | null}  their values
  */
-function byRound({ header, rows }, list) {
+function byRound({ header, events }, list) {
   const found = new Map(
-    Array.from(list, (row) => [rows.round[row] * header.n + rows.node[row], rows.value[row]]),
+    Array.from(list, (event) => [events.round[event] * header.n + events.node[event], events.value[event]]),
   );
   return (round, node) => found.get(round * header.n + node) ?? null;
 }
 
 /**
  * @param {Trace} trace
- * @param {Uint32Array} list  rows
- * @param {ArrayLike<number>} roundOf  by row
+ * @param {Uint32Array} list  events
+ * @param {ArrayLike<number>} roundOf  by event
  * @returns {(node: number) => number | null}
  */
-function decisionRounds({ header, rows }, list, roundOf) {
+function decisionRounds({ header, events }, list, roundOf) {
   const rounds = new Array(header.n).fill(null);
-  for (const row of list) rounds[rows.node[row]] ??= roundOf[row];
+  for (const event of list) rounds[events.node[event]] ??= roundOf[event];
   return (node) => rounds[node];
 }
 
@@ -169,14 +169,14 @@ function decisionRounds({ header, rows }, list, roundOf) {
  * @param {import('./run.js').Run} run @param {number} tick @param {number} node
  * @returns {number[]} messages
  */
-export function latestVotes({ trace: { header, rows, messages }, index }, tick, node) {
+export function latestVotes({ trace: { header, events, messages }, index }, tick, node) {
   const arrivals = index.arrivals(tick, node);
   const hasPhases = index.votes.phases === 2;
   /** @type {Map<number, number>} */
   const bySender = new Map();
   let newest = 0;
   for (let i = arrivals.length - 1; i >= 0; i--) {
-    const id = rows.message[arrivals[i]];
+    const id = events.message[arrivals[i]];
     const phase = hasPhases ? 2 * messages.round[id] + messages.phase[id] : 0;
     if (hasPhases ? phase < newest - 2 : bySender.size >= header.n) break;
     if (phase > newest) bySender.clear();

@@ -1,4 +1,4 @@
-// The one way to turn an event, a row of the trace, into a sentence. The kind of the event names a
+// The one way to turn an event of the trace into a sentence. The kind of the event names a
 // message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
@@ -28,22 +28,22 @@ import { tickOf } from '../trace/time.js';
 /** The most characters of fields in a sentence. */
 const FIELDS_MAX = 200;
 
-/** Decodes a row. `letter` names the value that is sent or decided, `held` the one that an honest
- * sender would have sent. @param {Run} run @param {number} row */
-export function eventOf({ trace, index }, row) {
-  const { header, rows, messages } = trace;
-  const message = present(rows.message, row);
+/** Decodes an event. `letter` names the value that is sent or decided, `held` the one that an honest
+ * sender would have sent. @param {Run} run @param {number} event */
+export function eventOf({ trace, index }, event) {
+  const { header, events, messages } = trace;
+  const message = present(events.message, event);
   const ofMessage = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : present(messages[column], message);
   return {
-    row,
-    kind: header.kinds[rows.kind[row]],
-    tick: rows.time[row],
-    node: rows.node[row],
-    peer: present(rows.peer, row),
+    id: event,
+    kind: header.kinds[events.kind[event]],
+    tick: events.time[event],
+    node: events.node[event],
+    peer: present(events.peer, event),
     message,
-    about: present(rows.about, row) ?? ofMessage('about'),
-    letter: valueName(header, present(rows.value, row) ?? ofMessage('value')),
+    about: present(events.about, event) ?? ofMessage('about'),
+    letter: valueName(header, present(events.value, event) ?? ofMessage('value')),
     held: valueName(header, ofMessage('held')),
     lie: message !== null && index.isLie(message),
   };
@@ -63,12 +63,12 @@ function nameOf(trace, message) {
 
 /** @param {Run} run @param {RunEvent} event @param {EventWords} [own]
  * @returns {string[]} the variants of a sentence that fit, the most specific first */
-function variantsOf({ trace, index }, { row, node, peer, message }, own) {
+function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   return [
-    index.faults.detail(row)?.payload && 'payload',
+    index.faults.detail(id)?.payload && 'payload',
     message !== null && nameOf(trace, message) && 'named',
     ...(own?.variants ?? []),
-    trace.rows.round[row] === 0 && 'start',
+    trace.events.round[id] === 0 && 'start',
     index.votes.hasRounds && 'round',
     (peer === null || peer === node) && 'alone',
   ].flatMap((variant) => variant || []);
@@ -86,12 +86,12 @@ export function signersText({ trace, index }, message) {
  * @param {Run} run @param {RunEvent} event */
 export function argumentsOf(run, event) {
   const { trace, index } = run;
-  const { row, kind, node, peer, message, held } = event;
+  const { id, kind, node, peer, message, held } = event;
   const { name } = nodeNamesOf(trace.header);
   const letter = kind === 'withhold' ? held : event.letter;
   const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldOf(trace, message);
   const value = markedValue(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
-  const detail = index.faults.detail(row);
+  const detail = index.faults.detail(id);
   return {
     node: name(node),
     peer: peer === null || peer === node ? t('event-itself') : name(peer),
@@ -101,15 +101,15 @@ export function argumentsOf(run, event) {
     value,
     held: markedValue(trace.header, held),
     changed: letter !== held,
-    round: (kind === 'decide' && index.votes.decidedIn(node)) || trace.rows.round[row],
+    round: (kind === 'decide' && index.votes.decidedIn(node)) || trace.events.round[id],
     side: detail?.side.map(name).join(', '),
     payload: detail?.payload,
   };
 }
 
-/** What happened, with the markup of coloredText. @param {Run} run @param {number} row */
-export function eventText(run, row) {
-  const event = eventOf(run, row);
+/** What happened, with the markup of coloredText. @param {Run} run @param {number} at */
+export function eventText(run, at) {
+  const event = eventOf(run, at);
   const own = run.family.event?.(run, event);
   const variants = variantsOf(run, event, own);
   /** @type {Arguments} */
@@ -138,38 +138,38 @@ export function eventText(run, row) {
 export const sentences = (...parts) => parts.filter(Boolean).join(' ');
 
 /** A printed line is no event, so that it does not change the digest. It belongs to its node's
- * first row at that tick, or else to the last row up to that tick. */
-const printedByRow = memoizeWeak((/** @type {Run} */ { trace: { rows }, report }) => {
+ * first event at that tick, or else to the last event up to that tick. */
+const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) => {
   /** @type {Map<number, Printed[]>} */
-  const byRow = new Map();
+  const byEvent = new Map();
   for (const line of report.output?.printed ?? []) {
     const [first, end] = [
-      upperBound(rows.time, tickOf(line) - 1),
-      upperBound(rows.time, tickOf(line)),
+      upperBound(events.time, tickOf(line) - 1),
+      upperBound(events.time, tickOf(line)),
     ];
-    const own = rows.node.subarray(first, end).indexOf(line.node);
-    const row = own < 0 ? Math.max(end - 1, 0) : first + own;
-    byRow.set(row, [...(byRow.get(row) ?? []), line]);
+    const own = events.node.subarray(first, end).indexOf(line.node);
+    const event = own < 0 ? Math.max(end - 1, 0) : first + own;
+    byEvent.set(event, [...(byEvent.get(event) ?? []), line]);
   }
-  return byRow;
+  return byEvent;
 });
 
 /** An event and what programs printed with it.
- * @param {Run} run @param {number} row */
-export function eventWithOutput(run, row) {
+ * @param {Run} run @param {number} event */
+export function eventWithOutput(run, event) {
   const { name } = nodeNamesOf(run.trace.header);
-  const printed = printedByRow(run).get(row) ?? [];
+  const printed = printedByEvent(run).get(event) ?? [];
   return sentences(
-    eventText(run, row),
+    eventText(run, event),
     ...printed.map(({ node, text }) => t('event-printed', { node: name(node), text })),
   );
 }
 
 /** The shape of an event's value, its time and its sentence.
- * @param {Run} run @param {number} row */
-function eventSentence(run, row) {
-  const { letter, tick } = eventOf(run, row);
-  const text = coloredText(eventWithOutput(run, row));
+ * @param {Run} run @param {number} event */
+function eventSentence(run, event) {
+  const { letter, tick } = eventOf(run, event);
+  const text = coloredText(eventWithOutput(run, event));
   return html`<span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
     <span class="event-dated">
       <span class="event-when">${timeText(tick)}</span>
@@ -178,15 +178,15 @@ function eventSentence(run, row) {
 }
 
 /** An event in a list. It highlights its message under the pointer, and a click goes to its moment.
- * @param {Store} store @param {Run} run @param {number} row */
-export function eventButton(store, run, row, { classes = '', isCurrent = false } = {}) {
-  const { message, lie, tick } = eventOf(run, row);
+ * @param {Store} store @param {Run} run @param {number} event */
+export function eventButton(store, run, event, { classes = '', isCurrent = false } = {}) {
+  const { message, lie, tick } = eventOf(run, event);
   const hover = (/** @type {number | null} */ id) =>
     store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
-  return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${row}
+  return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${event}
     aria-current=${isCurrent}
     @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
     @click=${() => store.dispatch({ type: 'seek', now: tick })}>
-    ${eventSentence(run, row)}
+    ${eventSentence(run, event)}
   </button>`;
 }

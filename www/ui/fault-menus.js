@@ -355,9 +355,9 @@ export function faultList(state, store, run, commands) {
       @click=${() => store.dispatch({ type: 'seek', now: tickOf({ ms }) })}
       >${t('fault-at', { event, ms })}</button>`;
   }
-  const end = run.trace.rows.length;
-  const byRow = [...entries.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
-  const items = byRow.map(
+  const end = run.trace.events.length;
+  const byEvent = [...entries.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
+  const items = byEvent.map(
     ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
       <button class="small" data-remove-fault=${index}
         @click=${() => menu.openEdited(removeFault(menu, index))}>${t('fault-remove')}</button>

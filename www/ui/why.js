@@ -3,38 +3,38 @@
 import { html } from 'lit';
 import { argumentsOf, eventOf } from './events.js';
 import { coloredText, plainText } from './values.js';
-import { decisionRow, causalPastOf } from '../trace/causal-past.js';
+import { decisionEvent, causalPastOf } from '../trace/causal-past.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
-/** @param {Run} run @param {number} row @returns {string} the question about a row */
-export function questionOf(run, row) {
-  const event = eventOf(run, row);
+/** @param {Run} run @param {number} id @returns {string} the question about an event */
+export function questionOf(run, id) {
+  const event = eventOf(run, id);
   return t(event.kind === 'decide' ? 'why-decides' : 'why-holds', argumentsOf(run, event));
 }
 
-/** @param {Store} store @param {Run} run @param {number} row */
-function showCauses(store, run, row) {
-  store.dispatch({ type: 'select', target: { kind: 'node', id: run.trace.rows.node[row] } });
-  store.dispatch({ type: 'why', row });
+/** @param {Store} store @param {Run} run @param {number} event */
+function showCauses(store, run, event) {
+  store.dispatch({ type: 'select', target: { kind: 'node', id: run.trace.events.node[event] } });
+  store.dispatch({ type: 'why', event });
 }
 
 /** The question about a node, unless it is being answered.
  * @param {State} state @param {Store} store @param {Run} run @param {number} node */
 export function whySection(state, store, run, node) {
-  const row = decisionRow(run, node, state.now);
-  if (row === null || row === state.why || !hasCauses(run, row)) return null;
-  return html`<button class="why-ask" @click=${() => showCauses(store, run, row)}>
-    <span>${coloredText(questionOf(run, row))}</span></button>`;
+  const event = decisionEvent(run, node, state.now);
+  if (event === null || event === state.why || !hasCauses(run, event)) return null;
+  return html`<button class="why-ask" @click=${() => showCauses(store, run, event)}>
+    <span>${coloredText(questionOf(run, event))}</span></button>`;
 }
 
 /** Whether an event gives a node a value after it has received something.
- * @param {Run} run @param {number} row */
-function hasCauses(run, row) {
-  const { kind, letter, node, tick } = eventOf(run, row);
+ * @param {Run} run @param {number} event */
+function hasCauses(run, event) {
+  const { kind, letter, node, tick } = eventOf(run, event);
   const isValue = letter !== null && (kind === 'decide' || kind === 'hold');
   return isValue && run.index.arrivals(tick, node).length > 0;
 }
@@ -46,17 +46,17 @@ export function whyBar(store) {
   const past = run && causalPastOf(run, why);
   if (!run || !past) return null;
   const counts = { count: past.count, all: run.trace.messages.length };
-  return html`<div class="why-bar" role="status"><p><b>${coloredText(questionOf(run, past.row))}</b>
+  return html`<div class="why-bar" role="status"><p><b>${coloredText(questionOf(run, past.event))}</b>
     <span class="small">${t('why-past', counts)}</span></p>
     <button class="why-leave" aria-keyshortcuts="Escape"
-      @click=${() => store.dispatch({ type: 'why', row: null })}>${t('why-close')}
+      @click=${() => store.dispatch({ type: 'why', event: null })}>${t('why-close')}
       <kbd>${t('why-close.key')}</kbd></button></div>`;
 }
 
-/** The button “Why?” in the list of events, if the row is a decision.
- * @param {Store} store @param {Run} run @param {number} row */
-export function whyButton(store, run, row) {
-  if (!hasCauses(run, row)) return null;
-  return html`<button class="why-row" aria-label=${plainText(questionOf(run, row))}
-    @click=${() => showCauses(store, run, row)}>${t('why-title')}</button>`;
+/** The button “Why?” in the list of events, if the event is a decision.
+ * @param {Store} store @param {Run} run @param {number} event */
+export function whyButton(store, run, event) {
+  if (!hasCauses(run, event)) return null;
+  return html`<button class="why-row" aria-label=${plainText(questionOf(run, event))}
+    @click=${() => showCauses(store, run, event)}>${t('why-title')}</button>`;
 }

@@ -13,15 +13,15 @@ import { whyButton } from '../ui/why.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @typedef {{ query: string, row: number | null, searched: number }} Search `row` matches */
+/** @typedef {{ query: string, event: number | null, searched: number }} Search `event` matches */
 
 const ROW_PX = 76;
 /** Browsers cannot scroll a much taller box. Beyond it, rows move faster than the scroll bar. */
 const HEIGHT_PX_MAX = 8_000_000;
 /** How many rows are rendered above and below the visible ones. */
 const OVERSCAN = 3;
-/** How many rows one press of a button searches, so that the page never hangs. */
-const SEARCH_ROWS_MAX = 20_000;
+/** How many events one press of a button searches, so that the page never hangs. */
+const SEARCHED_MAX = 20_000;
 
 /** The height of the list, the rows to render, and the offset of the first one.
  * @param {number} length @param {number} scrollTop @param {number} viewport its height */
@@ -35,26 +35,26 @@ export function windowOf(length, scrollTop, viewport) {
 }
 
 /**
- * Searches forwards or backwards from a row, and continues at the other end.
+ * Searches forwards or backwards from an event, and continues at the other end.
  * @param {Run} run @param {string} query
  * @param {{ from: number, step: 1 | -1, limit?: number }} options
  */
-export function findEvent(run, query, { from, step, limit = SEARCH_ROWS_MAX }) {
-  const { length } = run.trace.rows;
+export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
+  const { length } = run.trace.events;
   const needle = query.trim().toLowerCase();
   const count = needle === '' ? 0 : Math.min(length, limit);
   for (let i = 0; i < count; i++) {
-    const row = (((from + step * i) % length) + length) % length;
-    const sentence = plainText(eventWithOutput(run, row));
-    if (sentence.toLowerCase().includes(needle)) return { row, searched: i + 1 };
+    const event = (((from + step * i) % length) + length) % length;
+    const sentence = plainText(eventWithOutput(run, event));
+    if (sentence.toLowerCase().includes(needle)) return { event, searched: i + 1 };
   }
-  return { row: null, searched: count };
+  return { event: null, searched: count };
 }
 
-/** The match if the playhead is still there, or else the last row up to the playhead.
+/** The match if the playhead is still there, or else the last event up to the playhead.
  * @param {Store} store @param {number | null} match */
-function currentRow(store, match = null) {
-  const [times, now] = [store.run()?.trace.rows.time ?? [], store.state().now];
+function currentEvent(store, match = null) {
+  const [times, now] = [store.run()?.trace.events.time ?? [], store.state().now];
   return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
 }
 
@@ -63,20 +63,20 @@ function currentRow(store, match = null) {
 function continueSearch(store, last, step) {
   const run = store.run();
   if (!run) return last;
-  const skipped = last.row === null ? last.searched : 0;
-  const from = currentRow(store, last.row) + step * (1 + skipped);
-  const { row, searched } = findEvent(run, last.query, { from, step });
-  if (row !== null) store.dispatch({ type: 'seek', now: run.trace.rows.time[row] });
-  return { query: last.query, row, searched: skipped + searched };
+  const skipped = last.event === null ? last.searched : 0;
+  const from = currentEvent(store, last.event) + step * (1 + skipped);
+  const { event, searched } = findEvent(run, last.query, { from, step });
+  if (event !== null) store.dispatch({ type: 'seek', now: run.trace.events.time[event] });
+  return { query: last.query, event, searched: skipped + searched };
 }
 
 /** @param {Store} store @param {Search} search @param {(search: Search) => void} onChange */
 function searchBar(store, search, onChange) {
-  const { row, searched } = search;
-  const isComplete = searched >= (store.run()?.trace.rows.length ?? 0);
+  const { event: id, searched } = search;
+  const isComplete = searched >= (store.run()?.trace.events.length ?? 0);
   const failure = t(isComplete ? 'events-find.none' : 'events-find.unfinished', { searched });
   const edit = (/** @type {Event} */ event) =>
-    onChange({ query: inputValue(event), row: null, searched: 0 });
+    onChange({ query: inputValue(event), event: null, searched: 0 });
   const find = (/** @type {1 | -1} */ step) => (/** @type {Event} */ event) => {
     event.preventDefault();
     onChange(continueSearch(store, search, step));
@@ -88,45 +88,45 @@ function searchBar(store, search, onChange) {
       title=${t('events-find.previous')} @click=${find(-1)}>${icons.stepBack}</button>
     <button class="tool" data-find="on" aria-label=${t('events-find.next')}
       title=${t('events-find.next')}>${icons.stepForward}</button>
-    <span class="small quiet" role="status">${row === null && searched > 0 ? failure : ''}</span>
+    <span class="small quiet" role="status">${id === null && searched > 0 ? failure : ''}</span>
   </form>`;
 }
 
-/** @param {Store} store @param {Run} run @param {number} row @param {number | null} match */
-function eventRow(store, run, row, match) {
+/** @param {Store} store @param {Run} run @param {number} event @param {number | null} match */
+function eventRow(store, run, event, match) {
   const past = causalPastOf(run, store.state().why);
-  const current = currentRow(store);
+  const current = currentEvent(store);
   const classes = [
-    row === current && 'event-now',
-    row > current && 'event-later',
-    row === match && 'event-found',
-    past && (past.rows[row] ? 'event-lit' : 'event-aside'),
+    event === current && 'event-now',
+    event > current && 'event-later',
+    event === match && 'event-found',
+    past && (past.events[event] ? 'event-lit' : 'event-aside'),
   ];
-  const options = { classes: classes.filter(Boolean).join(' '), isCurrent: row === current };
-  return html`<li aria-setsize=${run.trace.rows.length} aria-posinset=${row + 1}>
-    ${eventButton(store, run, row, options)}${whyButton(store, run, row)}
+  const options = { classes: classes.filter(Boolean).join(' '), isCurrent: event === current };
+  return html`<li aria-setsize=${run.trace.events.length} aria-posinset=${event + 1}>
+    ${eventButton(store, run, event, options)}${whyButton(store, run, event)}
   </li>`;
 }
 
 export const mount = defineView(({ el, store, query, update }) => {
   /** @type {Search} */
-  let search = { query: '', row: null, searched: 0 };
+  let search = { query: '', event: null, searched: 0 };
   let viewport = 0;
   function measure() {
     const { scrollTop = 0, clientHeight = 0 } = query('.log-list') ?? {};
-    return windowOf(store.run()?.trace.rows.length ?? 0, scrollTop, clientHeight);
+    return windowOf(store.run()?.trace.events.length ?? 0, scrollTop, clientHeight);
   }
   function scrollToCurrent() {
     const list = query('.log-list');
     viewport = list.clientHeight;
-    const middle = (currentRow(store, search.row) + 0.5) * ROW_PX;
+    const middle = (currentEvent(store, search.event) + 0.5) * ROW_PX;
     list.scrollTop = (middle - viewport / 2) / measure().scale;
     update();
   }
   /** @param {Search} next */
   function setSearch(next) {
     search = next;
-    if (search.row === null) update();
+    if (search.event === null) update();
     else scrollToCurrent();
   }
   return {
@@ -137,7 +137,7 @@ export const mount = defineView(({ el, store, query, update }) => {
       const { first, last } = measure();
       const rows =
         run &&
-        Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.row));
+        Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.event));
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : html`<p class="quiet pad">${t('panel-no-run')}</p>`}

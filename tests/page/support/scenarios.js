@@ -58,5 +58,5 @@ export const programs = () =>
 const rowsOf = (table) =>
   read(new URL(`${table}.tsv`, golden))
     .split('\n')
-    .filter((row) => !row.startsWith('#'))
-    .map((row) => row.split('\t'));
+    .filter((event) => !event.startsWith('#'))
+    .map((event) => event.split('\t'));

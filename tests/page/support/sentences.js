@@ -50,13 +50,13 @@ export function tellEverything() {
     const run = load(text);
     const { trace } = run;
     const told = new Set();
-    for (let row = 0; row < trace.rows.length; row += 1) {
-      const kind = trace.rows.kind[row];
-      if (!LONG && row % 10 > 0 && told.has(kind)) continue;
+    for (let event = 0; event < trace.events.length; event += 1) {
+      const kind = trace.events.kind[event];
+      if (!LONG && event % 10 > 0 && told.has(kind)) continue;
       told.add(kind);
       kinds.add(trace.header.kinds[kind]);
-      const sentence = plainText(eventText(run, row));
-      assert.match(sentence, /^[A-ZÄÖÜ].*\.$/, `${text}, row ${row}`);
+      const sentence = plainText(eventText(run, event));
+      assert.match(sentence, /^[A-ZÄÖÜ].*\.$/, `${text}, row ${event}`);
       assert.doesNotMatch(sentence, /undefined|null|NaN|[{}]/);
       count += 1;
     }

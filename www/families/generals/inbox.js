@@ -31,9 +31,9 @@ export const decisionText = (value) =>
 /** A row for each general from which a message is due.
  * @param {Run} run @param {number} tick @param {number} node */
 export function inboxTable(run, tick, node) {
-  const { header, rows, messages } = run.trace;
+  const { header, events, messages } = run.trace;
   if (header.n > GENERALS_MAX) return nothing;
-  const arrived = Array.from(run.index.arrivals(tick, node), (row) => rows.message[row]);
+  const arrived = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
   const senders = header.settings.m === '0' ? [COMMANDER] : [...Array(header.n).keys()];
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   /** @param {number} from */
@@ -75,10 +75,10 @@ export function resultLine(run, tick, node) {
 /** What a general has received and counted, in few words. Two generals count no votes.
  * @param {Run} run @param {number} tick @param {number} node */
 export function inboxSummary(run, tick, node) {
-  const { header, rows, messages } = run.trace;
+  const { header, events, messages } = run.trace;
   const receipts = () =>
-    Array.from(run.index.arrivals(tick, node), (row) =>
-      t('stage-receipt', { number: messages.round[rows.message[row]] - 1 }),
+    Array.from(run.index.arrivals(tick, node), (event) =>
+      t('stage-receipt', { number: messages.round[events.message[event]] - 1 }),
     ).join(', ');
   return html`<div class="inbox">
     <b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>

@@ -19,8 +19,8 @@ export const narration = {
   start,
 
   during(run, tick) {
-    const row = recentMessage(run, tick) ?? upperBound(run.trace.rows.time, tick) - 1;
-    return row < 0 ? start(run) : eventText(run, row);
+    const event = recentMessage(run, tick) ?? upperBound(run.trace.events.time, tick) - 1;
+    return event < 0 ? start(run) : eventText(run, event);
   },
 
   end(run) {

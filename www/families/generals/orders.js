@@ -2,7 +2,7 @@
 
 import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { byKind } from '../../trace/rows-by-kind.js';
+import { byKind } from '../../trace/events-by-kind.js';
 
 /** @import { Generals, Report } from '../../pkg/types.js' */
 /** @import { Trace } from '../../trace/decode.js' */

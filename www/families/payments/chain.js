@@ -6,7 +6,7 @@ import { upperBound, groupItems, groupBy, lastUpTo } from '../../trace/binary-se
 import { memoizeLast } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 
 /** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
@@ -30,7 +30,7 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * @typedef {{tick: number, node: number, left: number, row: number}} Reorganisation  how many blocks
+ * @typedef {{tick: number, node: number, left: number, event: number}} Reorganisation  how many blocks
  *   of its chain a node replaced
  */
 /**
@@ -39,7 +39,7 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {(tick: number) => number} minedBy  the number of blocks mined up to the tick
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
- * @property {(node: number) => Uint32Array} headRows  the rows that changed it
+ * @property {(node: number) => Uint32Array} headEvents  the events that changed it
  * @property {(tick: number) => number} best  the last block of the chain that most peers have; among
  *   equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
@@ -53,24 +53,24 @@ export const GENESIS_ID = 2 ** 32 - 2;
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Chain | null}  null if nobody mines
  */
 export function chainOf(trace, kinds) {
-  const { header, rows } = trace;
-  // The chain of a node changes when it grows or when blocks are replaced; one kind of row says
+  const { header, events } = trace;
+  // The chain of a node changes when it grows or when blocks are replaced; one kind of event says
   // which.
-  const headList = kinds.rows('head', 'reorganise');
+  const headList = kinds.events('head', 'reorganise');
   if (trace.blocks.length === 0 && headList.length === 0) return null;
   const peers = header.n - header.clients;
   const { blocks, roots, positions } = growTree(trace);
   const within = ancestry(blocks, roots);
-  const byNode = groupItems(headList, rows.node, header.n);
-  const headAt = (/** @type {number} */ row) => positions.get(rows.about[row]) ?? GENESIS;
+  const byNode = groupItems(headList, events.node, header.n);
+  const headAt = (/** @type {number} */ event) => positions.get(events.about[event]) ?? GENESIS;
   /** @type {Chain['head']} */
   const head = (tick, node) => {
-    const row = lastUpTo(byNode, node, rows.time, tick);
-    return row === undefined ? GENESIS : headAt(row);
+    const event = lastUpTo(byNode, node, events.time, tick);
+    return event === undefined ? GENESIS : headAt(event);
   };
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
   const heads = (/** @type {number} */ tick) => groupBy(Array(peers).keys(), (node) => head(tick, node));
@@ -87,17 +87,17 @@ export function chainOf(trace, kinds) {
     within,
     minedBy,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
-    headRows: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
+    headEvents: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
     placements: paid,
     depthIn: (item, end) => {
       const found = paid(item).find(({ block }) => within(block, end));
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
-    reorganisations: Array.from(kinds.rows('reorganise'), (row) => ({
-      tick: rows.time[row],
-      node: rows.node[row],
-      left: rows.round[row],
-      row,
+    reorganisations: Array.from(kinds.events('reorganise'), (event) => ({
+      tick: events.time[event],
+      node: events.node[event],
+      left: events.round[event],
+      event,
     })),
   };
 }

@@ -6,7 +6,7 @@ import { GENESIS } from './chain.js';
 import { groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 /** @import { Chain } from './chain.js' */
 /** @import { Item, Items } from './payments.js' */
 
@@ -33,19 +33,19 @@ import { groupBy } from '../../trace/binary-search.js';
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @param {Items} items
  * @param {Chain | null} chain
  * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
  */
-export function ledgerOf({ header, rows }, kinds, items, chain) {
+export function ledgerOf({ header, events }, kinds, items, chain) {
   const { payments } = header;
   if (payments?.merchant == null || !chain || !items.list.length) return null;
   const { merchant: shop, confirmations: ship } = payments;
   const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
-    momentsByItem(rows, kinds.rows(kind), shop),
+    momentsByItem(events, kinds.events(kind), shop),
   );
-  const gone = departures(rows, shop, chain);
+  const gone = departures(events, shop, chain);
   /** @type {(tick: number, item: Item) => Entry} */
   const entry = (tick, item) => {
     const held = items.held(tick, shop, item.position);
@@ -68,27 +68,27 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
 }
 
 /**
- * @param {Trace['rows']} rows @param {Uint32Array} list @param {number} shop
- * @returns {(tick: number, item: Item) => Moment[]} the merchant's rows about an item, up to the tick
+ * @param {Trace['events']} events @param {Uint32Array} list @param {number} shop
+ * @returns {(tick: number, item: Item) => Moment[]} the merchant's events about an item, up to the tick
  */
-function momentsByItem(rows, list, shop) {
-  const own = list.filter((row) => rows.node[row] === shop);
-  const byItem = groupBy(own, (row) => rows.about[row]);
+function momentsByItem(events, list, shop) {
+  const own = list.filter((event) => events.node[event] === shop);
+  const byItem = groupBy(own, (event) => events.about[event]);
   return (tick, { id }) =>
     (byItem.get(id) ?? [])
-      .filter((row) => rows.time[row] <= tick)
-      .map((row) => ({ tick: rows.time[row], value: rows.value[row] }));
+      .filter((event) => events.time[event] <= tick)
+      .map((event) => ({ tick: events.time[event], value: events.value[event] }));
 }
 
 /**
  * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
- * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
+ * @param {Trace['events']} events @param {number} shop @param {Chain} chain
  * @returns {(tick: number, item: number, sent: Moment) => Moment | null} null if it has not by the tick
  */
-function departures(rows, shop, chain) {
-  const heads = Array.from(chain.headRows(shop), (row) => ({
-    tick: rows.time[row],
-    head: chain.positionOf(rows.about[row]) ?? GENESIS,
+function departures(events, shop, chain) {
+  const heads = Array.from(chain.headEvents(shop), (event) => ({
+    tick: events.time[event],
+    head: chain.positionOf(events.about[event]) ?? GENESIS,
   }));
   /** @type {Map<number, number | undefined>} */
   const known = new Map();

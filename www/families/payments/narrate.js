@@ -53,8 +53,8 @@ export const narration = {
   during(run, tick, { stage: options }) {
     const followed = followedIn({ ...run, options });
     if (followed) return spreadText(run, tick, followed);
-    const row = recentEvent(run, tick, (kind) => TOLD.indexOf(kind) + 1, { span: RECENT_TICKS });
-    if (row !== null) return eventText(run, row);
+    const event = recentEvent(run, tick, (kind) => TOLD.indexOf(kind) + 1, { span: RECENT_TICKS });
+    if (event !== null) return eventText(run, event);
     const { chain } = readersOf(run);
     if (chain?.minedBy(tick)) return chainsText(run, chain, tick);
     const item = madeBy(run, tick).at(-1);

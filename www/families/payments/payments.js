@@ -1,5 +1,5 @@
 // The items that clients made, and what each node stores of them: since when, from whom, and in
-// which order. A node keeps the first version that it receives, so one row is enough, and
+// which order. A node keeps the first version that it receives, so one event is enough, and
 // each question about a tick is a binary search in lists that are built once.
 
 import { absent } from '../../trace/decode.js';
@@ -13,7 +13,7 @@ import {
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 /** @import { Groups } from '../../trace/binary-search.js' */
 
 /**
@@ -27,7 +27,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 /**
  * @typedef {Object} Item
  * @property {number} position in the order of creation
- * @property {number} id       its name in rows and messages
+ * @property {number} id       its name in events and messages
  * @property {number} client   who made it
  * @property {number} counter  the count of this client
  * @property {number} tick     when the client made it
@@ -38,7 +38,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {{value: number, diff: number, balance: number, hash: string}} Version  the amount of
  *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
  */
-/** @typedef {{value: number, since: number, from: number | null, row: number}} Holding */
+/** @typedef {{value: number, since: number, from: number | null, event: number}} Holding */
 /**
  * @typedef {Object} Receipt
  * @property {number} node
@@ -64,51 +64,51 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds  the
  *   number of items that a node holds, in total and for each version
  * @property {boolean} settles  whether nodes settle on versions in this run
- * @property {(tick: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
+ * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node stored an
  *   item up to the tick, in order
  * @property {(tick: number) => number} stored  how many items all nodes together stored up to the tick
- * @property {(row: number) => number} positionAt  the position of the item that a row is about
+ * @property {(event: number) => number} positionAt  the position of the item that an event is about
  */
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Items}
  */
 export function itemsOf(trace, kinds) {
-  const { header, rows, items } = trace;
+  const { header, events, items } = trace;
   const peers = header.n - header.clients;
   const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));
-  const about = new Uint32Array(rows.length);
+  const about = new Uint32Array(events.length);
   const known = (/** @type {Uint32Array} */ some) =>
-    some.filter((row) => {
-      const position = positions.get(rows.about[row]);
-      about[row] = position ?? 0;
+    some.filter((event) => {
+      const position = positions.get(events.about[event]);
+      about[event] = position ?? 0;
       return position !== undefined;
     });
-  const stores = known(kinds.rows('store'));
-  const byNode = groupItems(stores, rows.node, header.n);
-  const settling = known(kinds.rows('confirm', 'reverse'));
+  const stores = known(kinds.events('store'));
+  const byNode = groupItems(stores, events.node, header.n);
+  const settling = known(kinds.events('confirm', 'reverse'));
   const byItem = groupItems(stores, about, list.length);
   const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
   const wave = memoizeWeak((/** @type {Item} */ item) =>
-    waveOf(trace, item, itemsUpTo(byItem, item.position, rows.time, Infinity), peers),
+    waveOf(trace, item, itemsUpTo(byItem, item.position, events.time, Infinity), peers),
   );
   const ticks = list.map(({ tick }) => tick);
   return {
     peers,
     list,
     held: holder(trace, byNode, about, list.length),
-    settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
+    settled: settledHolding(trace, groupItems(settling, events.node, header.n), about, list.length),
     settles: settling.length > 0,
     madeBy: (tick) => upperBound(ticks, tick),
     item: itemOf,
     wave: (id) => itemOf(id) && wave(itemOf(id)),
     holds: holdings(trace, byNode, list),
-    arrivals: (tick, node) => itemsUpTo(byNode, node, rows.time, tick),
-    stored: (tick) => upperBoundBy(stores, rows.time, tick),
-    positionAt: (row) => about[row],
+    arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
+    stored: (tick) => upperBoundBy(stores, events.time, tick),
+    positionAt: (event) => about[event],
   };
 }
 
@@ -137,16 +137,16 @@ function itemAt({ items, hashes }, position) {
 }
 
 /**
- * Finds the last row up to the tick of a node about an item. The rows are grouped by item and sorted by
+ * Finds the last event up to the tick of a node about an item. The events are grouped by item and sorted by
  * node inside, so two binary searches are enough.
  * @param {Trace} trace
- * @param {Groups} byNode  rows
- * @param {Uint32Array} about  the position of its item, by row
+ * @param {Groups} byNode  events
+ * @param {Uint32Array} about  the position of its item, by event
  * @param {number} count  of items
  * @returns {Items['held']}
  */
-function holder({ rows }, byNode, about, count) {
-  const { node, time, value, peer } = rows;
+function holder({ events }, byNode, about, count) {
+  const { node, time, value, peer } = events;
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
   return (tick, who, position) => {
@@ -154,9 +154,9 @@ function holder({ rows }, byNode, about, count) {
     const from = upperBoundBy(upToNode, node, who - 1);
     const end = upperBoundBy(upToNode, time, tick, from);
     if (end === from) return null;
-    const row = upToNode[end - 1];
-    const sender = peer[row] === nobody || peer[row] === who ? null : peer[row];
-    return { value: value[row], since: time[row], from: sender, row };
+    const event = upToNode[end - 1];
+    const sender = peer[event] === nobody || peer[event] === who ? null : peer[event];
+    return { value: value[event], since: time[event], from: sender, event };
   };
 }
 
@@ -166,18 +166,18 @@ function settledHolding(trace, byNode, about, count) {
   const reverse = trace.header.kinds.indexOf('reverse');
   return (tick, who, position) => {
     const found = last(tick, who, position);
-    return found && trace.rows.kind[found.row] !== reverse ? found : null;
+    return found && trace.events.kind[found.event] !== reverse ? found : null;
   };
 }
 
 /** @param {Trace} trace @param {Groups} byNode @param {Item[]} list @returns {Items['holds']} */
-function holdings({ rows }, byNode, list) {
+function holdings({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
-    sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === version)),
+    sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
   return (now, node) => {
     const counts = sums.map((sum) => sum(now, node));
-    // No row says that a client stores its own items.
+    // No event says that a client stores its own items.
     if (node === list[0]?.client)
       for (const { tick, record } of list) if (tick <= now) counts[record]++;
     return {
@@ -190,22 +190,22 @@ function holdings({ rows }, byNode, list) {
 /**
  * @param {Trace} trace
  * @param {Item} item
- * @param {Uint32Array} stores  the rows in which a node stores it
+ * @param {Uint32Array} stores  the events in which a node stores it
  * @param {number} peers
  * @returns {Wave}
  */
-function waveOf({ header, rows }, item, stores, peers) {
+function waveOf({ header, events }, item, stores, peers) {
   /** @type {(Receipt | null)[]} */
   const by = new Array(header.n).fill(null);
   by[item.client] = { node: item.client, tick: item.tick, value: item.record, from: null, hop: 0 };
   /** @type {Receipt[]} */
   const order = [];
-  for (const row of stores) {
-    const [node, peer] = [rows.node[row], rows.peer[row]];
+  for (const event of stores) {
+    const [node, peer] = [events.node[event], events.peer[event]];
     if (node !== item.client && by[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
     const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
-    const receipt = { node, tick: rows.time[row], value: rows.value[row], from, hop };
+    const receipt = { node, tick: events.time[event], value: events.value[event], from, hop };
     by[node] = receipt;
     if (node < peers) order.push(receipt);
   }

@@ -1,10 +1,10 @@
 // A network of peers at a tick: who listens to whom, what waits in each inbox, and
-// what is final. All of it comes from the rows of the trace.
+// what is final. All of it comes from the events of the trace.
 
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { RowsByKind } from '../../trace/rows-by-kind.js' */
+/** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 
 /**
  * @typedef {Object} Links
@@ -18,21 +18,21 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {number[]} loyal   the honest peers
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
- * @property {(tick: number, span: number) => number[]} undelivered  the rows of messages that failed
+ * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that failed
  *   to arrive in (tick - span, tick]
  * @property {(tick: number, node: number, item: number) => number | null} decided  the version that a
  *   node treats as final
  */
 
 /**
- * The kinds of row for messages that failed to arrive.
- * @type {import('../../trace/rows-by-kind.js').Kind[]}
+ * The kinds of event for messages that failed to arrive.
+ * @type {import('../../trace/events-by-kind.js').Kind[]}
  */
 const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Peers}
  */
 export function network(trace, kinds) {
@@ -51,18 +51,18 @@ export function network(trace, kinds) {
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Links}
  */
-function linksOf({ header, rows }, kinds) {
-  const changes = kinds.rows('link', 'unlink');
+function linksOf({ header, events }, kinds) {
+  const changes = kinds.events('link', 'unlink');
   const link = header.kinds.indexOf('link');
-  const byPair = groupBy(changes, (row) => rows.node[row] * header.n + rows.peer[row]);
+  const byPair = groupBy(changes, (event) => events.node[event] * header.n + events.peer[event]);
   /** @param {number} tick @param {number} node @param {number} peer */
   const listening = (tick, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
-    const count = upperBoundBy(pair, rows.time, tick);
-    return count > 0 && rows.kind[pair[count - 1]] === link;
+    const count = upperBoundBy(pair, events.time, tick);
+    return count > 0 && events.kind[pair[count - 1]] === link;
   };
   return {
     recorded: changes.length > 0,
@@ -87,37 +87,37 @@ function inboxesOf({ messages, header }) {
 
 /**
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Peers['undelivered']}
  */
-function undeliveredOf({ rows }, kinds) {
-  const all = kinds.rows(...UNDELIVERED_KINDS);
+function undeliveredOf({ events }, kinds) {
+  const all = kinds.events(...UNDELIVERED_KINDS);
   return (tick, span) =>
     Array.from(
-      all.subarray(upperBoundBy(all, rows.time, tick - span), upperBoundBy(all, rows.time, tick)),
+      all.subarray(upperBoundBy(all, events.time, tick - span), upperBoundBy(all, events.time, tick)),
     );
 }
 
 /**
  * The version that each node treats as final.
  * @param {Trace} trace
- * @param {RowsByKind} kinds
+ * @param {EventsByKind} kinds
  * @returns {Pick<Peers, 'decided'>}
  */
-function decisionsOf({ rows, header }, kinds) {
+function decisionsOf({ events, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
   const decisions = groupBy(
-    kinds.rows('confirm', 'reverse'),
-    (row) => `${rows.about[row]} ${rows.node[row]}`,
+    kinds.events('confirm', 'reverse'),
+    (event) => `${events.about[event]} ${events.node[event]}`,
   );
   return {
     decided: (tick, node, item) => {
-      const found = decisions.get(`${item} ${node}`)?.findLast((row) => rows.time[row] <= tick);
+      const found = decisions.get(`${item} ${node}`)?.findLast((event) => events.time[event] <= tick);
       return found === undefined ||
-        rows.kind[found] === reverse ||
-        rows.value[found] >= header.values.length
+        events.kind[found] === reverse ||
+        events.value[found] >= header.values.length
         ? null
-        : rows.value[found];
+        : events.value[found];
     },
   };
 }

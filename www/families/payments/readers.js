@@ -1,7 +1,7 @@
 // What a run of gossip or a lottery says about payments and blocks. It is read once for each run.
 
 import { memoizeWeak } from '../../trace/memoize.js';
-import { byKind } from '../../trace/rows-by-kind.js';
+import { byKind } from '../../trace/events-by-kind.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
@@ -36,16 +36,16 @@ export const showsBlockTree = (scene) =>
 
 /** @type {NonNullable<import('../../store/family.js').Family['milestones']>} */
 export function milestones({ trace }) {
-  const { rows } = byKind(trace);
+  const { events } = byKind(trace);
   return [
-    ['first-reverse', rows('reverse')[0]],
-    ['ship', rows('ship')[0]],
-    ['first-tampered', rows('store').find((row) => trace.rows.value[row] === TAMPERED)],
-    ['partition', rows('partition')[0]],
-    ['heal', rows('heal')[0]],
-    ['first-confirm', rows('confirm')[0]],
-    ['first-crash', rows('offline')[0]],
-    ['first-item', rows('produce')[0]],
-    ['first-block', rows('mine')[0]],
+    ['first-reverse', events('reverse')[0]],
+    ['ship', events('ship')[0]],
+    ['first-tampered', events('store').find((event) => trace.events.value[event] === TAMPERED)],
+    ['partition', events('partition')[0]],
+    ['heal', events('heal')[0]],
+    ['first-confirm', events('confirm')[0]],
+    ['first-crash', events('offline')[0]],
+    ['first-item', events('produce')[0]],
+    ['first-block', events('mine')[0]],
   ];
 }

@@ -113,8 +113,8 @@ export const narration = {
     if (change) return change;
     if (isReplicatedLog(run.trace)) return logText(run, tick);
     if (run.index.votes.hasRounds) return newsText(run, tick) ?? holdingsText(run, tick);
-    const row = recentMessage(run, tick);
-    return row === null ? holdingsText(run, tick) : progressText(run, tick, row);
+    const event = recentMessage(run, tick);
+    return event === null ? holdingsText(run, tick) : progressText(run, tick, event);
   },
 
   end: (run) =>

@@ -60,12 +60,12 @@ function proposalsText(run, tick) {
  * @param {Run} run @param {number} tick */
 function turnText(run, tick) {
   const { votes } = run.index;
-  const { header, rows, messages } = run.trace;
+  const { header, events, messages } = run.trace;
   if (header.complete) return null;
-  const past = rows.kind.subarray(0, upperBound(rows.time, tick));
-  const row = past.lastIndexOf(header.kinds.indexOf('depart'));
-  if (row < 0 || messages.round[rows.message[row]] < 2) return null;
-  const [sender, sent] = [rows.node[row], rows.time[row]];
+  const past = events.kind.subarray(0, upperBound(events.time, tick));
+  const event = past.lastIndexOf(header.kinds.indexOf('depart'));
+  if (event < 0 || messages.round[events.message[event]] < 2) return null;
+  const [sender, sent] = [events.node[event], events.time[event]];
   if (run.index.inFlight(sent).some((id) => messages.from[id] !== sender)) return null;
   const node = nodeNamesOf(header).name(sender);
   if (run.index.faults.traitor(sent, sender)) return t('narration-turn.faulty', { node });

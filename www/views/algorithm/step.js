@@ -11,18 +11,18 @@ import { kindOf } from '../../trace/fields.js';
 
 /** @typedef {{ algorithm: string, step: string }} Step */
 
-/** How many rows back this looks for an event. */
+/** How many events this looks back. */
 const REACH = 600;
 /** For this share of the run an important step hides the steps after it. */
 const LASTING = 1 / 250;
 
-/** @param {Run} run @param {number} row @returns {(step: AlgorithmStep) => boolean} whether the
- * event of a row belongs to a step */
-function belongingTo({ trace }, row) {
-  const { header, rows, messages } = trace;
-  const message = present(rows.message, row);
-  const kind = header.kinds[rows.kind[row]];
-  const round = rows.round[row];
+/** @param {Run} run @param {number} event @returns {(step: AlgorithmStep) => boolean} whether the
+ * event belongs to a step */
+function belongingTo({ trace }, event) {
+  const { header, events, messages } = trace;
+  const message = present(events.message, event);
+  const kind = header.kinds[events.kind[event]];
+  const round = events.round[event];
   const type = message === null ? '' : kindOf(trace, message);
   const phase = message === null ? 0 : messages.phase[message];
   return (step) =>
@@ -39,15 +39,15 @@ function belongingTo({ trace }, row) {
  * @returns {Step | null} null before the first event
  */
 export function algorithmStepAt(run, tick, algorithms) {
-  const { header, rows } = run.trace;
+  const { header, events } = run.trace;
   const { steps = [] } = algorithms.find(({ name }) => name === header.algorithm) ?? {};
-  const end = upperBound(rows.time, tick);
-  const since = rows.time[end - 1] - rows.time[rows.length - 1] * LASTING;
+  const end = upperBound(events.time, tick);
+  const since = events.time[end - 1] - events.time[events.length - 1] * LASTING;
   let found = null;
   let weight = -1;
-  for (let row = end - 1; row >= Math.max(end - REACH, 0); row -= 1) {
-    if (found && rows.time[row] < since) break;
-    const step = steps.find(belongingTo(run, row));
+  for (let event = end - 1; event >= Math.max(end - REACH, 0); event -= 1) {
+    if (found && events.time[event] < since) break;
+    const step = steps.find(belongingTo(run, event));
     if (step && step.weight > weight) {
       found = { algorithm: header.algorithm, step: step.name };
       ({ weight } = step);

@@ -116,12 +116,12 @@ function nodeState({ state, run: { trace } }, node) {
 
 /** @param {Context} context @param {number} node */
 function latestMessages({ state, store, run }, node) {
-  const rows = run.index.arrivals(state.now, node);
-  if (rows.length === 0) return null;
-  const items = [...rows.slice(-MESSAGES_MAX)].map(
-    (row) => html`<li>${eventButton(store, run, row)}</li>`,
+  const arrivals = run.index.arrivals(state.now, node);
+  if (arrivals.length === 0) return null;
+  const items = [...arrivals.slice(-MESSAGES_MAX)].map(
+    (event) => html`<li>${eventButton(store, run, event)}</li>`,
   );
-  const count = rows.length - items.length;
+  const count = arrivals.length - items.length;
   return section(
     t('details-latest'),
     html`<ol class="events">${items.reverse()}</ol>`,

@@ -33,8 +33,8 @@ const [MESSAGE_WEIGHTS, LIE_WEIGHTS] = [
   { decide: 7, lose: 6, cut: 6, withhold: 6, arrive: 3, depart: 2, send: 1, silence: 1, miss: 1 },
   { depart: 5, send: 4, arrive: 4 },
 ];
-/** How many rows back a single message is recent, and any other event. */
-const [RECENT_MESSAGE_ROWS, RECENT_ROWS] = [24, 3000];
+/** How many events back a single message is recent, and any other event. */
+const [RECENT_MESSAGE_EVENTS, RECENT_EVENTS] = [24, 3000];
 
 /** @param {State} state @param {Run} run @param {string | null} hint what to look for in this run */
 export function narrate(state, run, hint) {
@@ -66,11 +66,11 @@ function recentChange({ history, now, playing, speed }, run) {
     return `${editText(made, run)}.`;
   }
   const since = now - READING_MS * playbackSpeedAt(run.trace, now) * (playing ? speed : 1);
-  const rows = new Set(schedule.map(({ row }) => row));
+  const scheduled = new Set(schedule.map(({ row }) => row));
   const last = run.index.faults.all.findLast(
-    (one) => since < one.tick && one.tick <= now && rows.has(one.row),
+    (one) => since < one.tick && one.tick <= now && scheduled.has(one.event),
   );
-  return last && now > 0 ? eventText(run, last.row) : null;
+  return last && now > 0 ? eventText(run, last.event) : null;
 }
 
 /** How a run ended. Verdicts and their reasons are those of the core. @param {Run} run */
@@ -101,31 +101,31 @@ function violationsText({ trace: { header }, report: { violations } }) {
 /**
  * The most important recent event, and the latest of equals.
  * @param {Run} run @param {number} tick
- * @param {(kind: string, row: number) => number | undefined} weightOf
- * @param {{ span?: number, reach?: number }} recent how many ticks and rows back an event is recent
- * @returns {number | null} a row
+ * @param {(kind: string, event: number) => number | undefined} weightOf
+ * @param {{ span?: number, reach?: number }} recent how many ticks and events back an event is recent
+ * @returns {number | null} an event
  */
-export function recentEvent({ trace }, tick, weightOf, { span = Infinity, reach = RECENT_ROWS }) {
-  const { header, rows } = trace;
-  const end = upperBound(rows.time, tick);
+export function recentEvent({ trace }, tick, weightOf, { span = Infinity, reach = RECENT_EVENTS }) {
+  const { header, events } = trace;
+  const end = upperBound(events.time, tick);
   let best = null;
   let bestWeight = 0;
-  for (let row = end - 1; row >= Math.max(end - reach, 0) && rows.time[row] > tick - span; row--) {
-    const weight = weightOf(header.kinds[rows.kind[row]], row) ?? 0;
-    if (weight > bestWeight) [best, bestWeight] = [row, weight];
+  for (let event = end - 1; event >= Math.max(end - reach, 0) && events.time[event] > tick - span; event--) {
+    const weight = weightOf(header.kinds[events.kind[event]], event) ?? 0;
+    if (weight > bestWeight) [best, bestWeight] = [event, weight];
   }
   return best;
 }
 
 /** The same where single messages are told. @param {Run} run @param {number} tick */
 export function recentMessage(run, tick) {
-  const { rows } = run.trace;
-  /** @param {string} kind @param {number} row */
-  const weightOf = (kind, row) =>
-    (kind in LIE_WEIGHTS && run.index.isLie(rows.message[row]) ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[
+  const { events } = run.trace;
+  /** @param {string} kind @param {number} event */
+  const weightOf = (kind, event) =>
+    (kind in LIE_WEIGHTS && run.index.isLie(events.message[event]) ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[
       kind
     ];
-  const reach = Math.min(RECENT_MESSAGE_ROWS, Math.ceil(rows.length / 16));
+  const reach = Math.min(RECENT_MESSAGE_EVENTS, Math.ceil(events.length / 16));
   return recentEvent(run, tick, weightOf, { reach });
 }
 

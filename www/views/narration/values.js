@@ -23,22 +23,22 @@ export function inputsText(run) {
 
 /** A recent decision or the like. @param {Run} run @param {number} tick @returns {string | null} */
 export function newsText(run, tick) {
-  const { header, rows } = run.trace;
-  /** @param {string} kind @param {number} row */
-  const weightOf = (kind, row) =>
-    kind === 'decide' && header.faulty.includes(rows.node[row]) ? 0 : WEIGHTS[kind];
-  const row = recentEvent(run, tick, weightOf, { span: Math.max(1, run.index.votes.endOf(1)) / 4 });
-  return row === null ? null : progressText(run, tick, row);
+  const { header, events } = run.trace;
+  /** @param {string} kind @param {number} event */
+  const weightOf = (kind, event) =>
+    kind === 'decide' && header.faulty.includes(events.node[event]) ? 0 : WEIGHTS[kind];
+  const event = recentEvent(run, tick, weightOf, { span: Math.max(1, run.index.votes.endOf(1)) / 4 });
+  return event === null ? null : progressText(run, tick, event);
 }
 
 /** An event, and after a decision how many have decided.
- * @param {Run} run @param {number} tick @param {number} row */
-export function progressText(run, tick, row) {
+ * @param {Run} run @param {number} tick @param {number} event */
+export function progressText(run, tick, event) {
   const { deciders } = run.index.votes;
   const count = deciders.filter((node) => run.index.decision(tick, node) !== null).length;
   return sentences(
-    eventText(run, row),
-    eventOf(run, row).kind === 'decide' && t('narration-decided', { count, n: deciders.length }),
+    eventText(run, event),
+    eventOf(run, event).kind === 'decide' && t('narration-decided', { count, n: deciders.length }),
   );
 }
 

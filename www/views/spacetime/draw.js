@@ -121,20 +121,20 @@ function drawLifelines(pen, scene, { x, y, lane, head, foot, size, steps }) {
 
 /** Draws values, coin tosses and decisions on the lifelines.
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawMarks(pen, { trace: { header, rows }, index, past, now }, layout) {
+function drawMarks(pen, { trace: { header, events }, index, past, now }, layout) {
   const r = Math.min(9, Math.max(4, layout.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
     const marks = index.nodeEvents(node, layout.from, layout.until);
     if (marks.length > ARROWS_MAX) continue;
-    for (const row of marks) {
-      const kind = header.kinds[rows.kind[row]];
-      const value = valueName(header, rows.value[row]);
+    for (const event of marks) {
+      const kind = header.kinds[events.kind[event]];
+      const value = valueName(header, events.value[event]);
       if (value === null || kind === 'silence') continue;
-      const faint = (past && !past.rows[row]) || rows.time[row] > now;
+      const faint = (past && !past.events[event]) || events.time[event] > now;
       // The number of a step is on the lifeline, so its mark stands beside it.
-      const step = layout.steps.find((one) => one.row === row);
+      const step = layout.steps.find((one) => one.event === event);
       const x = layout.x(node) + (step ? STEP_RADIUS + r + 3 : 0);
-      const at = { x, y: step?.y ?? layout.firstY(rows.time[row]), opacity: faint ? 0.3 : 1 };
+      const at = { x, y: step?.y ?? layout.firstY(events.time[event]), opacity: faint ? 0.3 : 1 };
       pen.group(at, () => drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62));
     }
   }

@@ -18,7 +18,7 @@ import { resultLine } from '../check.js';
  * @property {string} text
  * @property {number} tick
  * @property {number | null} node null if it is about several nodes
- * @property {number | null} row
+ * @property {number | null} event
  * @property {number | null} message that it tells of
  * @property {boolean} isCurrent it is the last one up to the playhead
  */
@@ -45,8 +45,8 @@ export function stepsOf(state, run) {
       text: step ? storyText(step) : titleOf(violation),
       tick,
       node: step && !['inputs', 'byzantines', 'no_faults'].includes(step.code) ? step.node : null,
-      row: step?.row ?? null,
-      message: step?.message && step.row !== null ? run.trace.rows.message[step.row] : null,
+      event: step?.row ?? null,
+      message: step?.message && step.row !== null ? run.trace.events.message[step.row] : null,
       isCurrent: index === current,
     };
   });

@@ -95,7 +95,7 @@ function viewportOf(box, run, state, scale) {
  * @param {State | null} previous @param {boolean} isHeld the reader scrolls */
 function follow({ scrollTo }, run, state, previous, isHeld) {
   if (state.why !== null && state.why !== previous?.why) {
-    scrollTo(run.trace.rows.time[state.why], 0.85);
+    scrollTo(run.trace.events.time[state.why], 0.85);
   } else if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
     scrollTo(state.now);
   } else if ((state.now !== previous.now || state.check !== previous.check) && !isHeld) {

@@ -104,10 +104,10 @@ function focus({ hover, selection }) {
  */
 function relayPathOf(scene) {
   const target = focus(scene);
-  const { rows, messages } = scene.trace;
+  const { events, messages } = scene.trace;
   const found = new Set();
   let id = target?.kind === 'message' ? target.id : Infinity;
-  for (; id < messages.length && !found.has(id); id = rows.message[messages.cause[id]])
+  for (; id < messages.length && !found.has(id); id = events.message[messages.cause[id]])
     found.add(id);
   return found;
 }

@@ -58,12 +58,12 @@ function inboxOf(world, node) {
 /** All that a node receives in a run: the values by round, phase and path. A literal stands for
  * itself, because it may have another name in another run.
  * @param {Run} run @param {number} node @returns {Map<string, string>} */
-function receivedBy({ trace: { header, rows, messages }, index }, node) {
+function receivedBy({ trace: { header, events, messages }, index }, node) {
   const arrivals = node < header.n ? index.arrivals(Infinity, node) : [];
-  const ids = Array.from(arrivals, (row) => rows.message[row]);
+  const ids = Array.from(arrivals, (event) => events.message[event]);
   return new Map(
     ids
-      .filter((id) => id !== absent(rows.message))
+      .filter((id) => id !== absent(events.message))
       .map((id) => {
         const name = valueName(header, messages.value[id]) ?? '';
         const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;

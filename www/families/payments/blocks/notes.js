@@ -49,7 +49,7 @@ function splitText({ scene: { index, names, now } }) {
   const last = index.faults.all.findLast(
     ({ kind, tick }) => kind === 'partition' && tick <= now,
   );
-  const part = index.faults.detail(last?.row ?? -1)?.side ?? [];
+  const part = index.faults.detail(last?.event ?? -1)?.side ?? [];
   if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
   const named = part.slice(0, 4).map((node) => nodeName(names, node));
   const peers = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');

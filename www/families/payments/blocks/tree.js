@@ -65,9 +65,9 @@ function freeLane(wanted, secret, isFree) {
 }
 
 /** The ticks at which a block is mined or a chain changes. */
-const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, rows } }) => {
+const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } }) => {
   const kinds = ['mine', 'head', 'reorganise'].map((kind) => header.kinds.indexOf(kind));
-  return rows.time.filter((_, row) => kinds.includes(rows.kind[row]));
+  return events.time.filter((_, event) => kinds.includes(events.kind[event]));
 });
 
 /** @param {Scene} scene @returns {number} the tick to show */

@@ -50,24 +50,24 @@ export function drawSpread(pen, frame) {
 
 /** @param {Scene} scene @returns {number[]} messages with the followed payment, in a small network */
 export function rejectedCopies(scene) {
-  const [{ header, rows, messages }, followed] = [scene.trace, followedIn(scene)];
+  const [{ header, events, messages }, followed] = [scene.trace, followedIn(scene)];
   if (!followed || followed.order.length > ARROWS_MAX) return [];
   return Array.from(readersOf(scene).network.undelivered(scene.now, Infinity))
-    .filter((row) => header.kinds[rows.kind[row]] === 'reject')
-    .map((row) => rows.message[row])
+    .filter((event) => header.kinds[events.kind[event]] === 'reject')
+    .map((event) => events.message[event])
     .filter((id) => messages.about[id] === followed.id);
 }
 
 /** Marks where messages were just lost or refused. @param {Pen} pen @param {Frame} frame */
 export function drawUndelivered(pen, { trace, layout, now }) {
-  const { header, rows, messages } = trace;
+  const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
-  for (const row of readersOf({ trace }).network.undelivered(now, span)) {
-    const [id, kind] = [rows.message[row], header.kinds[rows.kind[row]]];
+  for (const event of readersOf({ trace }).network.undelivered(now, span)) {
+    const [id, kind] = [events.message[event], header.kinds[events.kind[event]]];
     if (id >= messages.length) continue;
     const route = layout.route(messages.from[id], messages.to[id]);
     const { x, y, angle } = route.at(kind === 'lose' ? 0.5 : 1);
-    const opacity = 1 - (0.75 * (now - rows.time[row])) / span;
+    const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
       if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });
       else cross(pen, 4);

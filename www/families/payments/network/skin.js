@@ -6,7 +6,7 @@ import { boxAround } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { kindOf } from '../../../trace/fields.js';
-import { byKind } from '../../../trace/rows-by-kind.js';
+import { byKind } from '../../../trace/events-by-kind.js';
 import { milestonesOf } from '../../../trace/milestones.js';
 import { valueName } from '../../../trace/votes.js';
 import { layOut } from '../../../views/stage/dots/layout.js';
@@ -140,9 +140,9 @@ function legend(frame) {
   const own = /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
     .filter((id) => occurs[id])
     .map((id) => entry(t(id), SYMBOLS[id]));
-  const { rows } = byKind(trace);
-  const isLost = rows('lose').length + rows('refuse').length + rows('miss').length > 0;
-  const failure = isLost ? 'stage-undelivered' : rows('reject').length > 0 && 'stage-rejected';
+  const { events } = byKind(trace);
+  const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
+  const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
   const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
   return {
     entries: [

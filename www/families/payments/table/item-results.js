@@ -1,5 +1,5 @@
 // The result for each item of a lottery: who held which version before and
-// after, and whether they agree. The counts are from the rows, the verdict is that of the core.
+// after, and whether they agree. The counts are from the events, the verdict is that of the core.
 
 import { VERSION } from '../payments.js';
 import { madeBy, settlementOf } from '../counts.js';

@@ -179,11 +179,11 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 /** @param {Items} items @param {number} tick @param {number} node @param {ArrayLike<number>} values
  *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
 export function storeOf(items, tick, node, values, times) {
-  return Array.from(items.arrivals(tick, node), (row, i) => ({
+  return Array.from(items.arrivals(tick, node), (event, i) => ({
     rank: i + 1,
-    item: items.list[items.positionAt(row)],
-    value: values[row],
-    since: times[row],
+    item: items.list[items.positionAt(event)],
+    value: values[event],
+    since: times[event],
   }));
 }
 

@@ -219,7 +219,7 @@ function contentKey({ now, ticks }, store) {
   if (!run) return '';
   const { items } = readersOf(run);
   const settling = settlementOf(run) !== null;
-  const rows = settling ? upperBound(run.trace.rows.time, now) : 0;
+  const rows = settling ? upperBound(run.trace.events.time, now) : 0;
   return [items.stored(now), items.madeBy(now), settling, rows, now >= ticks].join();
 }
 
@@ -421,10 +421,10 @@ function chooser({ names, change }, items, side, pair) {
 /** @param {State} state @param {Run} run */
 function twoStores(state, run) {
   const { items } = readersOf(run);
-  const { rows, header } = run.trace;
+  const { events, header } = run.trace;
   const { now, names } = state;
   const pair = storesShown(state, items.peers);
-  const [left, right] = pair.map((node) => storeOf(items, now, node, rows.value, rows.time));
+  const [left, right] = pair.map((node) => storeOf(items, now, node, events.value, events.time));
   const { lines, both, versions, places, missing } = compareStores(left, right);
   const [one, other] = pair.map((node) => nodeName(names, node));
   const [mine, yours] = pair.map((node) =>

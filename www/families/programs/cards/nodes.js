@@ -218,8 +218,8 @@ function drawValue(pen, { value, hasDecided }) {
   if (hasDecided) pen.group({ x: INNER - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
-/** @param {CardFrame} frame @param {number} row of a request */
-const commandIn = ({ index }, row) => index.faults.detail(row)?.payload.replace(/["']/g, '') ?? '';
+/** @param {CardFrame} frame @param {number} event of a request */
+const commandIn = ({ index }, event) => index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
 
 /** @param {Scene} scene @param {number} id @returns the last request to a node of a replicated log */
 const requestTo = ({ trace, index, now }, id) =>
@@ -242,7 +242,7 @@ export function lowerTags(scene, { boxes, scale }) {
 function drawClient(pen, frame, id, height) {
   const request = requestTo(frame, id);
   if (!request) return;
-  const command = commandIn(frame, request.row);
+  const command = commandIn(frame, request.event);
   const fate = fateOf(frame.run, frame.now, command);
   const text = t(`stage-command.${fate}`, { command: clipped(command, 6) });
   const size = Math.min(12, (12 * INNER) / textWidth(text, 12, 700));
@@ -262,7 +262,7 @@ function drawEvent(pen, frame, id) {
     (one) => one.node === id && EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
   );
   if (!event || (event.kind === 'request' && isReplicatedLog(trace))) return;
-  const command = clipped(commandIn(frame, event.row), 6);
+  const command = clipped(commandIn(frame, event.event), 6);
   const text = t(`stage-event.${event.kind}`, { command });
   const half = textWidth(text, 12, 700) / 2 + 6;
   const center = { x: WIDTH - PADDING - half, y: -4 };

@@ -8,7 +8,7 @@ import { messageLabel } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { literalOf } from '../../../trace/votes.js';
-import { byKind } from '../../../trace/rows-by-kind.js';
+import { byKind } from '../../../trace/events-by-kind.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
@@ -114,7 +114,7 @@ function legend(frame) {
     pen.group({ scale: 0.5 }, () => mask(pen));
   };
   const entries = [
-    byKind(trace).rows('offline').length > 0 &&
+    byKind(trace).events('offline').length > 0 &&
       entry(t('stage-offline'), (pen) => drawOffline(pen, 8)),
     faults.includes('byzantine') && entry(t('stage-byzantine'), byzantine),
     faults.includes('crash') &&

@@ -1,4 +1,4 @@
-// The rows of a trace by kind. Rows are in order of time, so every list here is sorted already.
+// The events of a trace by kind. Events are in order of time, so every list here is sorted already.
 
 import { memoizeWeak } from './memoize.js';
 
@@ -11,27 +11,27 @@ import { memoizeWeak } from './memoize.js';
  *   | 'cut_link' | 'crash' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
  *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**
- * @typedef {Object} RowsByKind
- * @property {(...kinds: Kind[]) => Uint32Array} rows  of any of these kinds, in order
- * @property {(kind: Kind) => Uint32Array} messages  the messages of those rows, in order
+ * @typedef {Object} EventsByKind
+ * @property {(...kinds: Kind[]) => Uint32Array} events  of any of these kinds, in order
+ * @property {(kind: Kind) => Uint32Array} messages  the messages of those events, in order
  */
 
-/** @type {(trace: Trace) => RowsByKind} */
-export const byKind = memoizeWeak(({ header, rows }) => {
-  const { kind, message, length } = rows;
+/** @type {(trace: Trace) => EventsByKind} */
+export const byKind = memoizeWeak(({ header, events }) => {
+  const { kind, message, length } = events;
   const sizes = new Uint32Array(256);
-  for (let row = 0; row < length; row++) sizes[kind[row]]++;
+  for (let event = 0; event < length; event++) sizes[kind[event]]++;
   const lists = Array.from(sizes, (size) => new Uint32Array(size));
   const messages = Array.from(sizes, (size) => new Uint32Array(size));
   const filled = new Uint32Array(256);
-  for (let row = 0; row < length; row++) {
-    const index = filled[kind[row]]++;
-    lists[kind[row]][index] = row;
-    messages[kind[row]][index] = message[row];
+  for (let event = 0; event < length; event++) {
+    const index = filled[kind[event]]++;
+    lists[kind[event]][index] = event;
+    messages[kind[event]][index] = message[event];
   }
   const none = new Uint32Array();
   return {
-    rows: (...names) =>
+    events: (...names) =>
       names.map((name) => lists[header.kinds.indexOf(name)] ?? none).reduce(merge),
     messages: (name) => messages[header.kinds.indexOf(name)] ?? none,
   };
