@@ -42,18 +42,18 @@ async function seek(page, share) {
 /** @param {Page} page @returns {Promise<number[]>} False of each peer, as the table sums them */
 const summed = (page) =>
   page
-    .locator('tr[data-peer] [data-falses]')
+    .locator('tr[data-row-of] [data-falses]')
     .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
 
 /** The same counted from the rows. @param {string} text @param {number} tick */
 function counted(text, tick) {
   const trace = decode(run(text).buffer);
   const { events, header } = trace;
-  const { item } = readersOf({ trace }).items;
+  const { payment } = readersOf({ trace }).payments;
   const falses = new Array(header.n - header.clients).fill(0);
   for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
     if (header.kinds[events.kind[event]] !== 'store') continue;
-    const made = item(events.about[event]);
+    const made = payment(events.about[event]);
     if (made && events.value[event] !== made.record) falses[events.node[event]]++;
   }
   return falses;
@@ -69,9 +69,9 @@ test('the table follows the moment, and its sums are those of the rows', async (
     expect(Math.max(...falses)).toBeGreaterThan(0);
     await expect.poll(() => summed(page)).toEqual(falses);
   }
-  const cells = page.locator('tr[data-peer="0"] td[data-truth]');
+  const cells = page.locator('tr[data-row-of="0"] td[data-truth]');
   await expect(cells).toHaveCount(21);
-  const falses = page.locator('tr[data-peer="0"] td[data-truth="false"]');
+  const falses = page.locator('tr[data-row-of="0"] td[data-truth="false"]');
   await expect(falses).toHaveCount((await summed(page))[0]);
   await expect(falses.first()).toHaveText(/^A\s+False$/);
 });
@@ -81,13 +81,13 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
 }) => {
   await open(page, GOSSIP, 'diagram');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await page.locator('tr[data-peer="4"] td[data-truth="true"]').first().click();
+  await page.locator('tr[data-row-of="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
     /Node 5 received version B of payment \d+/,
   );
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
-  await page.locator('tr[data-peer="6"] th button').click();
-  await expect(page.locator('tr[data-peer="6"] th button')).toHaveAttribute('aria-pressed', 'true');
+  await page.locator('tr[data-row-of="6"] th button').click();
+  await expect(page.locator('tr[data-row-of="6"] th button')).toHaveAttribute('aria-pressed', 'true');
   await openView(page, 'details');
   await expect(page.locator('.node-choice')).toHaveValue('6');
 });
@@ -98,7 +98,7 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
-  const items = readersOf({ trace }).items;
+  const items = readersOf({ trace }).payments;
   const stores = [2, 16].map((node) =>
     Array.from(items.arrivals(trace.header.ticks, node), (row) =>
       String(items.positionAt(row) + 1),

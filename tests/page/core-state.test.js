@@ -16,7 +16,7 @@ import { readersOf } from '../../www/families/payments/readers.js';
 import { following } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-/** @import { Items } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/families/payments/payments.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
 const MOMENTS = 200;
@@ -90,22 +90,22 @@ function heldByCore(text, tick) {
 const idOf = ({ client, counter }) => `${client}_${counter}`;
 
 /** @param {Run} known @param {number} tick @param {Map<string, (string | null)[]>} core
- * @param {Items} items */
+ * @param {Payments} items */
 function compareTable(known, tick, core, items) {
   const model = tableModel(known, tick, DEFAULT_TABLE);
-  model.heads.forEach(({ item, made }, column) => {
+  model.heads.forEach(({ payment, made }, column) => {
     if (!made) return;
-    const inputs = core.get(idOf(item)) ?? new Array(items.peers).fill(null);
+    const inputs = core.get(idOf(payment)) ?? new Array(items.nodeCount).fill(null);
     model.rows.forEach(({ node, cells }) => {
       const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
-      assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${tick}`);
+      assert.equal(cells[column].letter, expected, `peer ${node}, item ${payment.counter} at ${tick}`);
     });
-    const record = item.record === 1 ? 'b' : 'a';
+    const record = payment.record === 1 ? 'b' : 'a';
     const falses = inputs
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
-    assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${tick}`);
-    const sentence = narrationAt(known, tick, { ...following(item.id), ticks: Infinity });
+    assert.equal(model.heads[column].falses, falses, `column of ${payment.counter} at ${tick}`);
+    const sentence = narrationAt(known, tick, { ...following(payment.id), ticks: Infinity });
     for (const letter of ['a', 'b']) {
       assert.equal(
         countIn(sentence.split('. ')[0], letter),
@@ -116,7 +116,7 @@ function compareTable(known, tick, core, items) {
   });
   for (const name of core.keys()) {
     assert.ok(
-      model.heads.some(({ item, made }) => made && idOf(item) === name),
+      model.heads.some(({ payment, made }) => made && idOf(payment) === name),
       name,
     );
   }
@@ -126,7 +126,7 @@ NETWORKS.forEach((text, position) => {
   // Seed rows 40, 41.
   test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
-    const items = readersOf(known).items;
+    const items = readersOf(known).payments;
     const until = known.trace.header.ticks;
     const roll = dice(position + 11);
     let settled = 0;
@@ -160,7 +160,7 @@ VOTES.forEach((text, position) => {
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),
-        header.values.map((_, value) => votes.loyal.filter((node) => held[node] === value).length),
+        header.values.map((_, value) => votes.correct.filter((node) => held[node] === value).length),
       );
     }
   });

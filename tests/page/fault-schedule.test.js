@@ -73,12 +73,12 @@ function opened(now, { text }) {
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
   const turned = opened(now, toggleFaulty(now, 3));
-  const { traitor } = turned.run.index.faults;
-  assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
+  const { faulty } = turned.run.index.faults;
+  assert.deepEqual([faulty(0, 3), faulty(25000, 3), faulty(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].loyal, false);
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
   const back = opened(turned, toggleFaulty(turned, 3));
-  assert.equal(back.run.index.faults.traitor(25000, 3), false);
+  assert.equal(back.run.index.faults.faulty(25000, 3), false);
   assert.equal(paramsOf(back.scenario).schedule?.split(',').length, 2);
 });
 

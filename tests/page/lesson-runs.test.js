@@ -177,9 +177,9 @@ test('the merchant ships, and the run of the double spend stops at the reversal'
 test('gossip reaches the nodes that the remarks name', () => {
   /** What the nodes hold at each remark: a version, t for a forgery. @param {number} step */
   function held(step) {
-    const { items } = readersOf(runOf('gossip', step));
+    const { payments } = readersOf(runOf('gossip', step));
     const versions = (/** @type {number} */ tick) =>
-      Array.from({ length: items.peers }, (_, node) => items.held(tick, node, 0)?.value);
+      Array.from({ length: payments.nodeCount }, (_, node) => payments.held(tick, node, 0)?.value);
     return momentsOf('gossip', step).map((tick) =>
       versions(tick)
         .map((value) => versionLetter(value) ?? '-')

@@ -21,7 +21,7 @@ for (const update of ['sync', 'in_place']) {
       );
       const { votes } = run.index;
       assert.ok(votes && votes.rounds > 1);
-      for (const node of votes.loyal) {
+      for (const node of votes.correct) {
         turnTicks(run)[node].forEach((tick, i) => {
           const { round, heard = [], before, after } = turnAt(run, tick, node) ?? {};
           const values = heard.map((id) => run.trace.messages.value[id]);

@@ -7,8 +7,8 @@ import { endingOf } from '../../www/views/narration/narrate.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { itemResults } from '../../www/families/payments/table/item-results.js';
-import { countItems, shareHeld } from '../../www/families/payments/counts.js';
+import { paymentResults } from '../../www/families/payments/table/results.js';
+import { countPayments, shareHeld } from '../../www/families/payments/counts.js';
 import { has } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
@@ -65,7 +65,7 @@ test('the sentence about the end has the numbers of the run', () => {
     0,
   );
   const all = 25 * crashes.net.list.length;
-  const unanimous = countItems(crashes, crashes.trace.header.ticks, 'convergence');
+  const unanimous = countPayments(crashes, crashes.trace.header.ticks, 'convergence');
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
@@ -76,7 +76,7 @@ test('the sentence about the end has the numbers of the run', () => {
 test('the sentence about the end of a lottery agrees with the table', () => {
   const run = realIndex(LOTTERY);
   const { ticks } = run.trace.header;
-  assert.equal(itemResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
+  assert.equal(paymentResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
   assert.match(endingOf(run), /2 of 2 payments are final/);
 });
 

@@ -146,7 +146,7 @@ test('in a lottery every node shows how high its chain is', () => {
   );
   const tick = run.trace.header.ticks;
   const { chain } = readersOf(run);
-  for (const id of run.net.loyal) {
+  for (const id of run.net.correct) {
     const content = contentOf(sceneAt(run, { now: tick }), id);
     assert.ok(content && 'height' in content);
     assert.equal(content.height, chain?.heightOf(chain.head(tick, id)));
@@ -169,7 +169,7 @@ test('once a payment is confirmed, a node shows the version in its chain', () =>
   const { ticks } = run.trace.header;
   const state = { ...following(run.net.list[0].id) };
   const shown = (/** @type {number} */ tick) =>
-    new Set(run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id))))
+    new Set(run.net.correct.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id))))
       .size;
   assert.deepEqual([shown(200_000), shown(ticks)], [2, 1]);
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { carriedBy, isControlMessage, itemsIn } from '../../www/families/payments/messages.js';
+import { carriedBy, isControlMessage, paymentsIn } from '../../www/families/payments/messages.js';
 import { kindOf } from '../../www/trace/fields.js';
 import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
@@ -72,7 +72,7 @@ test('what a node holds is counted by version, and a client holds what it made',
 test('every type of message belongs to a class, and its contents are known', () => {
   const { trace } = smallIndex();
   assert.deepEqual(carriedBy(trace, 2), [{ item: ITEM, value: 1 }]);
-  assert.deepEqual([carriedBy(trace, 4), itemsIn(trace, 4)], [[], []]);
+  assert.deepEqual([carriedBy(trace, 4), paymentsIn(trace, 4)], [[], []]);
   assert.equal(kindOf(trace, 4), 'ping');
   assert.deepEqual(
     Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
@@ -94,7 +94,7 @@ test('in a real run the inboxes and the items of each node agree with the messag
       found.sort(([a], [b]) => a - b),
       waiting.map((id) => [id, to[id]]),
     );
-    for (let node = 0; node < net.peers; node++) {
+    for (let node = 0; node < net.nodeCount; node++) {
       const held = net.list.filter(({ id }) => (net.wave(id)?.by[node]?.tick ?? Infinity) <= tick);
       assert.equal(net.holds(tick, node).count, held.length);
     }

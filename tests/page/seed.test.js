@@ -20,7 +20,7 @@ import { readersOf } from '../../www/families/payments/readers.js';
 /** @import { Tree } from '../../www/draw/svg.js' */
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
-/** @import { Items } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/families/payments/payments.js' */
 
 /** @param {string} text */
 const reportOf = (text) => run(text).report;
@@ -100,7 +100,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 test('the course’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
   const trace = traceOf(scenarios().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
-  const { list } = readersOf({ trace }).items;
+  const { list } = readersOf({ trace }).payments;
   assert.deepEqual(
     list.map(({ tick }) => tick),
     Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i),
@@ -197,7 +197,7 @@ test('after the first decision of random agreement, all decide within a round', 
       const { buffer, report } = run(`v=2&alg=ben-or&n=25&t=4&${mode}&seed=${seed}`);
       const trace = decode(buffer);
       const votes = /** @type {VoteHistory} */ (indexTrace(trace).votes);
-      const decided = votes.loyal.map((node) => votes.decidedIn(node) ?? Infinity);
+      const decided = votes.correct.map((node) => votes.decidedIn(node) ?? Infinity);
       assert.ok(Math.max(...decided) - Math.min(...decided) <= 1, `${mode}, seed ${seed}`);
       assert.ok(report.rounds >= Math.max(...decided));
     }
@@ -250,7 +250,7 @@ test('a decided node has a badge on the stage, and the run ends when all have de
             child.attributes.stroke === LIGHT.paper,
         ),
     );
-    const decided = index.votes.loyal.filter(
+    const decided = index.votes.correct.filter(
       (node) => index.decision(store.state().now, node) !== null,
     );
     assert.deepEqual(

@@ -128,7 +128,7 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
     for (let seed = 1; seed <= 5; seed++) {
       const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
       const { header, messages, events } = trace;
-      for (const node of index.votes.loyal ?? []) {
+      for (const node of index.votes.correct ?? []) {
         const heard = Array.from(index.arrivals(Infinity, node), (event) => events.message[event])
           .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
           .map((id) => messages.value[id]);

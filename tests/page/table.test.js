@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode } from '../../www/trace/decode.js';
 import { plainText } from '../../www/ui/values.js';
-import { itemResults } from '../../www/families/payments/table/item-results.js';
+import { paymentResults } from '../../www/families/payments/table/results.js';
 import {
   COLUMNS_MAX,
   compareStores,
@@ -19,7 +19,7 @@ import { runOf } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @import { TableSettings } from '../../www/families/payments/table/model.js' */
-/** @import { Items } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/families/payments/payments.js' */
 
 const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
 
@@ -30,7 +30,7 @@ function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
   const run = runOf(trace, report);
-  return { ...run, run, items: readersOf(run).items };
+  return { ...run, run, items: readersOf(run).payments };
 }
 
 /** @param {Partial<TableSettings>} [change] @returns {TableSettings} */
@@ -83,16 +83,16 @@ test('balances agree with the stores', () => {
 test('a store is in the order of arrival, which is not always the order of the client', () => {
   const { items, trace } = open(BASE);
   const { events, header } = trace;
-  const stores = Array.from({ length: items.peers }, (_, node) => {
+  const stores = Array.from({ length: items.nodeCount }, (_, node) => {
     const store = storeOf(items, header.ticks, node, events.value, events.time);
     const stored = [...events.kind.keys()].filter(
       (event) => header.kinds[events.kind[event]] === 'store' && events.node[event] === node,
     );
     assert.deepEqual(
-      store.map(({ item }) => item.id),
+      store.map(({ payment }) => payment.id),
       stored.map((event) => events.about[event]),
     );
-    return store.map(({ item }) => item.counter);
+    return store.map(({ payment }) => payment.counter);
   });
   assert.ok(stores.some((counters) => counters.some((counter, i) => counter < counters[i - 1])));
 });
@@ -107,12 +107,12 @@ test('two stores side by side: what is in both, in which version, at which place
     storeOf(items, header.ticks, node, events.value, events.time),
   );
   const found = compareStores(one, other);
-  const twins = one.filter(({ item }) => other.some((entry) => entry.item === item));
+  const twins = one.filter(({ payment }) => other.some((entry) => entry.payment === payment));
   assert.equal(found.both, twins.length);
   assert.equal(found.missing, one.length + other.length - 2 * twins.length);
   assert.equal(
     found.versions,
-    twins.filter(({ item, value }) => other.find((entry) => entry.item === item)?.value !== value)
+    twins.filter(({ payment, value }) => other.find((entry) => entry.payment === payment)?.value !== value)
       .length,
   );
   assert.equal(found.lines.length, Math.max(one.length, other.length));
@@ -127,21 +127,21 @@ test('two stores side by side: what is in both, in which version, at which place
 test('the decisions of a lottery agree with the report, and each item has a sentence', () => {
   const { run, items, trace, report } = open(LOTTERY);
   const { ticks } = trace.header;
-  const found = itemResults(run, ticks);
+  const found = paymentResults(run, ticks);
   assert.equal(found.length, 5);
   assert.equal(report.payments?.length, 5);
   for (const { subject, decisions, verdict } of report.payments ?? []) {
-    const one = found.find(({ item }) => item.id === subject);
+    const one = found.find(({ payment }) => payment.id === subject);
     assert.deepEqual([one?.state, verdict.confirmation], ['agreed', 'held']);
     decisions.slice(0, 11).forEach((name, node) => {
-      const value = items.settled(ticks, node, one?.item.position ?? -1)?.value;
+      const value = items.settled(ticks, node, one?.payment.position ?? -1)?.value;
       assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
     });
   }
   for (const one of found) assert.match(plainText(verdictSentence(one)), /^All [^{}]*\.$/);
   const model = tableModel(run, ticks, settings({ stage: 'after' }));
-  assert.equal(model.falses, 11 * found.filter(({ value, item }) => value !== item.record).length);
-  assert.deepEqual(itemResults(open(BASE).run, Infinity), []);
+  assert.equal(model.falses, 11 * found.filter(({ value, payment }) => value !== payment.record).length);
+  assert.deepEqual(paymentResults(open(BASE).run, Infinity), []);
 });
 
 test('before it is confirmed an item is open', () => {
@@ -149,7 +149,7 @@ test('before it is confirmed an item is open', () => {
   const agreed = Array.from(
     { length: 40 },
     (_, i) =>
-      itemResults(run, (i * trace.header.ticks) / 39).filter(({ state }) => state === 'agreed')
+      paymentResults(run, (i * trace.header.ticks) / 39).filter(({ state }) => state === 'agreed')
         .length,
   );
   assert.deepEqual(
@@ -166,7 +166,7 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   const first = tableModel(run, tick, settings());
   const later = tableModel(run, tick, settings({ column: COLUMNS_MAX }));
   assert.equal(first.heads.length, COLUMNS_MAX);
-  assert.equal(later.heads[0].item.position, COLUMNS_MAX);
+  assert.equal(later.heads[0].payment.position, COLUMNS_MAX);
   assert.equal(first.nones, later.nones);
   assert.equal(first.cells, 5 * items.list.length);
 });

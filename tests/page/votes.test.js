@@ -57,7 +57,7 @@ for (const text of RUNS) {
     assert.equal(ends.at(-1), trace.header.ticks);
     ends.forEach((end, round) => assert.ok(round === 0 || end >= ends[round - 1], `${ends}`));
     assert.equal(votes.rounds, report.rounds);
-    for (const node of votes.loyal) {
+    for (const node of votes.correct) {
       assert.equal(votes.heldAfter(votes.rounds, node), votes.held(trace.header.ticks, node));
     }
   });
@@ -83,7 +83,7 @@ for (const text of RUNS) {
     const run = open(text);
     for (const tick of moments(run)) {
       const { verdict } = run.index.verdict(tick, 'convergence');
-      const values = run.votes.loyal.map((node) => run.votes.held(tick, node));
+      const values = run.votes.correct.map((node) => run.votes.held(tick, node));
       if (verdict === 'held') assert.equal(new Set(values).size, 1);
     }
   });

@@ -64,7 +64,7 @@ const keptEntries = ({ run, now }) =>
     .filter(
       ({ ms, text }) =>
         (ms !== null && tickOf({ ms }) <= now) ||
-        run.index.faults.traitor(now, lieIn(text)?.from ?? -1),
+        run.index.faults.faulty(now, lieIn(text)?.from ?? -1),
     )
     .map(({ text }) => text);
 
@@ -119,7 +119,7 @@ function toggledFromStart(text, valid, node) {
  * @param {RunMoment} moment @param {number} node @returns {EditedRun} */
 export function toggleFaulty(moment, node) {
   const { run, scenario, valid, now } = moment;
-  const wasFaulty = run.index.faults.traitor(now, node);
+  const wasFaulty = run.index.faults.faulty(now, node);
   const kind = wasFaulty ? 'restore' : 'corrupt';
   const { m = null, f = null } = valid.values;
   const text =
@@ -129,7 +129,7 @@ export function toggleFaulty(moment, node) {
   return { text, edit: { kind, node, tick: now } };
 }
 
-/** Gives a peer of a vote another value at the start.
+/** Gives a node of a vote another value at the start.
  * @param {Run} run @param {string} scenario @param {number} node @param {string} value its letter
  * @returns {EditedRun} */
 export function setInput({ trace: { header } }, scenario, node, value) {
@@ -140,7 +140,7 @@ export function setInput({ trace: { header } }, scenario, node, value) {
   };
 }
 
-/** Adds the edge between two peers, or removes it. The scenario then lists all its edges.
+/** Adds the edge between two nodes, or removes it. The scenario then lists all its edges.
  * @param {Run} run @param {string} scenario @param {number} node @param {number} peer
  * @returns {EditedRun} */
 export function toggleEdge({ trace: { header } }, scenario, node, peer) {

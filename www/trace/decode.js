@@ -9,8 +9,8 @@
  *   f64 in very long runs
  */
 /**
- * The events, in the order of the run. `about` is the item or the block of the event;
- * it is empty except in networks that pass items on.
+ * The events, in the order of the run. `about` is the payment or the block of the event;
+ * it is empty except in networks that pass payments on.
  * @typedef {{length: number, time: Column, kind: Column, node: Column, peer: Column,
  *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Events
  */
@@ -29,19 +29,19 @@
  */
 /** @typedef {{length: number, node: Column}} Hops */
 /**
- * The versions of items in messages and blocks: those of a message are contents[start..start +
+ * The versions of payments in messages and blocks: those of a message are contents[start..start +
  * count).
  * @typedef {{length: number, item: Column, value: Column}} Versions
  */
 /**
- * The items that clients made. `versions` is 1 or 2; the client itself records the last one.
+ * The payments that clients made. `versions` is 1 or 2; the client itself records the last one.
  * @typedef {{length: number, tick: Column, id: Column, client: Column, counter: Column,
  *   versions: Column, diff_a: Column, balance_a: Column, diff_b: Column, balance_b: Column}} Items
  */
 /** @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column,
  *   miner: Column, payments: Column, count: Column}} Blocks */
 /**
- * The characters of both hashes of every item.
+ * The characters of both hashes of every payment.
  * @typedef {{length: number, letter: Column}} Hashes
  */
 /**

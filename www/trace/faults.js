@@ -13,9 +13,9 @@ import { groupBy } from './binary-search.js';
  * @typedef {Object} Faults
  * @property {AppliedFault[]} all  in order
  * @property {(event: number) => { side: number[], payload: string } | undefined} detail
- * @property {(tick: number, node: number) => boolean} traitor  at a moment
- * @property {(tick: number, node: number) => boolean} byzantine  a traitor that does more than crash
- * @property {(node: number) => boolean} everTraitor
+ * @property {(tick: number, node: number) => boolean} faulty  at a moment
+ * @property {(tick: number, node: number) => boolean} byzantine  a faulty node that does more than crash
+ * @property {(node: number) => boolean} everFaulty
  * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
  * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a while
  * @property {(tick: number) => [number, number][]} cutLinks  the cut links to draw
@@ -72,8 +72,8 @@ export function faultsOf({ header, events, messages }, kinds) {
     ({ node }) => node,
   );
   const traitors = new Set(header.byzantine);
-  /** @type {Faults['traitor']} */
-  const traitor = (tick, node) => {
+  /** @type {Faults['faulty']} */
+  const faulty = (tick, node) => {
     const last = sides.get(node)?.findLast((fault) => fault.tick <= tick);
     return last ? last.kind === 'corrupt' : traitors.has(node);
   };
@@ -94,9 +94,9 @@ export function faultsOf({ header, events, messages }, kinds) {
   return {
     all,
     detail: (event) => details.get(event),
-    traitor,
-    byzantine: (tick, node) => traitor(tick, node) && (liars?.has(node) ?? true),
-    everTraitor: (node) => ever.has(node),
+    faulty,
+    byzantine: (tick, node) => faulty(tick, node) && (liars?.has(node) ?? true),
+    everFaulty: (node) => ever.has(node),
     crashed,
     offline,
     ...cutsOf(header, all, (event) => details.get(event)?.side ?? []),

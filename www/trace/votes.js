@@ -1,4 +1,4 @@
-// What peers hold at a tick and after a round: the value of each peer, the proposals and the coin
+// What nodes hold at a tick and after a round: the value of each node, the proposals and the coin
 // tosses. It reads the events and does not count votes again.
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
@@ -8,8 +8,8 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /**
  * @typedef {Object} VoteHistory
- * @property {number} peers           how many nodes vote
- * @property {number[]} loyal         the honest peers
+ * @property {number} nodeCount           how many nodes vote
+ * @property {number[]} correct         the honest nodes
  * @property {number[]} deciders      those of them that have to decide: all but the sender of a broadcast
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
@@ -35,7 +35,7 @@ export const TAMPERED = 253;
  * @param {{values: string[]}} header
  * @param {number | null} value  by number
  * @returns {string | null}  as reports write it, "u" for an empty proposal, "t" for an altered
- *   item, null for no value
+ *   payment, null for no value
  */
 export function reportedValue({ values }, value) {
   if (value === TAMPERED) return 't';
@@ -76,9 +76,9 @@ export function valueCode(header, name) {
 export function voteHistory(trace, kinds) {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
-  const peers = header.n;
+  const nodeCount = header.n;
   const hasSender = header.settings.problem === 'generals';
-  const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id));
+  const correct = Array.from({ length: nodeCount }, (_, id) => id).filter((id) => !faulty.has(id));
   const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
@@ -95,13 +95,13 @@ export function voteHistory(trace, kinds) {
   // What the messages of a reader's own program mean, only the program knows.
   const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
-    peers,
-    loyal,
+    nodeCount,
+    correct,
     lastChange: events.time[holds.findLast((event) => !faulty.has(events.node[event])) ?? -1] ?? 0,
     phases,
     hasRounds,
     rounds: ends.length - 1,
-    deciders: loyal.filter((id) => id !== sender),
+    deciders: correct.filter((id) => id !== sender),
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (tick) => upperBound(ends, tick) - 1,
     held: (tick, node) => upTo(events.time, tick, node),
@@ -164,7 +164,7 @@ function decisionRounds({ header, events }, list, roundOf) {
 }
 
 /**
- * The votes that count for a peer, newest first: the last one of each sender, and where rounds have
+ * The votes that count for a node, newest first: the last one of each sender, and where rounds have
  * phases, only those of the newest phase. Clients send, but do not vote.
  * @param {import('./run.js').Run} run @param {number} tick @param {number} node
  * @returns {number[]} messages

@@ -36,7 +36,7 @@ export function condition({ name, left, right, holds }) {
     <span>${t(`condition-${CONDITIONS[name]}.${holds ? 'holds' : 'broken'}`, args)}</span></li>`;
 }
 
-/** For how many faulty peers a program is written. Nobody knows whether it tolerates them.
+/** For how many faulty nodes a program is written. Nobody knows whether it tolerates them.
  * @param {Condition} condition */
 const aim = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;

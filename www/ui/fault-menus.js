@@ -159,13 +159,13 @@ function lieForms(menu, node) {
 function cutForm(menu, node) {
   const { n, edges } = menu.run.trace.header;
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
-  const peers = [...Array(n).keys()]
+  const others = [...Array(n).keys()]
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
     .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
-  if (peers.length === 0) return nothing;
+  if (others.length === 0) return nothing;
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
   const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
-    <select id="cut-peer" name="value" class="field">${repeat(peers, String, option)}</select>`;
+    <select id="cut-peer" name="value" class="field">${repeat(others, String, option)}</select>`;
   return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
 
@@ -252,7 +252,7 @@ function nodeForms(menu, node) {
   const faults = menu.run.index.faults;
   if (faults.crashed(menu.now, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
-  const isFaulty = faults.traitor(menu.now, node);
+  const isFaulty = faults.faulty(menu.now, node);
   const label = tFor(
     menu.valid,
     `fault-make-${menu.now === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`,

@@ -50,7 +50,7 @@ export function titleOf(state) {
   });
 }
 
-/** @param {Trace} trace @param {number} id @returns {string} such as "Peer 1 to peer 2" */
+/** @param {Trace} trace @param {number} id @returns {string} such as "Node 1 to node 2" */
 export function messageName({ header, messages }, id) {
   const { name } = nodeNamesOf(header);
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });

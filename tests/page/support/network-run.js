@@ -142,8 +142,8 @@ export function smallNetwork() {
 
 /** @param {Run} run */
 function withNetwork(run) {
-  const { network, items } = readersOf(run);
-  return { ...run, net: { ...items, ...network } };
+  const { network, payments } = readersOf(run);
+  return { ...run, net: { ...payments, ...network } };
 }
 
 export const smallIndex = () => withNetwork(smallNetwork());

@@ -15,15 +15,15 @@ import { overlap } from '../../../www/draw/text-layout.js';
 /** Estimated widths are a little too wide, and lines may stand close. */
 const [WIDE, HIGH] = [0.9, 0.8];
 /** Texts of these styles are parts of a figure. */
-const INSIDE = ['flag-text', 'peer-letter', 'bar-text', 'peer-count', 'pack-more', 'inbox-text'];
+const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'pack-more', 'inbox-text'];
 /** Every other text is a `text`. @type {Record<string, Kind>} */
 const KINDS = {
   name: 'name',
-  'peer-name': 'name',
+  'disc-name': 'name',
   label: 'label',
   'label-lie': 'label',
-  'peer-letter': 'letter',
-  'peer-count': 'letter',
+  'disc-letter': 'letter',
+  'disc-count': 'letter',
 };
 /** What each kind may not cover. Messengers and their labels pass by counts and captions.
  * @type {Record<Kind, Kind[]>} */

@@ -21,9 +21,9 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
- * @property {Payment[]} payments
+ * @property {Version[]} payments
  */
-/** @typedef {{item: number, value: number}} Payment  the id of an item and its version */
+/** @typedef {{payment: number, value: number}} Version  the id of a payment and its version */
 /** @typedef {{block: number, value: number}} Placement  a block that contains a payment */
 /**
  * `depth` is 1 in the last block.
@@ -40,14 +40,14 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
  * @property {(node: number) => Uint32Array} headEvents  the events that changed it
- * @property {(tick: number) => number} best  the last block of the chain that most peers have; among
+ * @property {(tick: number) => number} best  the last block of the chain that most nodes have; among
  *   equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
- * @property {(item: number) => Placement[]} placements  of any version, in the order of mining
- * @property {(item: number, head: number) => Depth | null} depthIn  how deep the first payment of
- *   an item is in the chain that ends in a head
+ * @property {(payment: number) => Placement[]} placements  of any version, in the order of mining
+ * @property {(payment: number, head: number) => Depth | null} depthIn  how deep the first payment of
+ *   a payment is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
  */
 
@@ -62,7 +62,7 @@ export function chainOf(trace, kinds) {
   // which.
   const headList = kinds.events('head', 'reorganise');
   if (trace.blocks.length === 0 && headList.length === 0) return null;
-  const peers = header.n - header.clients;
+  const nodeCount = header.n - header.clients;
   const { blocks, roots, positions } = growTree(trace);
   const within = ancestry(blocks, roots);
   const byNode = groupItems(headList, events.node, header.n);
@@ -73,12 +73,12 @@ export function chainOf(trace, kinds) {
     return event === undefined ? GENESIS : headAt(event);
   };
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
-  const heads = (/** @type {number} */ tick) => groupBy(Array(peers).keys(), (node) => head(tick, node));
+  const heads = (/** @type {number} */ tick) => groupBy(Array(nodeCount).keys(), (node) => head(tick, node));
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
   const placements = placementsOf(blocks);
-  const paid = (/** @type {number} */ item) => placements.get(item) ?? [];
+  const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
     blocks,
     head,
@@ -89,8 +89,8 @@ export function chainOf(trace, kinds) {
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     headEvents: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
     placements: paid,
-    depthIn: (item, end) => {
-      const found = paid(item).find(({ block }) => within(block, end));
+    depthIn: (payment, end) => {
+      const found = paid(payment).find(({ block }) => within(block, end));
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
     reorganisations: Array.from(kinds.events('reorganise'), (event) => ({
@@ -123,7 +123,7 @@ function growTree({ blocks: table, payments }) {
       miner: table.miner[entry],
       tick: table.tick[entry],
       payments: Array.from({ length: table.count[entry] }, (_, i) => ({
-        item: payments.item[from + i],
+        payment: payments.item[from + i],
         value: payments.value[from + i],
       })),
     };
@@ -173,15 +173,15 @@ function mostOf(heads, heightOf) {
   return best;
 }
 
-/** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by item */
+/** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by payment */
 function placementsOf(blocks) {
   /** @type {Map<number, Placement[]>} */
   const found = new Map();
   for (const { position, payments } of blocks) {
-    for (const { item, value } of payments) {
-      const there = found.get(item);
+    for (const { payment, value } of payments) {
+      const there = found.get(payment);
       if (there) there.push({ block: position, value });
-      else found.set(item, [{ block: position, value }]);
+      else found.set(payment, [{ block: position, value }]);
     }
   }
   return found;

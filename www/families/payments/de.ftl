@@ -93,11 +93,11 @@ payments-event-link = { CAPITALIZE($node) } verbindet sich mit { $peer }.
 payments-event-unlink = { CAPITALIZE($node) } beendet die Verbindung zu { $peer }.
 payments-event-produce =
     { $amountA ->
-        [0] { CAPITALIZE($node) } macht Zahlung { $item }.
-       *[other] { CAPITALIZE($node) } macht Zahlung { $item } und zahlt { $amountA }.
+        [0] { CAPITALIZE($node) } macht Zahlung { $payment }.
+       *[other] { CAPITALIZE($node) } macht Zahlung { $payment } und zahlt { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } betrügt: Er sendet Zahlung { $item } in zwei Versionen. Version { $a }
+        { CAPITALIZE($node) } betrügt: Er sendet Zahlung { $payment } in zwei Versionen. Version { $a }
         zahlt { $amountA }, Version { $b } zahlt { $amountB }.
 payments-event-skip = { CAPITALIZE($node) } zahlt nicht, weil er zu wenig Geld hat.
 payments-event-store = { CAPITALIZE($node) } behält { $value } von { $peer }.
@@ -117,7 +117,7 @@ payments-event-confirm =
 payments-event-reverse = Für { $node } war { $value } endgültig, aber jetzt wird sie rückgängig gemacht.
 payments-event-ship = Der Händler ({ $node }) liefert die Ware für { $value }.
 payments-timeline-mark =
-    .first-item = erste Zahlung
+    .first-payment = erste Zahlung
     .first-tampered = erste gefälschte Zahlung
     .first-crash = erster Knoten offline
     .partition = Netz geteilt
@@ -130,13 +130,13 @@ payments-view-diagram = Zahlungen
 
 ## Sentences that only payments have.
 
-details-peer =
-    .items = Zahlungen
+details-holder =
+    .payments = Zahlungen
     .chain = Kette
     .fork = { $blocks }, nicht die Kette der meisten Knoten
     .region = Ort
     .inbox = Ungelesene Nachrichten
-    .version = Version von Zahlung { $item }
+    .version = Version von Zahlung { $payment }
     .received = Bekommen
     .source = von { $node } bei { $time }, nach { details-hops }
     .own = selbst gemacht
@@ -147,15 +147,15 @@ details-content = Enthält
     .hop = Hop
     .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
 stage-count =
-    .item = Zahlung { $item } bei { stage-honest-peers }
-    .versions = Versionen der Zahlung bei { stage-honest-peers }
-    .items = alle Zahlungen bei { stage-honest-peers }
+    .payment = Zahlung { $payment } bei { stage-honest-nodes }
+    .versions = Versionen der Zahlung bei { stage-honest-nodes }
+    .payments = alle Zahlungen bei { stage-honest-nodes }
     .chains =
         { $count ->
             [one] letzter Block von { $count } Kette
            *[other] letzter Block von { $count } Ketten
         }
-    .head = Block { $height }: { stage-peers }
+    .head = Block { $height }: { stage-nodes }
 
 table-title = Welcher Knoten hat welche Version?
 table-show-legend = Was die Tabelle zeigt
@@ -177,7 +177,7 @@ table-legend =
     .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
 table-after = Die Version, für die sich jeder Knoten entschieden hat.
 table-caption = Knoten und Zahlungen: { $what }
-table-peer = Knoten
+table-node-head = Knoten
 table-falses = Falsch
 table-record = Version des Clients
 table-balance = Guthaben
@@ -197,11 +197,11 @@ table-totals =
        *[other] sind
     } { $falses } falsch und { $nones } leer.
 table-page = { $what } { $from } bis { $to } von { $all }
-table-items = Zahlungen
-table-peers = Knoten
+table-payments = Zahlungen
+table-nodes = Knoten
 table-earlier = Vorige
 table-later = Nächste
-table-item = Zahlung { $name }, gemacht bei { $time }
+table-payment = Zahlung { $name }, gemacht bei { $time }
 table-version =
     Version { $version } zahlt { $diff }, neues Guthaben { $balance }{ $hasHash ->
         [true] , Hash { $hash }
@@ -213,13 +213,13 @@ table-version =
 table-overdrawn = Überzogen.
 table-one-version = Es gibt nur eine Version.
 table-cell-holds =
-    { $who } hat Version { $version } der Zahlung { $item } { $hasSender ->
+    { $who } hat Version { $version } der Zahlung { $payment } { $hasSender ->
         [true] von { $sender } bei { $since } bekommen.
        *[false] bei { $since } bekommen.
     } Das war { $delay }, nachdem der Client sie gemacht hatte.
-table-cell-none = { $who } hat die Zahlung { $item } noch nicht.
+table-cell-none = { $who } hat die Zahlung { $payment } noch nicht.
 table-cell-settled =
-    { $who } hat sich bei { $since } für Version { $version } der Zahlung { $item } entschieden.
+    { $who } hat sich bei { $since } für Version { $version } der Zahlung { $payment } entschieden.
 table-node = Knoten { $name }
 table-left = Erster Knoten
 table-right = Zweiter Knoten
@@ -248,7 +248,7 @@ table-balances =
 table-empty-stores = Beide Knoten haben noch keine Zahlungen.
 table-verdicts = Die Entscheidung über jede Zahlung
 table-verdict-columns =
-    .item = Zahlung
+    .payment = Zahlung
     .before = Zuerst erhalten
     .verdict = Entscheidung
 table-verdict-sum =
@@ -316,8 +316,8 @@ blocks-secret = Geheime Kette
     .waits = Wird veröffentlicht, wenn sie nach der Lieferung die längere ist.
 blocks-attacker = Die Blöcke des Angreifers
     .note = Er schürft heimlich und veröffentlicht später.
-blocks-split = Netz geteilt: Die Knoten { $peers } hören die anderen nicht
-    .over = Die Knoten { $peers } waren getrennt und sind wieder verbunden
+blocks-split = Netz geteilt: Die Knoten { $nodes } hören die anderen nicht
+    .over = Die Knoten { $nodes } waren getrennt und sind wieder verbunden
 blocks-race =
     .equal = Gleich lang
     .ahead = Vorsprung: { $count }
@@ -397,7 +397,7 @@ stage-behind = andere Kette als die meisten
 stage-pie = wie viele Zahlungen er hat
 stage-height = Länge seiner Kette
 stage-complete = alle Knoten sind mit allen verbunden
-stage-peers =
+stage-nodes =
     { $count ->
         [one] { $count } Knoten
        *[other] { $count } Knoten
@@ -429,13 +429,13 @@ narration-intro =
             [true] Zahlungen in zwei Versionen, { $a } und { $b }.
            *[false] Zahlungen.
         } Welche Version bekommt jeder Knoten?
-narration-item =
+narration-payment =
     { $count ->
-        [0] Zahlung { $item } hat noch keinen Knoten erreicht.
-       *[other] Zahlung { $item } hat { $count } von { narration-peers } erreicht: { $counts }.
+        [0] Zahlung { $payment } hat noch keinen Knoten erreicht.
+       *[other] Zahlung { $payment } hat { $count } von { narration-nodes } erreicht: { $counts }.
     }
     .decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
-    .future = Der Client hat Zahlung { $item } noch nicht gemacht.
+    .future = Der Client hat Zahlung { $payment } noch nicht gemacht.
     .none =
         { $links ->
             [0] Es gibt noch keine Zahlungen.
@@ -451,9 +451,9 @@ narration-chains =
         [true] Alle ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
        *[false]
             { $same ->
-                [1] Jeder der { $peers } ehrlichen Knoten hat eine andere Kette.
+                [1] Jeder der { $nodeCount } ehrlichen Knoten hat eine andere Kette.
                *[other]
-                    { $same } von { $peers } ehrlichen Knoten haben dieselbe Kette mit
+                    { $same } von { $nodeCount } ehrlichen Knoten haben dieselbe Kette mit
                     { narration-blocks }. Die anderen haben eine andere.
             }
     }
@@ -462,9 +462,9 @@ event-version =
         [u] keine Version
         [t] eine gefälschte Version ({ $value })
        *[other] Version { $value }
-    } { $item ->
+    } { $payment ->
         [none] einer Zahlung
-       *[other] der Zahlung { $item }
+       *[other] der Zahlung { $payment }
     }
 event-block = Block { $height } (Miner: { $miner })
     .own = Block { $height }

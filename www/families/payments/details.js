@@ -8,21 +8,21 @@ import { kindOf } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { fact, note } from '../../views/details/parts.js';
-import { carriedBy, itemsIn } from './messages.js';
-import { blockText, itemName, versionLabel } from './names.js';
+import { carriedBy, paymentsIn } from './messages.js';
+import { blockText, paymentName, versionLabel } from './names.js';
 import { followedIn, readersOf } from './readers.js';
 
 /** @import { Context, Details } from '../../views/details/parts.js' */
 
 /** The most payments of a message that are listed. */
-const ITEMS_MAX = 12;
+const PAYMENTS_MAX = 12;
 
 /** What a node has of the followed payment. @param {Context} context @param {number} node */
 function followedFacts({ state, run }, node) {
   const { header } = run.trace;
   const wave = followedIn({ ...run, options: state.stage });
   if (!wave) return [];
-  const label = t('details-peer.version', { item: itemName(wave) });
+  const label = t('details-holder.version', { payment: paymentName(wave) });
   const decided = readersOf(run).network.decided(state.now, node, wave.id);
   const decision = decided !== null && fact(t('details-decision'), versionLabel(decided));
   const stored = wave.by[node];
@@ -30,15 +30,15 @@ function followedFacts({ state, run }, node) {
   const { from, hop, tick } = stored;
   const source =
     from === null
-      ? t('details-peer.own')
-      : t('details-peer.source', {
+      ? t('details-holder.own')
+      : t('details-holder.source', {
           node: nodeNamesOf(header).name(from),
           time: timeText(tick),
           hop,
         });
   return [
     fact(label, versionLabel(stored.value)),
-    fact(t('details-peer.received'), source),
+    fact(t('details-holder.received'), source),
     decision,
   ];
 }
@@ -46,11 +46,11 @@ function followedFacts({ state, run }, node) {
 /** @param {Context} context @param {number} node */
 function chainFact({ state, run }, node) {
   const { chain, network } = readersOf(run);
-  if (!chain || node >= network.peers) return null;
+  if (!chain || node >= network.nodeCount) return null;
   const head = chain.head(state.now, node);
   const blocks = t('narration-blocks', { height: chain.heightOf(head) });
-  const text = head === chain.best(state.now) ? blocks : t('details-peer.fork', { blocks });
-  return fact(t('details-peer.chain'), text);
+  const text = head === chain.best(state.now) ? blocks : t('details-holder.fork', { blocks });
+  return fact(t('details-holder.chain'), text);
 }
 
 /** The block or the payments in a message. @param {Context} context @param {number} id */
@@ -58,14 +58,14 @@ function contentFact({ run }, id) {
   const { trace } = run;
   if (kindOf(trace, id).startsWith('block'))
     return fact(t('details-content'), blockText(run, present(trace.messages.about, id)));
-  const [versions, ids] = [carriedBy(trace, id), itemsIn(trace, id)];
+  const [versions, ids] = [carriedBy(trace, id), paymentsIn(trace, id)];
   if (ids.length === 0) return null;
-  const names = ids.slice(0, ITEMS_MAX).map((item, i) => {
-    const payment = readersOf(run).items.item(item);
-    return html`${payment ? itemName(payment) : item}
+  const names = ids.slice(0, PAYMENTS_MAX).map((one, i) => {
+    const payment = readersOf(run).payments.payment(one);
+    return html`${payment ? paymentName(payment) : one}
       ${versions[i] && versionLabel(versions[i].value)} `;
   });
-  const more = ids.length > ITEMS_MAX ? `+${ids.length - ITEMS_MAX}` : null;
+  const more = ids.length > PAYMENTS_MAX ? `+${ids.length - PAYMENTS_MAX}` : null;
   return fact(t(versions.length > 0 ? 'details-content' : 'details-content.listed'), [names, more]);
 }
 
@@ -74,10 +74,10 @@ export const details = {
   node(context, node) {
     const { now } = context.state;
     const { trace, index } = context.run;
-    const { items, network, ledger } = readersOf(context.run);
+    const { payments, network, ledger } = readersOf(context.run);
     const { regions, region_of: regionOf } = trace.header;
     const region = regions[regionOf[node]];
-    const stored = { count: items.holds(now, node).count, all: items.madeBy(now) };
+    const stored = { count: payments.holds(now, node).count, all: payments.madeBy(now) };
     const unread = network.inboxes(now).get(node)?.length;
     return {
       subtitle: [
@@ -87,13 +87,13 @@ export const details = {
         .filter(Boolean)
         .join(' · '),
       facts: [
-        region && fact(t('details-peer.region'), region),
-        items.list.length > 0 && fact(t('details-peer.items'), t('details-peer.part', stored)),
+        region && fact(t('details-holder.region'), region),
+        payments.list.length > 0 && fact(t('details-holder.payments'), t('details-holder.part', stored)),
         ...followedFacts(context, node),
         chainFact(context, node),
-        unread && fact(t('details-peer.inbox'), unread),
+        unread && fact(t('details-holder.inbox'), unread),
       ],
-      sections: note(index.faults.traitor(now, node) && t('details-peer.faulty')),
+      sections: note(index.faults.faulty(now, node) && t('details-holder.faulty')),
     };
   },
 

@@ -89,11 +89,11 @@ payments-event-link = { CAPITALIZE($node) } connects to { $peer }.
 payments-event-unlink = { CAPITALIZE($node) } ends its connection to { $peer }.
 payments-event-produce =
     { $amountA ->
-        [0] { CAPITALIZE($node) } makes payment { $item }.
-       *[other] { CAPITALIZE($node) } makes payment { $item } and pays { $amountA }.
+        [0] { CAPITALIZE($node) } makes payment { $payment }.
+       *[other] { CAPITALIZE($node) } makes payment { $payment } and pays { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } cheats: it sends payment { $item } in two versions. Version { $a }
+        { CAPITALIZE($node) } cheats: it sends payment { $payment } in two versions. Version { $a }
         pays { $amountA }, version { $b } pays { $amountB }.
 payments-event-skip = { CAPITALIZE($node) } does not pay, because it has too little money.
 payments-event-store = { CAPITALIZE($node) } keeps { $value } from { $peer }.
@@ -113,7 +113,7 @@ payments-event-confirm =
 payments-event-reverse = For { $node } { $value } was final, but now it is reversed.
 payments-event-ship = The merchant ({ $node }) delivers the goods for { $value }.
 payments-timeline-mark =
-    .first-item = first payment
+    .first-payment = first payment
     .first-tampered = first forged payment
     .first-crash = first node offline
     .partition = network split
@@ -126,13 +126,13 @@ payments-view-diagram = Payments
 
 ## Sentences that only payments have.
 
-details-peer =
-    .items = Payments
+details-holder =
+    .payments = Payments
     .chain = Chain
     .fork = { $blocks }, not the chain of most nodes
     .region = Place
     .inbox = Unread messages
-    .version = Version of payment { $item }
+    .version = Version of payment { $payment }
     .received = Received
     .source = from { $node } at { $time }, after { details-hops }
     .own = made it itself
@@ -143,15 +143,15 @@ details-content = Contains
     .hop = Hop
     .forged = Forged. A node has changed what the client sent.
 stage-count =
-    .item = payment { $item } at { stage-honest-peers }
-    .versions = versions of the payment at { stage-honest-peers }
-    .items = all payments at { stage-honest-peers }
+    .payment = payment { $payment } at { stage-honest-nodes }
+    .versions = versions of the payment at { stage-honest-nodes }
+    .payments = all payments at { stage-honest-nodes }
     .chains =
         { $count ->
             [one] last block of { $count } chain
            *[other] last block of { $count } chains
         }
-    .head = block { $height }: { stage-peers }
+    .head = block { $height }: { stage-nodes }
 
 ## The table of payments
 
@@ -175,7 +175,7 @@ table-legend =
     .stores = The payments of two nodes in the order in which they arrived.
 table-after = The version that each node decided.
 table-caption = Nodes and payments: { $what }
-table-peer = Node
+table-node-head = Node
 table-falses = False
 table-record = Client’s version
 table-balance = Balance
@@ -198,11 +198,11 @@ table-totals =
        *[other] are
     } empty.
 table-page = { $what } { $from } to { $to } of { $all }
-table-items = Payments
-table-peers = Nodes
+table-payments = Payments
+table-nodes = Nodes
 table-earlier = Previous
 table-later = Next
-table-item = Payment { $name }, made at { $time }
+table-payment = Payment { $name }, made at { $time }
 table-version =
     Version { $version } pays { $diff }, new balance { $balance }{ $hasHash ->
         [true] , hash { $hash }
@@ -214,12 +214,12 @@ table-version =
 table-overdrawn = An overdraft.
 table-one-version = There is only one version.
 table-cell-holds =
-    { $who } received version { $version } of payment { $item } { $hasSender ->
+    { $who } received version { $version } of payment { $payment } { $hasSender ->
         [true] from { $sender } at { $since }.
        *[false] at { $since }.
     } That was { $delay } after the client made it.
-table-cell-none = { $who } does not have payment { $item } yet.
-table-cell-settled = { $who } decided version { $version } of payment { $item } at { $since }.
+table-cell-none = { $who } does not have payment { $payment } yet.
+table-cell-settled = { $who } decided version { $version } of payment { $payment } at { $since }.
 table-node = Node { $name }
 table-left = First node
 table-right = Second node
@@ -248,7 +248,7 @@ table-balances =
 table-empty-stores = Both nodes have no payments yet.
 table-verdicts = The decision about each payment
 table-verdict-columns =
-    .item = Payment
+    .payment = Payment
     .before = Received first
     .verdict = Decision
 table-verdict-sum =
@@ -332,8 +332,8 @@ blocks-secret = Secret chain
     .waits = Published if it is the longer one after the merchant has shipped.
 blocks-attacker = The attacker’s blocks
     .note = It mines in secret, and publishes later.
-blocks-split = Network split: nodes { $peers } do not hear the others
-    .over = Nodes { $peers } were cut off, and are connected again
+blocks-split = Network split: nodes { $nodes } do not hear the others
+    .over = Nodes { $nodes } were cut off, and are connected again
 blocks-race =
     .equal = Equal length
     .ahead = Attacker leads by { $count }
@@ -417,7 +417,7 @@ stage-behind = another chain than most
 stage-pie = how many payments it has
 stage-height = length of its chain
 stage-complete = all nodes are connected to all
-stage-peers =
+stage-nodes =
     { $count ->
         [one] { $count } node
        *[other] { $count } nodes
@@ -451,13 +451,13 @@ narration-intro =
             [true] payments in two versions, { $a } and { $b }.
            *[false] payments.
         } Watch which version each node gets.
-narration-item =
+narration-payment =
     { $count ->
-        [0] Payment { $item } has reached no node yet.
-       *[other] Payment { $item } has reached { $count } of { narration-peers }: { $counts }.
+        [0] Payment { $payment } has reached no node yet.
+       *[other] Payment { $payment } has reached { $count } of { narration-nodes }: { $counts }.
     }
     .decided = The honest nodes have decided: { $counts }.
-    .future = The client has not made payment { $item } yet.
+    .future = The client has not made payment { $payment } yet.
     .none =
         { $links ->
             [0] There are no payments yet.
@@ -473,9 +473,9 @@ narration-chains =
         [true] All honest nodes have the same chain of { narration-blocks }.
        *[false]
             { $same ->
-                [1] Each of the { $peers } honest nodes has a different chain.
+                [1] Each of the { $nodeCount } honest nodes has a different chain.
                *[other]
-                    { $same } of { $peers } honest nodes have the same chain of { narration-blocks }.
+                    { $same } of { $nodeCount } honest nodes have the same chain of { narration-blocks }.
                     The others have another one.
             }
     }
@@ -484,9 +484,9 @@ event-version =
         [u] no version
         [t] a forged version ({ $value })
        *[other] version { $value }
-    } of { $item ->
+    } of { $payment ->
         [none] a payment
-       *[other] payment { $item }
+       *[other] payment { $payment }
     }
 event-block = block { $height } of { $miner }
     .own = block { $height }

@@ -25,12 +25,12 @@ export default {
   controls,
   skin: (scene) => (showsBlockTree(scene) ? blocks : network),
   describe(scene, node) {
-    const [{ items, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
+    const [{ payments, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
     return [
       ledger?.shop === node && t('stage-merchant'),
       value
         ? t('stage-node.holds', { value })
-        : t('event-payments', { count: items.holds(scene.now, node).count }),
+        : t('event-payments', { count: payments.holds(scene.now, node).count }),
       chain !== null && describeMiner(scene, node),
     ];
   },
@@ -38,6 +38,6 @@ export default {
   event,
   milestones,
   details,
-  diagram: (run) => (readersOf(run).items.list.length > 0 ? table.mount : null),
+  diagram: (run) => (readersOf(run).payments.list.length > 0 ? table.mount : null),
   toolbar: toolbar.mount,
 };

@@ -8,12 +8,12 @@ import { groupBy } from '../../trace/binary-search.js';
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 /** @import { Chain } from './chain.js' */
-/** @import { Item, Items } from './payments.js' */
+/** @import { Payment, Payments } from './payments.js' */
 
 /** @typedef {{tick: number, value: number}} Moment  a tick and a version */
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
- * @property {Item} item
+ * @property {Payment} payment
  * @property {Moment | null} seen the first version that it received
  * @property {number} depth its confirmations now, 0 if the chain does not contain it
  * @property {Moment | null} shipped
@@ -34,48 +34,47 @@ import { groupBy } from '../../trace/binary-search.js';
 /**
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @param {Items} items
+ * @param {Payments} payments
  * @param {Chain | null} chain
  * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
  */
-export function ledgerOf({ header, events }, kinds, items, chain) {
-  const { payments } = header;
-  if (payments?.merchant == null || !chain || !items.list.length) return null;
-  const { merchant: shop, confirmations: ship } = payments;
+export function ledgerOf({ header, events }, kinds, payments, chain) {
+  if (header.payments?.merchant == null || !chain || !payments.list.length) return null;
+  const { merchant: shop, confirmations: ship } = header.payments;
   const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
-    momentsByItem(events, kinds.events(kind), shop),
+    momentsByPayment(events, kinds.events(kind), shop),
   );
   const gone = departures(events, shop, chain);
-  /** @type {(tick: number, item: Item) => Entry} */
-  const entry = (tick, item) => {
-    const held = items.held(tick, shop, item.position);
-    const now = chain.depthIn(item.id, chain.head(tick, shop));
-    const sent = shipped(tick, item).at(0) ?? null;
+  /** @type {(tick: number, payment: Payment) => Entry} */
+  const entry = (tick, payment) => {
+    const held = payments.held(tick, shop, payment.position);
+    const now = chain.depthIn(payment.id, chain.head(tick, shop));
+    const sent = shipped(tick, payment).at(0) ?? null;
     const paid = now !== null && sent !== null && now.value === sent.value;
     return {
-      item,
+      payment,
       seen: held && { tick: held.since, value: held.value },
       depth: now?.depth ?? 0,
       shipped: sent,
-      reversed: reversed(tick, item).at(-1) ?? (sent && gone(tick, item.id, sent)),
+      reversed: reversed(tick, payment).at(-1) ?? (sent && gone(tick, payment.id, sent)),
       unpaid: sent !== null && !paid,
-      lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
+      lost: sent && !paid ? (payment.versions[sent.value]?.diff ?? 0) : 0,
     };
   };
   const entries = (/** @type {number} */ tick) =>
-    items.list.slice(0, items.madeBy(tick)).map((item) => entry(tick, item));
+    payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
   return { shop, ship, entries, lost: (tick) => entries(tick).reduce((sum, { lost }) => sum + lost, 0) };
 }
 
 /**
  * @param {Trace['events']} events @param {Uint32Array} list @param {number} shop
- * @returns {(tick: number, item: Item) => Moment[]} the merchant's events about an item, up to the tick
+ * @returns {(tick: number, payment: Payment) => Moment[]} the merchant's events about a payment, up to the tick
  */
-function momentsByItem(events, list, shop) {
+function momentsByPayment(events, list, shop) {
   const own = list.filter((event) => events.node[event] === shop);
-  const byItem = groupBy(own, (event) => events.about[event]);
+  const byPayment = groupBy(own, (event) => events.about[event]);
   return (tick, { id }) =>
-    (byItem.get(id) ?? [])
+    (byPayment.get(id) ?? [])
       .filter((event) => events.time[event] <= tick)
       .map((event) => ({ tick: events.time[event], value: events.value[event] }));
 }
@@ -83,7 +82,7 @@ function momentsByItem(events, list, shop) {
 /**
  * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
  * @param {Trace['events']} events @param {number} shop @param {Chain} chain
- * @returns {(tick: number, item: number, sent: Moment) => Moment | null} null if it has not by the tick
+ * @returns {(tick: number, payment: number, sent: Moment) => Moment | null} null if it has not by the tick
  */
 function departures(events, shop, chain) {
   const heads = Array.from(chain.headEvents(shop), (event) => ({
@@ -92,14 +91,14 @@ function departures(events, shop, chain) {
   }));
   /** @type {Map<number, number | undefined>} */
   const known = new Map();
-  return (tick, item, sent) => {
-    if (!known.has(item)) {
+  return (tick, payment, sent) => {
+    if (!known.has(payment)) {
       const found = heads.find(
-        (one) => one.tick > sent.tick && chain.depthIn(item, one.head)?.value !== sent.value,
+        (one) => one.tick > sent.tick && chain.depthIn(payment, one.head)?.value !== sent.value,
       );
-      known.set(item, found?.tick);
+      known.set(payment, found?.tick);
     }
-    const left = known.get(item) ?? Infinity;
+    const left = known.get(payment) ?? Infinity;
     return left <= tick ? { tick: left, value: sent.value } : null;
   };
 }

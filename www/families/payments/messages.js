@@ -1,5 +1,5 @@
-// The types of messages in a network, and their contents. Some carry items or blocks. The
-// others are control messages: they ask for items, announce them, or keep connections alive.
+// The types of messages in a network, and their contents. Some carry payments or blocks. The
+// others are control messages: they ask for payments, announce them, or keep connections alive.
 
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
@@ -7,7 +7,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
-/** @typedef {{item: number, value: number}} Version */
+/** @typedef {{payment: number, value: number}} Version */
 
 /** @param {Trace} trace @param {number} id  a message */
 export const isControlMessage = ({ header, messages }, id) =>
@@ -21,29 +21,29 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
 /**
  * @param {Trace} trace
  * @param {number} id  a message
- * @returns {Version[]}  the versions of items in it; a list of ids contains none
+ * @returns {Version[]}  the versions of payments in it; a list of ids contains none
  */
 export function carriedBy(trace, id) {
   const { messages, contents } = trace;
   const type = kindOf(trace, id);
   if (type === 'item') {
-    const item = present(messages.about, id);
-    return item === null ? [] : [{ item, value: messages.value[id] }];
+    const payment = present(messages.about, id);
+    return payment === null ? [] : [{ payment, value: messages.value[id] }];
   }
   if (type !== 'response') return [];
   const count = messages.count[id] ?? 0;
   return Array.from({ length: count }, (_, i) => {
     const at = messages.contents[id] + i;
-    return { item: contents.item[at], value: contents.value[at] };
+    return { payment: contents.item[at], value: contents.value[at] };
   });
 }
 
 /**
  * @param {Trace} trace
  * @param {number} id  a message
- * @returns {number[]}  the items that it carries, asks for or announces
+ * @returns {number[]}  the payments that it carries, asks for or announces
  */
-export function itemsIn(trace, id) {
+export function paymentsIn(trace, id) {
   const { messages, contents } = trace;
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];

@@ -13,7 +13,7 @@ import { listOf } from '../../trace/scenario.js';
 
 /**
  * @typedef {object} Miners
- * @property {number[]} shares of the hash power, by peer; their sum is 1
+ * @property {number[]} shares of the hash power, by node; their sum is 1
  * @property {(tick: number, node: number) => boolean} hides whether its strategy keeps blocks secret
  * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the block
  * @property {(tick: number, node: number) => number} tip the block that it extends
@@ -43,7 +43,7 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
   const sent = firstSent(trace);
   const own = groupBy(chain.blocks, ({ miner }) => miner);
   /** @type {Miners['hides']} */
-  const hides = (tick, node) => SECRETIVE.includes(strategy) && index.faults.traitor(tick, node);
+  const hides = (tick, node) => SECRETIVE.includes(strategy) && index.faults.faulty(tick, node);
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => {
     const block = chain.blocks[position];

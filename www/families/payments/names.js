@@ -7,10 +7,10 @@ import { VERSION } from './payments.js';
 import { readersOf } from './readers.js';
 
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Item } from './payments.js' */
+/** @import { Payment } from './payments.js' */
 
-/** Payments are numbered in the order in which they are made. @param {Item} item */
-export const itemName = ({ position }) => String(position + 1);
+/** Payments are numbered in the order in which they are made. @param {Payment} payment */
+export const paymentName = ({ position }) => String(position + 1);
 
 /** @param {number | null | undefined} value a version by number @returns {string | null} */
 export function versionLetter(value) {

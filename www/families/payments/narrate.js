@@ -8,15 +8,15 @@ import { eventText, sentences } from '../../ui/events.js';
 import { timeText } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { participantsOf, recentEvent } from '../../views/narration/narrate.js';
-import { countItems, headsAt, madeBy, settlementOf, shareHeld } from './counts.js';
-import { itemsIn } from './messages.js';
-import { blockText, itemName } from './names.js';
+import { countPayments, headsAt, madeBy, settlementOf, shareHeld } from './counts.js';
+import { paymentsIn } from './messages.js';
+import { blockText, paymentName } from './names.js';
 import { followedIn, readersOf } from './readers.js';
 
 /** @import { Family } from '../../store/family.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Chain } from './chain.js' */
-/** @import { Item } from './payments.js' */
+/** @import { Payment } from './payments.js' */
 
 /** The events that are told, the least important first. */
 const TOLD = [
@@ -44,7 +44,7 @@ export const narration = {
     return t(`narration-intro.${header.algorithm}`, {
       ...participantsOf(run),
       clients: header.clients,
-      conflict: readersOf(run).items.list.some(({ versions }) => versions.length > 1),
+      conflict: readersOf(run).payments.list.some(({ versions }) => versions.length > 1),
       a: markedValue(header, 'a'),
       b: markedValue(header, 'b'),
     });
@@ -57,20 +57,20 @@ export const narration = {
     if (event !== null) return eventText(run, event);
     const { chain } = readersOf(run);
     if (chain?.minedBy(tick)) return chainsText(run, chain, tick);
-    const item = madeBy(run, tick).at(-1);
-    if (item) return spreadText(run, tick, item);
-    return t('narration-item.none', { links: run.trace.header.edges.length });
+    const payment = madeBy(run, tick).at(-1);
+    if (payment) return spreadText(run, tick, payment);
+    return t('narration-payment.none', { links: run.trace.header.edges.length });
   },
 
   end(run) {
     const { ticks } = run.trace.header;
-    const { items, chain } = readersOf(run);
-    const count = items.list.length;
+    const { payments, chain } = readersOf(run);
+    const count = payments.list.length;
     if (!chain) {
-      const [share, agreed] = [shareHeld(run, ticks), countItems(run, ticks, 'convergence')];
+      const [share, agreed] = [shareHeld(run, ticks), countPayments(run, ticks, 'convergence')];
       return t('ending-network.gossip', { count, share: formatPercent(share), agreed });
     }
-    const final = countItems(run, ticks, 'confirmation');
+    const final = countPayments(run, ticks, 'confirmation');
     return sentences(
       chainsText(run, chain, ticks),
       count > 0 && t('ending-network.final', { final, count }),
@@ -83,25 +83,25 @@ export const narration = {
 /** @param {Run} run @param {Chain} chain @param {number} tick */
 function chainsText(run, chain, tick) {
   const heads = headsAt(run, chain, tick);
-  return t('narration-chains', { ...heads, all: heads.same === heads.peers });
+  return t('narration-chains', { ...heads, all: heads.same === heads.nodeCount });
 }
 
-/** @param {Run} run @param {number} tick @param {Item} payment */
+/** @param {Run} run @param {number} tick @param {Payment} payment */
 function spreadText(run, tick, payment) {
   const { header } = run.trace;
-  const { items, network } = readersOf(run);
-  const item = itemName(payment);
-  if (payment.tick > tick) return t('narration-item.future', { item });
-  const stored = [...Array(network.peers).keys()].flatMap(
-    (node) => items.held(tick, node, payment.position)?.value ?? [],
+  const { payments, network } = readersOf(run);
+  const name = paymentName(payment);
+  if (payment.tick > tick) return t('narration-payment.future', { payment: name });
+  const stored = [...Array(network.nodeCount).keys()].flatMap(
+    (node) => payments.held(tick, node, payment.position)?.value ?? [],
   );
-  const decided = network.loyal.flatMap(
+  const decided = network.correct.flatMap(
     (node) => settlementOf(run)?.settled(tick, node, payment.position)?.value ?? [],
   );
   const counts = countsText(header, stored);
   return sentences(
-    t('narration-item', { item, count: stored.length, n: network.peers, counts }),
-    decided.length > 0 && t('narration-item.decided', { counts: countsText(header, decided) }),
+    t('narration-payment', { payment: name, count: stored.length, n: network.nodeCount, counts }),
+    decided.length > 0 && t('narration-payment.decided', { counts: countsText(header, decided) }),
   );
 }
 
@@ -133,17 +133,17 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
   const isBlock = ABOUT_BLOCK.includes(kind) || ABOUT_BLOCK.includes(type);
-  const payment = isBlock ? null : readersOf(run).items.item(about ?? -1);
-  const item = payment ? itemName(payment) : 'none';
+  const payment = isBlock ? null : readersOf(run).payments.payment(about ?? -1);
+  const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {
     variants: [type, payment?.versions.length === 2 && 'conflict'],
     args: {
-      item,
-      value: t('event-version', { letter: version, item, value: markedValue(header, version) }),
+      payment: name,
+      value: t('event-version', { letter: version, payment: name, value: markedValue(header, version) }),
       block: isBlock ? blockText(run, about, node) : null,
-      count: message === null ? 0 : itemsIn(trace, message).length,
+      count: message === null ? 0 : paymentsIn(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
       a: markedValue(header, 'a'),
       b: markedValue(header, 'b'),

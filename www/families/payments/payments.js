@@ -1,4 +1,4 @@
-// The items that clients made, and what each node stores of them: since when, from whom, and in
+// The payments that clients made, and what each node stores of them: since when, from whom, and in
 // which order. A node keeps the first version that it receives, so one event is enough, and
 // each question about a tick is a binary search in lists that are built once.
 
@@ -25,7 +25,7 @@ export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
 export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
- * @typedef {Object} Item
+ * @typedef {Object} Payment
  * @property {number} position in the order of creation
  * @property {number} id       its name in events and messages
  * @property {number} client   who made it
@@ -43,42 +43,42 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {Object} Receipt
  * @property {number} node
  * @property {number} tick
- * @property {number} value         the version of the item
+ * @property {number} value         the version of the payment
  * @property {number | null} from   null if the node made it itself
  * @property {number} hop           the number of messages that it took
  */
 /**
- * @typedef {Item & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
- *   `order` in time, only peers
+ * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
+ *   `order` in time, only nodes
  */
 /**
- * @typedef {Object} Items
- * @property {number} peers   ids from here on are clients
- * @property {Item[]} list    in the order of creation
- * @property {(tick: number) => number} madeBy  the number of items made up to the tick
- * @property {(id: number) => Item | null} item
+ * @typedef {Object} Payments
+ * @property {number} nodeCount   ids from here on are clients
+ * @property {Payment[]} list    in the order of creation
+ * @property {(tick: number) => number} madeBy  the number of payments made up to the tick
+ * @property {(id: number) => Payment | null} payment
  * @property {(tick: number, node: number, position: number) => Holding | null} held
  * @property {(tick: number, node: number, position: number) => Holding | null} settled  the version
  *   that a node has settled on: its decision, what its chain confirms, or its value so far
- * @property {(id: number) => Wave | null} wave  how an item spread
+ * @property {(id: number) => Wave | null} wave  how a payment spread
  * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds  the
- *   number of items that a node holds, in total and for each version
+ *   number of payments that a node holds, in total and for each version
  * @property {boolean} settles  whether nodes settle on versions in this run
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node stored an
- *   item up to the tick, in order
- * @property {(tick: number) => number} stored  how many items all nodes together stored up to the tick
- * @property {(event: number) => number} positionAt  the position of the item that an event is about
+ *   payment up to the tick, in order
+ * @property {(tick: number) => number} stored  how many payments all nodes together stored up to the tick
+ * @property {(event: number) => number} positionAt  the position of the payment that an event is about
  */
 
 /**
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @returns {Items}
+ * @returns {Payments}
  */
-export function itemsOf(trace, kinds) {
-  const { header, events, items } = trace;
-  const peers = header.n - header.clients;
-  const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
+export function paymentsOf(trace, kinds) {
+  const { header, events } = trace;
+  const nodeCount = header.n - header.clients;
+  const list = Array.from({ length: trace.items.length }, (_, position) => paymentAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));
   const about = new Uint32Array(events.length);
   const known = (/** @type {Uint32Array} */ some) =>
@@ -90,21 +90,21 @@ export function itemsOf(trace, kinds) {
   const stores = known(kinds.events('store'));
   const byNode = groupItems(stores, events.node, header.n);
   const settling = known(kinds.events('confirm', 'reverse'));
-  const byItem = groupItems(stores, about, list.length);
-  const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
-  const wave = memoizeWeak((/** @type {Item} */ item) =>
-    waveOf(trace, item, itemsUpTo(byItem, item.position, events.time, Infinity), peers),
+  const byPayment = groupItems(stores, about, list.length);
+  const paymentOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
+  const wave = memoizeWeak((/** @type {Payment} */ payment) =>
+    waveOf(trace, payment, itemsUpTo(byPayment, payment.position, events.time, Infinity), nodeCount),
   );
   const ticks = list.map(({ tick }) => tick);
   return {
-    peers,
+    nodeCount,
     list,
     held: holder(trace, byNode, about, list.length),
     settled: settledHolding(trace, groupItems(settling, events.node, header.n), about, list.length),
     settles: settling.length > 0,
     madeBy: (tick) => upperBound(ticks, tick),
-    item: itemOf,
-    wave: (id) => itemOf(id) && wave(itemOf(id)),
+    payment: paymentOf,
+    wave: (id) => paymentOf(id) && wave(paymentOf(id)),
     holds: holdings(trace, byNode, list),
     arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
     stored: (tick) => upperBoundBy(stores, events.time, tick),
@@ -112,38 +112,38 @@ export function itemsOf(trace, kinds) {
   };
 }
 
-/** @param {Trace} trace @param {number} position @returns {Item} */
-function itemAt({ items, hashes }, position) {
+/** @param {Trace} trace @param {number} position @returns {Payment} */
+function paymentAt({ items: table, hashes }, position) {
   const letters = (/** @type {number} */ value) => {
     const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);
     return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
   };
   const versions = [
-    { value: VERSION.a, diff: items.diff_a[position], balance: items.balance_a[position] },
-    { value: VERSION.b, diff: items.diff_b[position], balance: items.balance_b[position] },
+    { value: VERSION.a, diff: table.diff_a[position], balance: table.balance_a[position] },
+    { value: VERSION.b, diff: table.diff_b[position], balance: table.balance_b[position] },
   ]
-    .slice(0, items.versions[position])
+    .slice(0, table.versions[position])
     .map((version) => ({ ...version, hash: letters(version.value) }));
   return {
     position,
-    id: items.id[position],
-    client: items.client[position],
-    tick: items.tick[position],
-    counter: items.counter[position],
+    id: table.id[position],
+    client: table.client[position],
+    tick: table.tick[position],
+    counter: table.counter[position],
     record: versions.length - 1,
     versions,
   };
 }
 
 /**
- * Finds the last event up to the tick of a node about an item. The events are grouped by item and sorted by
+ * Finds the last event up to the tick of a node about a payment. The events are grouped by payment and sorted by
  * node inside, so two binary searches are enough.
  * @param {Trace} trace
  * @param {Groups} byNode  events
- * @param {Uint32Array} about  the position of its item, by event
- * @param {number} count  of items
- * @returns {Items['held']}
+ * @param {Uint32Array} about  the position of its payment, by event
+ * @param {number} count  of payments
+ * @returns {Payments['held']}
  */
 function holder({ events }, byNode, about, count) {
   const { node, time, value, peer } = events;
@@ -170,14 +170,14 @@ function settledHolding(trace, byNode, about, count) {
   };
 }
 
-/** @param {Trace} trace @param {Groups} byNode @param {Item[]} list @returns {Items['holds']} */
+/** @param {Trace} trace @param {Groups} byNode @param {Payment[]} list @returns {Payments['holds']} */
 function holdings({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
   return (now, node) => {
     const counts = sums.map((sum) => sum(now, node));
-    // No event says that a client stores its own items.
+    // No event says that a client stores its own payments.
     if (node === list[0]?.client)
       for (const { tick, record } of list) if (tick <= now) counts[record]++;
     return {
@@ -189,25 +189,25 @@ function holdings({ events }, byNode, list) {
 
 /**
  * @param {Trace} trace
- * @param {Item} item
+ * @param {Payment} payment
  * @param {Uint32Array} stores  the events in which a node stores it
- * @param {number} peers
+ * @param {number} nodeCount
  * @returns {Wave}
  */
-function waveOf({ header, events }, item, stores, peers) {
+function waveOf({ header, events }, payment, stores, nodeCount) {
   /** @type {(Receipt | null)[]} */
   const by = new Array(header.n).fill(null);
-  by[item.client] = { node: item.client, tick: item.tick, value: item.record, from: null, hop: 0 };
+  by[payment.client] = { node: payment.client, tick: payment.tick, value: payment.record, from: null, hop: 0 };
   /** @type {Receipt[]} */
   const order = [];
   for (const event of stores) {
     const [node, peer] = [events.node[event], events.peer[event]];
-    if (node !== item.client && by[node] !== null) continue;
+    if (node !== payment.client && by[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
     const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
     const receipt = { node, tick: events.time[event], value: events.value[event], from, hop };
     by[node] = receipt;
-    if (node < peers) order.push(receipt);
+    if (node < nodeCount) order.push(receipt);
   }
-  return { ...item, by, order };
+  return { ...payment, by, order };
 }

@@ -3,20 +3,20 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  // networks of peers
+  // networks of nodes
   awning: { stroke: 'ink', width: 1.3 },
   'awning-stripe': { fill: 'gold' },
-  // networks that pass items on
+  // networks that pass payments on
   'link-faint': { stroke: 'ink-2', width: 1, opacity: 0.15 },
   'link-one-way': { stroke: 'ink-2', width: 1, dash: [4, 4], opacity: 0.45 },
-  'peer-behind': { fill: 'surface', stroke: 'ink', width: 1.8, dash: [4, 3] },
-  'peer-count': { fill: 'ink', size: 12, weight: 700, anchor: 'middle' },
+  'disc-behind': { fill: 'surface', stroke: 'ink', width: 1.8, dash: [4, 3] },
+  'disc-count': { fill: 'ink', size: 12, weight: 700, anchor: 'middle' },
   'pie-middle': { fill: 'surface' },
   'inbox-text': { fill: 'ink', size: 11, weight: 700, anchor: 'start', halo: 'paper' },
   spread: { stroke: 'value', width: 2, opacity: 0.5 },
   block: { fill: 'ink', stroke: 'paper', width: 1.2 },
   'block-line': { stroke: 'paper', width: 1 },
-  items: { fill: 'surface', stroke: 'ink-2', width: 1 },
+  versions: { fill: 'surface', stroke: 'ink-2', width: 1 },
   'pack-more': { fill: 'ink-2', size: 10, weight: 700, anchor: 'start', halo: 'paper' },
   'head-best': { fill: 'ink', opacity: 0.88 },
   'square-all': { fill: 'ink-2', opacity: 0.62 },

@@ -5,17 +5,17 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
-import { itemsOf } from './payments.js';
-import { network } from './peers.js';
+import { paymentsOf } from './payments.js';
+import { network } from './nodes.js';
 
 /** @import { StageOptions } from '../../store/state.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 
 const read = memoizeWeak((/** @type {Trace} */ trace) => {
   const kinds = byKind(trace);
-  const [items, chain] = [itemsOf(trace, kinds), chainOf(trace, kinds)];
-  const ledger = ledgerOf(trace, kinds, items, chain);
-  return { items, chain, ledger, network: network(trace, kinds) };
+  const [payments, chain] = [paymentsOf(trace, kinds), chainOf(trace, kinds)];
+  const ledger = ledgerOf(trace, kinds, payments, chain);
+  return { payments, chain, ledger, network: network(trace, kinds) };
 });
 
 /** `chain` is null if nobody mines, and `ledger` if there is no merchant.
@@ -25,9 +25,9 @@ export const readersOf = ({ trace }) => read(trace);
 /** The payment whose spread the stage shows: the one that the reader chose, or the only one of gossip.
  * @param {{ trace: Trace, options: StageOptions }} scene */
 export function followedIn(scene) {
-  const { items, chain } = readersOf(scene);
-  const only = !chain && items.list.length === 1 ? items.list[0].id : -1;
-  return items.wave(Number(scene.options.follow)) ?? items.wave(only);
+  const { payments, chain } = readersOf(scene);
+  const only = !chain && payments.list.length === 1 ? payments.list[0].id : -1;
+  return payments.wave(Number(scene.options.follow)) ?? payments.wave(only);
 }
 
 /** @param {{ trace: Trace, options: StageOptions }} scene */
@@ -45,7 +45,7 @@ export function milestones({ trace }) {
     ['heal', events('heal')[0]],
     ['first-confirm', events('confirm')[0]],
     ['first-crash', events('offline')[0]],
-    ['first-item', events('produce')[0]],
+    ['first-payment', events('produce')[0]],
     ['first-block', events('mine')[0]],
   ];
 }

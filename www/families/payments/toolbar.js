@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, inputValue } from '../../ui/view.js';
-import { itemName } from './names.js';
+import { paymentName } from './names.js';
 import { readersOf, showsBlockTree } from './readers.js';
 
 /** @import { StageOptions } from '../../store/state.js' */
@@ -26,11 +26,11 @@ function layoutButtons(isTree, choose) {
 
 /** @param {Run} run @param {StageOptions} options @param {Choose} choose */
 function paymentMenu(run, { follow }, choose) {
-  const { items, chain } = readersOf(run);
-  if (items.list.length <= (chain ? 0 : 1)) return nothing;
-  const options = items.list.map(
-    (item) => html`<option value=${item.id} .selected=${String(item.id) === follow}
-      >${itemName(item)}</option>`,
+  const { payments, chain } = readersOf(run);
+  if (payments.list.length <= (chain ? 0 : 1)) return nothing;
+  const options = payments.list.map(
+    (payment) => html`<option value=${payment.id} .selected=${String(payment.id) === follow}
+      >${paymentName(payment)}</option>`,
   );
   const onChange = (/** @type {Event} */ event) =>
     choose({ follow: inputValue(event) || undefined });

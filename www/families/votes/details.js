@@ -24,7 +24,7 @@ export const details = {
           fact(t('details-vote.coin'), valueLabel(header, toss(round, node))),
         ],
       ],
-      sections: note(run.index.faults.traitor(state.now, node) && t('details-vote.faulty')),
+      sections: note(run.index.faults.faulty(state.now, node) && t('details-vote.faulty')),
     };
   },
   message: messageRound,

@@ -45,11 +45,11 @@ const firstProposals = memoizeWeak((/** @type {Run} */ { trace: { messages } }) 
  * @param {Run} run @param {number} tick */
 function proposalsText(run, tick) {
   const { header } = run.trace;
-  const { loyal, roundAt, rounds, proposal } = run.index.votes;
+  const { correct, roundAt, rounds, proposal } = run.index.votes;
   const round = Math.min(roundAt(tick) + 1, rounds);
   if (!(firstProposals(run)[round] <= tick)) return null;
-  const proposals = loyal.map((node) => proposal(round, node)).filter((one) => one !== UNSURE);
-  const count = loyal.length - proposals.length;
+  const proposals = correct.map((node) => proposal(round, node)).filter((one) => one !== UNSURE);
+  const count = correct.length - proposals.length;
   return sentences(
     t('narration-proposals', { counts: countsText(header, proposals) }),
     count > 0 && t('narration-proposals.empty', { count, value: markedValue(header, 'u') }),
@@ -68,7 +68,7 @@ function turnText(run, tick) {
   const [sender, sent] = [events.node[event], events.time[event]];
   if (run.index.inFlight(sent).some((id) => messages.from[id] !== sender)) return null;
   const node = nodeNamesOf(header).name(sender);
-  if (run.index.faults.traitor(sent, sender)) return t('narration-turn.faulty', { node });
+  if (run.index.faults.faulty(sent, sender)) return t('narration-turn.faulty', { node });
   const [before, value] = [sent - 1, sent].map((at) =>
     markedValue(header, valueName(header, votes.held(at, sender))),
   );

@@ -9,6 +9,6 @@ addStyles({
   'cell-text-faulty': { fill: 'ink-2', size: 11, anchor: 'middle' },
   'cell-faulty': { stroke: 'ink-2', width: 1 },
   'share-text': { fill: 'value', size: 12, weight: 700, anchor: 'start' },
-  // what a peer hears from its neighbours
+  // what a node hears from its neighbours
   veil: { fill: 'paper', opacity: 0.6 },
 });

@@ -42,27 +42,27 @@ const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
 /** The table is under the network, or beside it on a low stage. `rest` is left for the network.
  * @param {Scene} scene @param {Size} size @returns {Table & { rest: Size }} */
 export function layOutTable(scene, { width, height }) {
-  const { peers, rounds } = scene.index.votes;
+  const { nodeCount, rounds } = scene.index.votes;
   const label = labelWidth(rounds);
-  const isBeside = height < 330 && width >= 520 && label + 12 * peers + 20 <= 0.56 * width;
-  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, label + 42 * peers + 20)) : width;
-  const least = scene.trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
+  const isBeside = height < 330 && width >= 520 && label + 12 * nodeCount + 20 <= 0.56 * width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, label + 42 * nodeCount + 20)) : width;
+  const least = scene.trace.header.settings.update === 'in_place' && nodeCount < 10 ? TURNS_FROM : 20;
   const wanted = hasCoins(scene) ? 'counts' : 'note';
   const aside = hasCoins(scene) ? COUNTS : NOTE.width;
-  const beside = whole - label - aside >= least * peers ? wanted : null;
-  const free = Math.max(2 * peers, whole - label - (beside ? aside : 14));
-  const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
+  const beside = whole - label - aside >= least * nodeCount ? wanted : null;
+  const free = Math.max(2 * nodeCount, whole - label - (beside ? aside : 14));
+  const cell = { width: Math.min(42, free / nodeCount), height: height >= 480 ? 25 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
   const most = Math.floor(((isBeside ? height - 36 : 0.42 * height) - note) / cell.height) - 1;
   const rows = Math.min(rounds + 1, Math.max(3, Math.min(7, most)));
   const high = (rows + 1) * cell.height + note;
-  const left = width - whole + label + (free - cell.width * peers) / 2;
+  const left = width - whole + label + (free - cell.width * nodeCount) / 2;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
   const rest = {
     width: isBeside ? width - whole : width,
     height: isBeside ? height : height - high - 6,
   };
-  return { nodes: [...Array(peers).keys()], rows, cell, left, top, beside, rest, width };
+  return { nodes: [...Array(nodeCount).keys()], rows, cell, left, top, beside, rest, width };
 }
 
 /** @param {Scene} scene @param {number} node @returns {number} the rounds that it has finished */
@@ -140,7 +140,7 @@ function drawCells(pen, scene, cells) {
     const { value, hasDecided } = stateAfter(scene, node, round);
     const name = valueName(scene.trace.header, value) ?? 'u';
     const tick = Math.min(scene.now, endOf(round));
-    const isFaulty = faults.traitor(tick, node) || faults.crashed(tick, node);
+    const isFaulty = faults.faulty(tick, node) || faults.crashed(tick, node);
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (isFaulty || hasDecided || toss(round, node) === null)
       pen.rect(box.x, box.y, box.width, box.height);
@@ -159,8 +159,8 @@ function drawCells(pen, scene, cells) {
 /** How many honest nodes hold the two most common values.
  * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x @param {number} y */
 function drawCounts(pen, scene, round, x, y) {
-  const { loyal } = scene.index.votes;
-  const done = loyal.filter((node) => round <= roundOf(scene, node));
+  const { correct } = scene.index.votes;
+  const done = correct.filter((node) => round <= roundOf(scene, node));
   const counts = countValues(
     scene.trace.header,
     done.map((node) => stateAfter(scene, node, round).value),
@@ -180,7 +180,7 @@ function drawTurns(pen, { run }, cells) {
   if (new Set(ticks).size < ticks.length) return;
   for (const { node, round, box } of cells) {
     const turn = ticks.filter((tick) => tick <= ticks[node]).length;
-    if (round > 0) pen.text(`${turn}.`, box.x + 7, box.y + 10, 'peer-letter', { size: 9 });
+    if (round > 0) pen.text(`${turn}.`, box.x + 7, box.y + 10, 'disc-letter', { size: 9 });
   }
 }
 
@@ -190,7 +190,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   const names = nodes.map((node) => nodeName(scene.names, node));
   const widest = Math.max(...names.map((name) => textWidth(name, 11)));
   const stride = Math.ceil((widest + 5) / cell.width);
-  pen.text(t('neighbours-peer'), left - 6, top - 5, 'axis-end');
+  pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
   nodes.forEach((node, column) => {
     const x = left + cell.width * column;
     if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');

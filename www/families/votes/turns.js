@@ -1,4 +1,4 @@
-// When a peer votes in a majority among neighbours, and what it has heard then. The result is read
+// When a node votes in a majority among neighbours, and what it has heard then. The result is read
 // from the trace, not counted again.
 
 import { upperBound } from '../../trace/binary-search.js';
@@ -20,7 +20,7 @@ export const turnTicks = memoizeWeak(
   (/** @type {Run} */ { trace: { header, messages }, index }) => {
     const { rounds, endOf, lastChange } = index.votes;
     const isInTurn = header.settings.update === 'in_place';
-    // Peers that vote at once do so one tick before they send again, which ends the round. The last
+    // Nodes that vote at once do so one tick before they send again, which ends the round. The last
     // round ends with whatever happened last.
     const last = Array.from({ length: rounds }, (_, i) => endOf(i + 1) - Number(!isInTurn));
     if (!isInTurn && rounds > 0)
@@ -36,7 +36,7 @@ export const turnTicks = memoizeWeak(
 );
 
 /**
- * The last vote of a peer. Where all vote at once, it is the next one as soon as a message for it
+ * The last vote of a node. Where all vote at once, it is the next one as soon as a message for it
  * has arrived.
  * @param {Run} run @param {number} tick @param {number} node @returns {Turn | null} null before the first
  */

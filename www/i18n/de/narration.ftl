@@ -13,15 +13,15 @@ narration-button =
     .play = Diesen Lauf abspielen
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
 
-narration-peers =
+narration-nodes =
     { $n ->
         [one] 1 Knoten
        *[other] { $n } Knoten
     }
 narration-participants =
     { $faulty ->
-        [0] { narration-peers }, keiner davon fehlerhaft.
-       *[other] { narration-peers }, davon { $faulty } fehlerhaft.
+        [0] { narration-nodes }, keiner davon fehlerhaft.
+       *[other] { narration-nodes }, davon { $faulty } fehlerhaft.
     }
 narration-over = Der Lauf ist zu Ende.
 narration-inputs =

@@ -65,11 +65,11 @@ stage-hidden =
 
 ## The tally
 
-stage-honest-peers =
+stage-honest-nodes =
     { $count ->
         [one] { $count } ehrlichen Knoten
        *[other] { $count } ehrlichen Knoten
     }
 stage-tally =
-    .honest = Werte von { stage-honest-peers }
+    .honest = Werte von { stage-honest-nodes }
     .none = keine { $count }

@@ -15,15 +15,15 @@ narration-long = This may take some seconds and much memory.
 
 ## Before the first event. $counts is a list such as “A 3 · B 2”.
 
-narration-peers =
+narration-nodes =
     { $n ->
         [one] 1 node
        *[other] { $n } nodes
     }
 narration-participants =
     { $faulty ->
-        [0] { narration-peers }, none of them faulty.
-       *[other] { narration-peers }, { $faulty } of them faulty.
+        [0] { narration-nodes }, none of them faulty.
+       *[other] { narration-nodes }, { $faulty } of them faulty.
     }
 narration-over = The run is over.
 narration-inputs =

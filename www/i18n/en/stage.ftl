@@ -61,11 +61,11 @@ stage-hidden =
 
 ## The tally
 
-stage-honest-peers =
+stage-honest-nodes =
     { $count ->
         [one] { $count } honest node
        *[other] { $count } honest nodes
     }
 stage-tally =
-    .honest = values of the { stage-honest-peers }
+    .honest = values of the { stage-honest-nodes }
     .none = none { $count }

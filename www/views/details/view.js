@@ -54,7 +54,7 @@ function nodeChoice({ store, run }, node) {
 /** @param {Context} context @param {number} node */
 function roleOf({ state, run: { trace, index } }, node) {
   if (node >= trace.header.n - trace.header.clients) return t('details-role.client');
-  const isFaulty = index.faults.traitor(state.now, node);
+  const isFaulty = index.faults.faulty(state.now, node);
   const role = index.faults.crashed(state.now, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
   return tFor(trace.header, `details-role.${role}`);
 }

@@ -1,4 +1,4 @@
-// What a program did: its error, what it printed, and the variables of a peer.
+// What a program did: its error, what it printed, and the variables of a node.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';

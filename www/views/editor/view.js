@@ -28,7 +28,7 @@ import { tools } from './tools.js';
 /** The functions that are properties. */
 const PROPERTY = /^(invariant|eventually)_/;
 
-/** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
+/** @param {string} program @returns {string[]} the functions that no node and no other one calls */
 export function uncalledFunctions(program) {
   const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
   const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));

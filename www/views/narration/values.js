@@ -15,8 +15,8 @@ const ROUND_END_SHARE = 0.3;
 
 /** @param {Run} run */
 export function inputsText(run) {
-  const { loyal, heldAfter } = run.index.votes;
-  const inputs = loyal.map((node) => heldAfter(0, node));
+  const { correct, heldAfter } = run.index.votes;
+  const inputs = correct.map((node) => heldAfter(0, node));
   const counts = countsText(run.trace.header, inputs);
   return t('narration-inputs', { ...participantsOf(run), counts });
 }
@@ -45,12 +45,12 @@ export function progressText(run, tick, event) {
 /** What the honest nodes hold, and just after a round what has changed in it.
  * @param {Run} run @param {number} tick @param {string} [activity] what they do in a round */
 export function holdingsText({ trace, index }, tick, activity) {
-  const { loyal, endOf, held, heldAfter, roundAt } = index.votes;
-  const values = loyal.map((node) => held(tick, node));
+  const { correct, endOf, held, heldAfter, roundAt } = index.votes;
+  const values = correct.map((node) => held(tick, node));
   const [counts, last] = [countsText(trace.header, values), roundAt(tick)];
   if (last === 0 || tick - endOf(last) >= ROUND_END_SHARE * (endOf(last + 1) - endOf(last)))
     return sentences(activity, t('narration-values', { counts }));
-  const changed = loyal.filter((node) => heldAfter(last, node) !== heldAfter(last - 1, node));
+  const changed = correct.filter((node) => heldAfter(last, node) !== heldAfter(last - 1, node));
   return t('narration-round-end', { round: last, changed: changed.length, counts });
 }
 

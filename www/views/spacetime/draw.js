@@ -191,7 +191,7 @@ function drawNode(pen, scene, node, r) {
   const value = valueName(trace.header, index.decision(now, node) ?? index.votes.held(now, node));
   if (focused(scene, 'node').includes(node))
     pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
-  if (index.faults.byzantine(now, node)) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
+  if (index.faults.byzantine(now, node)) pen.ellipse(0, 0, r + 3).paint('byzantine-ring');
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
   pen.text(String(node), 0, size * 0.36, 'node-text', { size });

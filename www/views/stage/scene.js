@@ -111,7 +111,7 @@ export function highlightOf({ selection, hover, remarked }, kind, id) {
  * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
  */
 export function faultOf(scene, id) {
-  if (!scene.index.faults.traitor(scene.now, id)) return null;
+  if (!scene.index.faults.faulty(scene.now, id)) return null;
   return scene.index.faults.byzantine(scene.now, id) ? 'byzantine' : 'crash';
 }
 

@@ -205,7 +205,7 @@ function drawCamp(pen, frame, { id, x, y }) {
       return;
     }
     pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
-      if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('traitor-ring');
+      if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
       tents(pen, figure);
       banner(pen, value);
       if (commands) pen.group({ y: -85 }, () => crown(pen));
@@ -221,7 +221,7 @@ function drawCamp(pen, frame, { id, x, y }) {
 function drawDisc(pen, scale, value, traitor) {
   const r = Math.max(34, 3.2 / scale);
   const thin = { width: 1.1 / scale };
-  if (traitor) pen.ellipse(0, 0, r * 1.5).paint('traitor-ring', thin);
+  if (traitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
   pen.ellipse(0, 0, r).paint('mark', thin);
   if (value !== null) glyph(pen, valueStyle(value).shape, 0, 0, r * 0.86).paint(`dot.${value}`);
 }

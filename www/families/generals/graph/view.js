@@ -127,7 +127,7 @@ function sentOn({ trace: { messages }, now }, arc) {
  * @returns {boolean}  a lie that may be shown was sent by now
  */
 function liesOn(scene, arc) {
-  if (!scene.index.faults.everTraitor(arc.from)) return false;
+  if (!scene.index.faults.everFaulty(arc.from)) return false;
   const first = arc.messages.findIndex(scene.index.isLie);
   return first >= 0 && first < sentOn(scene, arc);
 }
@@ -200,12 +200,12 @@ function drawNodes(pen, scene, { nodes, radius }) {
     const isHighlighted = [scene.selection, scene.hover].some(
       (one) => one?.kind === 'node' && one.id === id,
     );
-    const traitor = scene.index.faults.traitor(scene.now, id);
+    const traitor = scene.index.faults.faulty(scene.now, id);
     const held = orderHeld(scene, scene.now, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {
       if (isHighlighted) pen.ellipse(x, y, radius + 7).paint('selected');
-      if (traitor) pen.ellipse(x, y, radius + 3.5).paint('traitor-ring');
+      if (traitor) pen.ellipse(x, y, radius + 3.5).paint('byzantine-ring');
       const style = held === null ? 'node' : `node-held.${header.values[held]}`;
       pen.ellipse(x, y, radius).paint(style);
       if (radius >= 8) pen.text(names[id], x, y + size * 0.36, 'node-text', { size });

@@ -7,29 +7,29 @@ import { wrapText } from '../../../draw/text-layout.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { minersOf } from '../miners.js';
 import { nodeName } from '../../../ui/names.js';
-import { itemName } from '../names.js';
+import { paymentName } from '../names.js';
 import { readersOf } from '../readers.js';
 import { sum } from '../../../views/stage/scene.js';
 import { tiesOf } from './tree.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Placed } from './layout.js' */
-/** @import { Payment } from './tree.js' */
+/** @import { Purchase } from './tree.js' */
 
 /** The width of the buttons in the upper corner. */
 const TOOLBAR = 176;
 
 /** @param {Pen} pen @param {Placed} tree */
 export function drawNotes(pen, tree) {
-  const { payment, grid } = tree;
-  if (payment) drawConfirmations(pen, tree, payment);
+  const { purchase, grid } = tree;
+  if (purchase) drawConfirmations(pen, tree, purchase);
   drawHeadings(pen, tree);
   const followers = followersText(tree);
   if (followers)
     pen.text(followers, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
   else drawRace(pen, tree);
-  if (payment) drawMerchant(pen, tree, payment);
-  if (payment && grid.hasLabels) drawDoubleSpend(pen, tree, payment);
+  if (purchase) drawMerchant(pen, tree, purchase);
+  if (purchase && grid.hasLabels) drawDoubleSpend(pen, tree, purchase);
   if (grid.hasTally && tree.mined.length > 0) drawTally(pen, tree);
 }
 
@@ -52,20 +52,20 @@ function splitText({ scene: { index, names, now } }) {
   const part = index.faults.detail(last?.event ?? -1)?.side ?? [];
   if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
   const named = part.slice(0, 4).map((node) => nodeName(names, node));
-  const peers = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
-  return t(index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over', { peers });
+  const nodes = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
+  return t(index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over', { nodes });
 }
 
 /** @param {Pen} pen @param {Placed} tree */
 function drawHeadings(pen, tree) {
-  const { grid, lanes, payment, scene, teams } = tree;
+  const { grid, lanes, purchase, scene, teams } = tree;
   const split = splitText(tree);
   if (grid.isRoomy) {
     const y = grid.top - (readersOf(scene).ledger ? 88 : 34);
     const note = split || (lanes.secret > 0 && t('blocks-public.note'));
     if (lanes.secret > 0) pen.text(t('blocks-public'), grid.margin, y, 'lane-honest');
     if (note) pen.text(note, grid.margin, y + 20, split ? 'remark-attacker' : 'remark');
-  } else if (!payment && split) drawCorner(pen, tree, split, 'remark-attacker');
+  } else if (!purchase && split) drawCorner(pen, tree, split, 'remark-attacker');
   else if (grid.hasLabels)
     pen.text(t('blocks-public'), grid.margin, grid.top - 2, 'remark-honest', { size: 12 });
   if (lanes.secret === 0) return;
@@ -74,7 +74,7 @@ function drawHeadings(pen, tree) {
   const y = grid.y(-lanes.secret) + grid.block.height / 2;
   if (grid.isRoomy) {
     pen.text(t(`blocks-${id}`), grid.margin, y + 30, 'lane-attacker');
-    const waits = isSecret && payment && scene.trace.header.settings.strategy === 'private';
+    const waits = isSecret && purchase && scene.trace.header.settings.strategy === 'private';
     pen.text(t(waits ? 'blocks-secret.waits' : `blocks-${id}.note`), grid.margin, y + 50, 'remark');
   } else pen.text(t(`blocks-${id}`), grid.margin, y + 15, 'remark-attacker', { size: 12 });
 }
@@ -95,8 +95,8 @@ function drawRace(pen, { teams, chain, best, grid, scene }) {
 
 /** Says why honest miners extend the attacker's block although their own chain is as long.
  * @param {Placed} tree @returns {string} empty if they do not, or if there is no space */
-function followersText({ payment, lanes, teams, chain, mined, grid, scene, isAttacker }) {
-  if (payment || lanes.secret === 0 || !grid.isRoomy) return '';
+function followersText({ purchase, lanes, teams, chain, mined, grid, scene, isAttacker }) {
+  if (purchase || lanes.secret === 0 || !grid.isRoomy) return '';
   const team = teams.find(
     ({ tip, nodes }) => tip >= 0 && isAttacker(chain.blocks[tip].miner) && !nodes.every(isAttacker),
   );
@@ -110,7 +110,7 @@ function followersText({ payment, lanes, teams, chain, mined, grid, scene, isAtt
   });
 }
 
-/** The blocks that confirm a payment. @param {Placed} tree @param {Payment} payment */
+/** The blocks that confirm a payment. @param {Placed} tree @param {Purchase} payment */
 function confirmationsOf({ blocks, chain, grid }, { block, end }) {
   if (block === null) return [];
   return [...blocks]
@@ -122,11 +122,11 @@ function confirmationsOf({ blocks, chain, grid }, { block, end }) {
     }));
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Payment} payment */
-function drawConfirmations(pen, tree, payment) {
+/** @param {Pen} pen @param {Placed} tree @param {Purchase} purchase */
+function drawConfirmations(pen, tree, purchase) {
   const r = tree.grid.over * 0.4;
   if (r < 5) return;
-  for (const { count, x, y } of confirmationsOf(tree, payment)) {
+  for (const { count, x, y } of confirmationsOf(tree, purchase)) {
     const ships = count === readersOf(tree.scene).ledger?.ship;
     const size = Math.min(13, r * (count > 99 ? 0.95 : 1.3));
     pen.group({ x, y, data: { confirmations: count } }, () => {
@@ -136,14 +136,14 @@ function drawConfirmations(pen, tree, payment) {
   }
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Payment} payment */
-function drawMerchant(pen, tree, payment) {
+/** @param {Pen} pen @param {Placed} tree @param {Purchase} purchase */
+function drawMerchant(pen, tree, purchase) {
   const { grid, scene } = tree;
-  const { item, shipped, unpaid, depth } = payment.entry;
+  const { payment, shipped, unpaid, depth } = purchase.entry;
   const ship = readersOf(scene).ledger?.ship ?? 0;
   const id = unpaid ? 'lost' : shipped ? 'shipped' : 'waits';
-  const isOnly = readersOf(scene).items.list.length === 1;
-  const name = isOnly ? '' : ` (${itemName(item)})`;
+  const isOnly = readersOf(scene).payments.list.length === 1;
+  const name = isOnly ? '' : ` (${paymentName(payment)})`;
   const title = t(`blocks-merchant-${id}`) + name;
   const note = t(`blocks-merchant-${id}.note`, { depth, ship });
   const style = unpaid ? 'remark-attacker' : 'remark-merchant';
@@ -152,7 +152,7 @@ function drawMerchant(pen, tree, payment) {
     drawCorner(pen, tree, unpaid ? title : `${title} ${note}`, style, 32);
     return;
   }
-  const last = confirmationsOf(tree, payment).findLast(({ count }) => count <= ship);
+  const last = confirmationsOf(tree, purchase).findLast(({ count }) => count <= ship);
   const [x, y] = [last?.x ?? grid.margin + grid.pitch * 1.4, grid.top - 6];
   if (last)
     pen
@@ -167,10 +167,10 @@ function drawMerchant(pen, tree, payment) {
 }
 
 /** Joins the two blocks that spend the same coin.
- * @param {Pen} pen @param {Placed} tree @param {Payment} payment */
+ * @param {Pen} pen @param {Placed} tree @param {Purchase} payment */
 function drawDoubleSpend(pen, { blocks, chain, grid, teams, mined }, { entry, block, value }) {
   const rival = chain
-    .placements(entry.item.id)
+    .placements(entry.payment.id)
     .find((one) => one.value !== value && blocks.has(one.block));
   const [from, to] = [block, rival?.block].map((position) => blocks.get(position ?? NaN));
   if (!from || !to || from.y > grid.y(0) || to.y < grid.y(-1) || grid.y(-1) <= grid.y(0)) return;

@@ -146,13 +146,13 @@ function subtitleOf({ scene }, block, kind) {
  * @param {Pen} pen @param {Placed} tree @param {Block} block @param {number} top
  * @param {boolean} hasWords */
 function drawPayments(pen, tree, { payments }, top, hasWords) {
-  const { payment, lanes } = tree;
+  const { purchase, lanes } = tree;
   const { width, height } = tree.grid.block;
   const box = { x: 3 - width / 2, y: top, width: width - 6, height: height / 2 - 4 - top };
   const middle = top + box.height / 2;
-  const watched = payments.find(({ item }) => item === payment?.entry.item.id);
+  const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   if (watched && lanes.secret > 0 && payments.length === 1) {
-    const payee = watched.value === payment?.value ? 'merchant' : 'attacker';
+    const payee = watched.value === purchase?.value ? 'merchant' : 'attacker';
     roundedRect(pen, box, 4).paint(`pays-${payee}`);
     if (hasWords) {
       pen.text(t('blocks-pays'), 0, middle - 2, 'cell-text', SMALL);
@@ -177,9 +177,9 @@ function drawPayments(pen, tree, { payments }, top, hasWords) {
   const shown = payments.slice(0, payments.length > fits ? Math.max(0, fits - 2) : fits);
   const left = payments.length - shown.length;
   const x = (-SIGN * (left > 0 ? fits - 1 : shown.length - 1)) / 2;
-  shown.forEach(({ item, value }, i) => {
+  shown.forEach(({ payment, value }, i) => {
     const letter = versionLetter(value) ?? 'u';
-    if (item === watched?.item) pen.ellipse(x + SIGN * i, middle, 7).paint('confirmation');
+    if (payment === watched?.payment) pen.ellipse(x + SIGN * i, middle, 7).paint('confirmation');
     glyph(pen, valueStyle(letter).shape, x + SIGN * i, middle, 4).paint(`dot.${letter}`);
   });
   if (left > 0)

@@ -20,7 +20,7 @@ import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
  */
 /**
  * The payment that is shown, the block that has it, and the end of the branch that confirms it.
- * @typedef {{entry: Entry, value: number | null, block: number | null, end: number}} Payment
+ * @typedef {{entry: Entry, value: number | null, block: number | null, end: number}} Purchase
  */
 /** @typedef {ReturnType<typeof treeOf>} Tree */
 
@@ -95,16 +95,16 @@ export function treeOf(scene) {
   const teams = teamsOf(scene, lanes, ends);
   const honest = teams.find(({ hides }) => !hides)?.tip ?? chain.best(scene.now);
   const { isSecret } = minersOf(scene.run);
-  const payment = paymentOf(scene);
+  const purchase = purchaseOf(scene);
   return {
     lanes,
     mined,
     teams,
-    payment,
+    purchase,
     /** The last block of the longest public chain that somebody extends. */
     best: honest,
     /** From the most important one on. */
-    heights: [top + 1, top, ...pinnedHeights(scene, teams, payment, lanes.secret === 0)],
+    heights: [top + 1, top, ...pinnedHeights(scene, teams, purchase, lanes.secret === 0)],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
@@ -170,39 +170,39 @@ export function tiesOf(chain, { mined, best, isAttacker }) {
 }
 
 /** The followed payment; else one that is lost, the next to be shipped, or the last.
- * @param {Scene} scene @returns {Payment | null} */
-function paymentOf(scene) {
+ * @param {Scene} scene @returns {Purchase | null} */
+function purchaseOf(scene) {
   const [{ now }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
   const chain = chainIn(scene);
   const entries = ledger?.entries(now) ?? [];
   const entry =
-    entries.find(({ item }) => item.id === followed?.id) ??
+    entries.find(({ payment }) => payment.id === followed?.id) ??
     entries.find(({ unpaid }) => unpaid) ??
     entries.find(({ shipped }) => !shipped) ??
     entries.at(-1);
   if (!ledger || !entry) return null;
   const end = chain.head(entry.unpaid && entry.reversed ? entry.reversed.tick - 1 : now, ledger.shop);
-  const found = chain.depthIn(entry.item.id, end);
+  const found = chain.depthIn(entry.payment.id, end);
   const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
   return { entry, value, block: found?.block ?? null, end };
 }
 
-/** @param {Scene} scene @param {Team[]} teams @param {Payment | null} payment
+/** @param {Scene} scene @param {Team[]} teams @param {Purchase | null} purchase
  * @param {boolean} isOpen no block of the run is secret */
-function pinnedHeights(scene, teams, payment, isOpen) {
+function pinnedHeights(scene, teams, purchase, isOpen) {
   const { blocks, heightOf, within, reorganisations, placements, head, minedBy } = chainIn(scene);
   const heights = teams.flatMap(({ tip }) => [heightOf(tip), heightOf(tip) + 1]);
   let fork = teams[0]?.tip ?? GENESIS;
   while (!teams.every(({ tip }) => within(fork, tip))) fork = blocks[fork].parent;
-  if (payment && payment.block !== null) {
-    const first = heightOf(payment.block);
-    const rivals = placements(payment.entry.item.id).filter(
-      ({ block, value }) => value !== payment.value && block < minedBy(scene.now),
+  if (purchase && purchase.block !== null) {
+    const first = heightOf(purchase.block);
+    const rivals = placements(purchase.entry.payment.id).filter(
+      ({ block, value }) => value !== purchase.value && block < minedBy(scene.now),
     );
     const shipped = first + (readersOf(scene).ledger?.ship ?? 1) - 1;
     heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
-    if (payment.entry.unpaid) heights.push(heightOf(payment.end), heightOf(payment.end) + 1);
-    heights.push(Math.min(shipped, heightOf(payment.end)), isOpen ? first : first - 1);
+    if (purchase.entry.unpaid) heights.push(heightOf(purchase.end), heightOf(purchase.end) + 1);
+    heights.push(Math.min(shipped, heightOf(purchase.end)), isOpen ? first : first - 1);
   }
   heights.push(heightOf(fork) + 1, heightOf(fork));
   const deep = isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);

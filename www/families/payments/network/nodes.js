@@ -9,7 +9,7 @@ import { drawDecided, drawDisc } from '../../../views/stage/dots/nodes.js';
 import { countedNodes, countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
 import { faultOf, highlightOf, sum } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { itemName, versionLetter } from '../names.js';
+import { paymentName, versionLetter } from '../names.js';
 import { VERSIONS } from '../payments.js';
 import { followedIn, readersOf } from '../readers.js';
 
@@ -32,14 +32,14 @@ function versionAt(scene, wave, id) {
   const receipt = wave.by[id];
   const received = receipt && receipt.tick <= scene.now ? receipt.value : null;
   return versionLetter(
-    readersOf(scene).items.settled(scene.now, id, wave.position)?.value ?? received,
+    readersOf(scene).payments.settled(scene.now, id, wave.position)?.value ?? received,
   );
 }
 
 /** How many payments these nodes hold together, by version.
  * @param {Scene} scene @param {number[]} ids @returns {[string, number][]} */
 function countVersions(scene, ids) {
-  const held = ids.map((id) => readersOf(scene).items.holds(scene.now, id).values);
+  const held = ids.map((id) => readersOf(scene).payments.holds(scene.now, id).values);
   return VERSIONS.flatMap((version) => {
     const count = sum(held.map((counts) => counts.get(version) ?? 0));
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
@@ -53,9 +53,9 @@ function countVersions(scene, ids) {
  * @returns {{value?: string | null, parts?: [string, number][], height?: number, behind?: boolean}}
  */
 export function contentOf(scene, id) {
-  const [{ items, chain }, followed] = [readersOf(scene), followedIn(scene)];
+  const [{ payments, chain }, followed] = [readersOf(scene), followedIn(scene)];
   // A client that made two versions has neither.
-  if (id >= items.peers && followed?.versions.length !== 1) return {};
+  if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
   if (!chain) return { parts: countVersions(scene, [id]) };
   const head = chain.head(scene.now, id);
@@ -69,11 +69,11 @@ const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
 /** @type {NodeLook} */
 export const look = {
   disc(pen, frame, id) {
-    const [{ r }, { items }] = [frame.layout, readersOf(frame)];
+    const [{ r }, { payments }] = [frame.layout, readersOf(frame)];
     const { value = null, parts, height, behind } = contentOf(frame, id);
-    if (parts) drawPie(pen, r, parts, items.madeBy(frame.now));
+    if (parts) drawPie(pen, r, parts, payments.madeBy(frame.now));
     else if (height !== undefined) drawHeight(pen, r, height, behind);
-    else drawDisc(pen, r, value, id >= items.peers);
+    else drawDisc(pen, r, value, id >= payments.nodeCount);
   },
 
   marks(pen, frame, id) {
@@ -95,9 +95,9 @@ export const look = {
   square(scene, id) {
     const { value, parts = [], height, behind } = contentOf(scene, id);
     if (value) return `cell.${value}`;
-    if (height !== undefined) return behind ? 'peer-behind' : 'square-all';
+    if (height !== undefined) return behind ? 'disc-behind' : 'square-all';
     if (parts.length === 0) return 'mark';
-    const hasAll = sum(parts.map(([, count]) => count)) === readersOf(scene).items.madeBy(scene.now);
+    const hasAll = sum(parts.map(([, count]) => count)) === readersOf(scene).payments.madeBy(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };
@@ -116,8 +116,8 @@ function drawRipple(pen, { trace, layout, now }, receipt) {
 
 /** @param {Pen} pen @param {number} r @param {number} height of the node's chain */
 function drawHeight(pen, r, height, behind = false) {
-  pen.ellipse(0, 0, r).paint(behind ? 'peer-behind' : 'mark');
-  if (r >= 7) pen.text(String(height), 0, r * 0.3, 'peer-count', { size: r * 0.86 });
+  pen.ellipse(0, 0, r).paint(behind ? 'disc-behind' : 'mark');
+  if (r >= 7) pen.text(String(height), 0, r * 0.3, 'disc-count', { size: r * 0.86 });
 }
 
 /** @param {Pen} pen @param {number} r @param {[string, number][]} parts @param {number} total */
@@ -136,7 +136,7 @@ export function drawPie(pen, r, parts, total) {
   }
   if (r < LABEL_RADIUS_MIN) return;
   pen.ellipse(0, 0, r * 0.58).paint('pie-middle');
-  pen.text(String(drawn), 0, r * 0.25, 'peer-count', { size: r * 0.68 });
+  pen.text(String(drawn), 0, r * 0.25, 'disc-count', { size: r * 0.68 });
 }
 
 /** @param {Pen} pen @param {number} r @param {number} count */
@@ -173,21 +173,21 @@ export function drawAwning(pen, r) {
 
 /** @param {Scene} scene @returns {{title: string, segments: Segment[]}} */
 export function tallyOf(scene) {
-  const [{ items, chain }, followed] = [readersOf(scene), followedIn(scene)];
+  const [{ payments, chain }, followed] = [readersOf(scene), followedIn(scene)];
   const nodes = countedNodes(scene);
   const count = nodes.length;
   if (followed) {
-    const item = itemName(followed);
-    const title = t(items.list.length === 1 ? 'stage-count.versions' : 'stage-count.item', {
+    const payment = paymentName(followed);
+    const title = t(payments.list.length === 1 ? 'stage-count.versions' : 'stage-count.payment', {
       count,
-      item,
+      payment,
     });
     const versions = nodes.map((id) => versionAt(scene, followed, id));
     return { title, segments: segmentsOf(countValues(versions), count) };
   }
   if (!chain) {
-    const segments = segmentsOf(countVersions(scene, nodes), count * items.madeBy(scene.now));
-    return { title: t('stage-count.items', { count }), segments };
+    const segments = segmentsOf(countVersions(scene, nodes), count * payments.madeBy(scene.now));
+    return { title: t('stage-count.payments', { count }), segments };
   }
   const best = chain.best(scene.now);
   const heads = [...groupBy(nodes, (id) => chain.head(scene.now, id))].sort(

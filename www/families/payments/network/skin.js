@@ -15,7 +15,7 @@ import { dots } from '../../../views/stage/dots/skin.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
-import { carriedBy, hasControlMessages, isControlMessage, itemsIn } from '../messages.js';
+import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
 import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
@@ -26,7 +26,7 @@ import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
 /** @import { Scene, Skin } from '../../../views/stage/scene.js' */
 
 /** How many payments a message shows; a number stands for the rest. */
-const ITEMS_MAX = 4;
+const PAYMENTS_MAX = 4;
 
 /** @type {Skin<DotLayout>} */
 export const network = {
@@ -43,10 +43,10 @@ export const network = {
   contentOf,
   messageBox(scene, layout, message) {
     if (message.content === 'block') return boxAround(message, 4.5);
-    if (message.content !== 'items') return dots.messageBox(scene, layout, message);
+    if (message.content !== 'versions') return dots.messageBox(scene, layout, message);
     const { length } = carriedBy(scene.trace, message.id);
-    const box = boxAround(message, 4.5 + 4.5 * Math.min(ITEMS_MAX, length), 4.5);
-    return length > ITEMS_MAX ? { ...box, width: box.width + 16 } : box;
+    const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
+    return length > PAYMENTS_MAX ? { ...box, width: box.width + 16 } : box;
   },
   drawLinks(pen, frame) {
     drawLinks(pen, frame, connectionStyle);
@@ -57,7 +57,7 @@ export const network = {
     const { id, x, y, content } = message;
     if (content === 'value') return dots.drawMessage(pen, frame, message, box);
     if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
-    pen.group({ x, y }, () => (content === 'block' ? drawBlock(pen) : drawItems(pen, frame, id)));
+    pen.group({ x, y }, () => (content === 'block' ? drawBlock(pen) : drawVersions(pen, frame, id)));
   },
   drawForeground(pen, frame) {
     if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
@@ -73,13 +73,13 @@ export const network = {
 function contentOf(scene, id) {
   const [{ trace }, followed] = [scene, followedIn(scene)];
   const carried = carriedBy(trace, id);
-  const version = carried.find(({ item }) => item === followed?.id) ?? carried[0];
+  const version = carried.find(({ payment }) => payment === followed?.id) ?? carried[0];
   const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
   if (isControlMessage(trace, id)) return { content: 'other', value };
   if (followed)
-    return { content: itemsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
+    return { content: paymentsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
   if (kindOf(trace, id) === 'block') return { content: 'block', value };
-  return { content: carried.length === 1 ? 'value' : 'items', value };
+  return { content: carried.length === 1 ? 'value' : 'versions', value };
 }
 
 /** @param {Pen} pen */
@@ -89,18 +89,18 @@ function drawBlock(pen) {
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {number} id */
-function drawItems(pen, { trace }, id) {
+function drawVersions(pen, { trace }, id) {
   const carried = carriedBy(trace, id);
   const shown = carried
-    .slice(0, ITEMS_MAX)
+    .slice(0, PAYMENTS_MAX)
     .map(({ value }) => valueName(trace.header, value) ?? 'u');
   const half = 4.5 * (shown.length - 1);
-  pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('items');
+  pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
   shown.forEach((value, i) =>
     glyph(pen, valueStyle(value).shape, 9 * i - half, 0, 3.8).paint(`dot.${value}`),
   );
-  if (carried.length > ITEMS_MAX)
-    pen.text(`+${carried.length - ITEMS_MAX}`, half + 9, 4, 'pack-more');
+  if (carried.length > PAYMENTS_MAX)
+    pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }
 
 /** The symbols of the legend by the id of their text.
@@ -112,7 +112,7 @@ const SYMBOLS = {
     pen.ellipse(0, 0, 8).paint('mark');
     pen.text('1', 0, 4, 'count');
   },
-  'stage-behind': (pen) => pen.ellipse(0, 0, 8).paint('peer-behind'),
+  'stage-behind': (pen) => pen.ellipse(0, 0, 8).paint('disc-behind'),
   'stage-merchant': (pen) => pen.group({ y: 11 }, () => drawAwning(pen, 10)),
   'stage-block': drawBlock,
   'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),

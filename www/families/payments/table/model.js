@@ -1,12 +1,12 @@
-// The table of peers and items as plain values: the visible cells, the sums, and the differences
-// between the stores of two peers.
+// The table of nodes and payments as plain values: the visible cells, the sums, and the differences
+// between the stores of two nodes.
 
 import { VERSION } from '../payments.js';
 import { settlementOf } from '../counts.js';
 import { versionLetter } from '../names.js';
 import { readersOf } from '../readers.js';
 
-/** @import { Item, Items } from '../payments.js' */
+/** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
 
 /**
@@ -16,7 +16,7 @@ import { readersOf } from '../readers.js';
  * @property {'before' | 'after'} stage before or after a chain has confirmed versions
  * @property {[number, number] | null} stores the two nodes whose stores are compared
  * @property {number} column @property {number} row where a table begins that is too large to show
- * @property {{ node: number, item: number } | null} cell that is selected
+ * @property {{ node: number, payment: number } | null} cell that is selected
  */
 /** @type {TableSettings} */
 export const DEFAULT_TABLE = {
@@ -42,19 +42,19 @@ export const ROWS_MAX = 120;
  */
 /** @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
  *   byzantine: boolean}} Row */
-/** @typedef {{item: Item, falses: number, nones: number, made: boolean,
+/** @typedef {{payment: Payment, falses: number, nones: number, made: boolean,
  *   overdraft: boolean}} Head */
 /**
  * @typedef {object} TableModel
  * @property {'before' | 'after'} stage
  * @property {Head[]} heads       of the visible columns
- * @property {Row[]} rows         of the visible peers
+ * @property {Row[]} rows         of the visible nodes
  * @property {Cell[]} record      what the client itself holds of the visible columns
  * @property {number} falses
  * @property {number} nones
  * @property {number} cells  over the whole table, of what is made
  * @property {{from: number, to: number, all: number}} columns
- * @property {{from: number, to: number, all: number}} peers
+ * @property {{from: number, to: number, all: number}} nodes
  */
 
 /** @param {number} from @param {number} all @param {number} most */
@@ -68,68 +68,68 @@ function windowOf(from, all, most) {
  * @returns {TableModel}
  */
 export function tableModel(run, tick, settings) {
-  const { items } = readersOf(run);
+  const { payments } = readersOf(run);
   const stage = settlementOf(run) ? settings.stage : 'before';
-  const made = items.madeBy(tick);
-  const columns = windowOf(settings.column, items.list.length, COLUMNS_MAX);
-  const peers = windowOf(settings.row, items.peers, ROWS_MAX);
-  const shown = items.list.slice(columns.from, columns.to);
+  const made = payments.madeBy(tick);
+  const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
+  const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);
+  const shown = payments.list.slice(columns.from, columns.to);
   const byzantine = new Set(
     run.trace.header.faulty.filter((node) => run.index.faults.byzantine(tick, node)),
   );
-  const held = stage === 'after' ? items.settled : items.held;
-  const sums = sumsOf(items, held, tick, made);
+  const held = stage === 'after' ? payments.settled : payments.held;
+  const sums = sumsOf(payments, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
-  const scene = { list: items.list, columns, made, show: settings.show, balance };
-  const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
+  const scene = { list: payments.list, columns, made, show: settings.show, balance };
+  const ids = Array.from({ length: nodes.to - nodes.from }, (_, i) => nodes.from + i);
   return {
     stage,
     columns,
-    peers,
-    record: cellsOf(scene, (item) => item.record),
+    nodes,
+    record: cellsOf(scene, (payment) => payment.record),
     rows: ids.map((node) => ({
       node,
-      cells: cellsOf(scene, (item) => held(tick, node, item.position)?.value),
+      cells: cellsOf(scene, (payment) => held(tick, node, payment.position)?.value),
       byzantine: byzantine.has(node),
       falses: sums.falses[node],
       nones: sums.nones[node],
-      balance: balanceAt(items, tick, node, balance),
+      balance: balanceAt(payments, tick, node, balance),
     })),
-    heads: shown.map((item) => ({
-      item,
-      made: item.position < made,
-      falses: sums.columnFalses[item.position] ?? 0,
-      nones: sums.columnNones[item.position] ?? 0,
-      overdraft: item.versions.some(({ balance }) => balance < 0),
+    heads: shown.map((payment) => ({
+      payment,
+      made: payment.position < made,
+      falses: sums.columnFalses[payment.position] ?? 0,
+      nones: sums.columnNones[payment.position] ?? 0,
+      overdraft: payment.versions.some(({ balance }) => balance < 0),
     })),
     falses: sum(sums.falses),
     nones: sum(sums.nones),
-    cells: made * items.peers,
+    cells: made * payments.nodeCount,
   };
 }
 
 /** @param {number[]} list */
 const sum = (list) => list.reduce((all, one) => all + one, 0);
 
-/** The client's balance, as a node computes it from its items.
- * @param {Items} items @param {number} tick @param {number} node @param {number} start */
-export const balanceAt = (items, tick, node, start) =>
-  start - sum(items.list.map((item) => paid(item, items.held(tick, node, item.position)?.value)));
+/** The client's balance, as a node computes it from its payments.
+ * @param {Payments} payments @param {number} tick @param {number} node @param {number} start */
+export const balanceAt = (payments, tick, node, start) =>
+  start - sum(payments.list.map((payment) => paid(payment, payments.held(tick, node, payment.position)?.value)));
 
-/** A version that was tampered with pays nobody. @param {Item} item @param {number} [value] */
+/** A version that was tampered with pays nobody. @param {Payment} payment @param {number} [value] */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
 /** Counts false and empty cells over the whole table.
- * @param {Items} items @param {Items['held']} held @param {number} tick @param {number} made
+ * @param {Payments} payments @param {Payments['held']} held @param {number} tick @param {number} made
  * @returns {Sums} */
-function sumsOf(items, held, tick, made) {
-  const [falses, nones] = [new Array(items.peers).fill(0), new Array(items.peers).fill(0)];
+function sumsOf(payments, held, tick, made) {
+  const [falses, nones] = [new Array(payments.nodeCount).fill(0), new Array(payments.nodeCount).fill(0)];
   const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
   for (let position = 0; position < made; position++) {
-    for (let node = 0; node < items.peers; node++) {
-      const truth = truthOf(held(tick, node, position)?.value, items.list[position]);
+    for (let node = 0; node < payments.nodeCount; node++) {
+      const truth = truthOf(held(tick, node, position)?.value, payments.list[position]);
       if (truth === 'true') continue;
       const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
       rows[node]++;
@@ -139,31 +139,31 @@ function sumsOf(items, held, tick, made) {
   return { falses, nones, columnFalses, columnNones };
 }
 
-/** @typedef {{list: Item[], columns: TableModel['columns'], made: number, balance: number,
+/** @typedef {{list: Payment[], columns: TableModel['columns'], made: number, balance: number,
  *   show: TableSettings['show']}} Scene */
 
-/** @param {number | undefined} value @param {Item} item @returns {Truth} */
-function truthOf(value, item) {
+/** @param {number | undefined} value @param {Payment} payment @returns {Truth} */
+function truthOf(value, payment) {
   if (value === VERSION.tampered) return 'tampered';
   if (value !== VERSION.a && value !== VERSION.b) return 'none';
-  return value === item.record ? 'true' : 'false';
+  return value === payment.record ? 'true' : 'false';
 }
 
-/** The visible cells of a row. A balance is what is left after the items that the row has so far.
- * @param {Scene} scene @param {(item: Item) => number | undefined} versionOf @returns {Cell[]} */
+/** The visible cells of a row. A balance is what is left after the payments that the row has so far.
+ * @param {Scene} scene @param {(payment: Payment) => number | undefined} versionOf @returns {Cell[]} */
 function cellsOf({ list, columns, made, show, balance }, versionOf) {
   let left = balance;
-  const cells = list.slice(0, columns.to).map((item) => {
-    const value = versionOf(item);
-    left -= paid(item, value);
-    const truth = item.position < made ? truthOf(value, item) : 'unmade';
+  const cells = list.slice(0, columns.to).map((payment) => {
+    const value = versionOf(payment);
+    left -= paid(payment, value);
+    const truth = payment.position < made ? truthOf(value, payment) : 'unmade';
     const number = show === 'balances' && truth !== 'unmade' && value !== undefined ? left : null;
     return { truth, letter: versionLetter(value), number, short: (number ?? 0) < 0 };
   });
   return cells.slice(columns.from);
 }
 
-/** @typedef {{rank: number, item: Item, value: number, since: number}} Entry */
+/** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /** @typedef {Entry & {differs: Difference, there: number | null}} Marked  `there` is its rank in
  *   the other store */
@@ -176,12 +176,12 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * @property {number} missing
  */
 
-/** @param {Items} items @param {number} tick @param {number} node @param {ArrayLike<number>} values
+/** @param {Payments} payments @param {number} tick @param {number} node @param {ArrayLike<number>} values
  *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
-export function storeOf(items, tick, node, values, times) {
-  return Array.from(items.arrivals(tick, node), (event, i) => ({
+export function storeOf(payments, tick, node, values, times) {
+  return Array.from(payments.arrivals(tick, node), (event, i) => ({
     rank: i + 1,
-    item: items.list[items.positionAt(event)],
+    payment: payments.list[payments.positionAt(event)],
     value: values[event],
     since: times[event],
   }));
@@ -189,9 +189,9 @@ export function storeOf(items, tick, node, values, times) {
 
 /** @param {Entry[]} store @param {Entry[]} other @returns {Marked[]} */
 function marked(store, other) {
-  const there = new Map(other.map((entry) => [entry.item.id, entry]));
+  const there = new Map(other.map((entry) => [entry.payment.id, entry]));
   return store.map((entry) => {
-    const match = there.get(entry.item.id);
+    const match = there.get(entry.payment.id);
     const differs = !match
       ? 'missing'
       : match.value !== entry.value
@@ -219,14 +219,14 @@ export function compareStores(one, other) {
   };
 }
 
-/** The two peers that are compared: at first 3 and 17.
- * @param {{table: TableSettings, names: string[]}} state @param {number} peers
+/** The two nodes that are compared: at first 3 and 17.
+ * @param {{table: TableSettings, names: string[]}} state @param {number} nodes
  * @returns {[number, number]} */
-export function storesShown({ table, names }, peers) {
+export function storesShown({ table, names }, nodes) {
   if (table.stores) return table.stores;
   const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
     const position = names.length > 0 ? names.indexOf(name) : Number(name);
-    return position >= 0 && position < peers ? position : otherwise;
+    return position >= 0 && position < nodes ? position : otherwise;
   };
-  return [called('3', 0), called('17', Math.max(0, peers - 1))];
+  return [called('3', 0), called('17', Math.max(0, nodes - 1))];
 }

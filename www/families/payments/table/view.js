@@ -1,4 +1,4 @@
-// The table view: which peer holds which version of each item at the moment shown, and what was
+// The table view: which node holds which version of each payment at the moment shown, and what was
 // decided. It can also show balances, or two stores side by side in the order of arrival.
 
 import { html } from 'lit';
@@ -6,14 +6,14 @@ import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
 import { settlementOf } from '../counts.js';
-import { itemName, versionLabel, versionLetter } from '../names.js';
+import { paymentName, versionLabel, versionLetter } from '../names.js';
 import { readersOf } from '../readers.js';
 import { namesIn, nodeName, nodeNamesOf } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import * as icons from '../../../ui/icons.js';
 import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import { formatAmount, formatTime, versionMarkup } from './payment-text.js';
-import { itemResults } from './item-results.js';
+import { paymentResults } from './results.js';
 import {
   balanceAt,
   COLUMNS_MAX,
@@ -26,9 +26,9 @@ import {
 } from './model.js';
 
 /** @import { Store } from '../../../store/store.js' */
-/** @import { Item, Items } from '../payments.js' */
+/** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
-/** @import { ItemResult } from './item-results.js' */
+/** @import { PaymentResult } from './results.js' */
 /** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
 
 /** @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
@@ -74,7 +74,7 @@ function controls({ table, change: set }, run, model) {
 
 /** Buttons to page through a table that is too large to show at once.
  * @param {State} state @param {TableModel} model */
-function pages({ change }, { columns, peers }) {
+function pages({ change }, { columns, nodes }) {
   const page = (
     /** @type {string} */ what,
     /** @type {'column' | 'row'} */ key,
@@ -88,10 +88,10 @@ function pages({ change }, { columns, peers }) {
       <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
       @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
   };
-  return html`${page(t('table-items'), 'column', columns, COLUMNS_MAX)}${page(
-    t('table-peers'),
+  return html`${page(t('table-payments'), 'column', columns, COLUMNS_MAX)}${page(
+    t('table-nodes'),
     'row',
-    peers,
+    nodes,
     ROWS_MAX,
   )}`;
 }
@@ -102,7 +102,7 @@ function keysOf({ record, rows, heads }) {
   const recorded = record[0]?.letter ?? 'a';
   const other = recorded === 'b' ? 'a' : 'b';
   const tampered = rows.some(({ cells }) => cells.some(({ truth }) => truth === 'tampered'));
-  const two = heads.some(({ item }) => item.versions.length > 1);
+  const two = heads.some(({ payment }) => payment.versions.length > 1);
   const keys = [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, t('table-true')]];
   if (two) keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
   if (tampered) keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
@@ -124,56 +124,56 @@ function legend(run, model, { table }) {
     <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
 }
 
-/** Whether the stage follows a payment. @param {State} state @param {Item} item */
-const isFollowed = ({ stage }, item) => stage.follow === String(item.id);
+/** Whether the stage follows a payment. @param {State} state @param {Payment} payment */
+const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
 
-/** @param {State} state @param {Run} run @param {Item} item */
-function cellSentence({ table, names, now }, run, item) {
-  const { items } = readersOf(run);
-  if (!table.cell || table.cell.item !== item.id) return null;
+/** @param {State} state @param {Run} run @param {Payment} payment */
+function cellSentence({ table, names, now }, run, payment) {
+  const { payments } = readersOf(run);
+  if (!table.cell || table.cell.payment !== payment.id) return null;
   const { node } = table.cell;
   const who = t('table-node', { name: nodeName(names, node) });
-  const name = itemName(item);
-  const held = items.held(now, node, item.position);
-  const came = settlementOf(run)?.settled(now, node, item.position) ?? null;
+  const name = paymentName(payment);
+  const held = payments.held(now, node, payment.position);
+  const came = settlementOf(run)?.settled(now, node, payment.position) ?? null;
   const from = held?.from ?? null;
   const received = held
     ? t('table-cell-holds', {
         who,
-        item: name,
+        payment: name,
         version: versionMarkup(versionLetter(held.value)),
         since: formatTime(held.since),
-        delay: formatTime(held.since - item.tick),
+        delay: formatTime(held.since - payment.tick),
         hasSender: from !== null,
         sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
       })
-    : t('table-cell-none', { who, item: name });
+    : t('table-cell-none', { who, payment: name });
   const decided =
     came &&
     t('table-cell-settled', {
       who,
-      item: name,
+      payment: name,
       version: versionMarkup(versionLetter(came.value)),
       since: formatTime(came.since),
     });
   return [received, decided].map((text) => text && html`<p>${coloredText(text)}</p>`);
 }
 
-/** @param {Item} item @param {Item['versions'][number]} version */
-function versionLine(item, { value, diff, balance, hash }) {
+/** @param {Payment} payment @param {Payment['versions'][number]} version */
+function versionLine(payment, { value, diff, balance, hash }) {
   const text = t('table-version', {
     version: versionMarkup(versionLetter(value)),
     diff,
     balance: formatAmount(balance),
     hash,
     hasHash: Boolean(hash),
-    recorded: value === item.record,
+    recorded: value === payment.record,
   });
   return html`<li>${coloredText(text)}
     ${balance < 0 ? html`<b class="wrong">${t('table-overdrawn')}</b>` : null}</li>`;
 }
 
-/** @param {ItemResult['after']} counts @returns {string} such as "A 3 · B 5 · none 1" */
+/** @param {PaymentResult['after']} counts @returns {string} such as "A 3 · B 5 · none 1" */
 function versionCounts({ a, b, tampered, none }) {
   const parts = [`${versionMarkup('a')} ${a}`, `${versionMarkup('b')} ${b}`];
   if (tampered > 0) parts.push(`${versionMarkup('t')} ${tampered}`);
@@ -183,14 +183,14 @@ function versionCounts({ a, b, tampered, none }) {
 
 /** @param {State} state @param {Run} run */
 function details(state, run) {
-  const { items } = readersOf(run);
-  const item = items.item(Number(state.stage.follow));
-  if (!item || item.position >= items.madeBy(state.now)) return null;
+  const { payments } = readersOf(run);
+  const payment = payments.payment(Number(state.stage.follow));
+  if (!payment || payment.position >= payments.madeBy(state.now)) return null;
   return html`<section class="part" data-detail aria-live="polite">
-    <h3>${t('table-item', { name: itemName(item), time: formatTime(item.tick) })}</h3>
-    ${cellSentence(state, run, item)}
-    <ul>${item.versions.map((version) => versionLine(item, version))}</ul>
-    ${item.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
+    <h3>${t('table-payment', { name: paymentName(payment), time: formatTime(payment.tick) })}</h3>
+    ${cellSentence(state, run, payment)}
+    <ul>${payment.versions.map((version) => versionLine(payment, version))}</ul>
+    ${payment.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
     </section>`;
 }
 
@@ -211,21 +211,21 @@ function view(state, run) {
     </div>`;
 }
 
-/** A key of everything that the table shows. It only changes with the time if an item was made,
+/** A key of everything that the table shows. It only changes with the time if a payment was made,
  * stored or settled.
  * @param {{ now: number, ticks: number }} state @param {Store} store */
 function contentKey({ now, ticks }, store) {
   const run = store.run();
   if (!run) return '';
-  const { items } = readersOf(run);
+  const { payments } = readersOf(run);
   const settling = settlementOf(run) !== null;
   const rows = settling ? upperBound(run.trace.events.time, now) : 0;
-  return [items.stored(now), items.madeBy(now), settling, rows, now >= ticks].join();
+  return [payments.stored(now), payments.madeBy(now), settling, rows, now >= ticks].join();
 }
 
-/** @param {Event} event @returns {number | null} the peer whose row is under the pointer */
-function peerAt({ target }) {
-  const id = /** @type {Element} */ (target).closest('[data-peer]')?.getAttribute('data-peer');
+/** @param {Event} event @returns {number | null} the node whose row is under the pointer */
+function nodeAt({ target }) {
+  const id = /** @type {Element} */ (target).closest('[data-row-of]')?.getAttribute('data-row-of');
   return id ? Number(id) : null;
 }
 
@@ -241,21 +241,21 @@ export const mount = defineView((host) => {
     update();
   }
   trackHover(host, (event) => {
-    const id = peerAt(event);
+    const id = nodeAt(event);
     return id === null ? null : { kind: 'node', id };
   });
   /** A click on a payment lets the stage follow it. @param {Event} event */
   function onClick(event) {
-    const clicked = /** @type {Element} */ (event.target).closest('[data-item]');
+    const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
     if (!clicked) return selectClicked(store, event);
     const [{ stage }, node, id] = [
       store.state(),
-      peerAt(event),
-      clicked.getAttribute('data-item') ?? '',
+      nodeAt(event),
+      clicked.getAttribute('data-payment') ?? '',
     ];
     const follow = node === null && stage.follow === id ? undefined : id;
     store.dispatch({ type: 'stage', options: { ...stage, follow } });
-    change({ cell: node === null ? null : { node, item: Number(id) } });
+    change({ cell: node === null ? null : { node, payment: Number(id) } });
   }
   return {
     reads: ['stage', 'selection', 'hover', store.run, (state) => contentKey(state, store)],
@@ -294,17 +294,17 @@ function inside({ truth, letter, number, short }, numbers) {
 }
 
 /** @param {State} state @param {Head} head @param {Cell} cell @param {number | null} node */
-function cellOf(state, { item }, cell, node) {
+function cellOf(state, { payment }, cell, node) {
   const { table } = state;
   const numbers = table.show !== 'versions';
-  const isFocused = table.cell?.node === node && table.cell.item === item.id;
-  const chosen = isFollowed(state, item);
+  const isFocused = table.cell?.node === node && table.cell.payment === payment.id;
+  const chosen = isFollowed(state, payment);
   return html`<td class="cell cell-${cell.truth} ${
     numbers ? 'cell-number' : ''
   } ${!numbers && cell.letter ? `cell-${cell.letter}` : ''} ${
     cell.short ? 'cell-short' : ''
   } ${isFocused ? 'cell-looked' : ''} ${chosen ? 'cell-chosen' : ''}" data-truth=${cell.truth}
-    data-item=${item.id}>${inside(cell, numbers)}</td>`;
+    data-payment=${payment.id}>${inside(cell, numbers)}</td>`;
 }
 
 /** @param {State} state @param {TableModel} model @param {Row} row */
@@ -312,7 +312,7 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
   const { selection, hover, names, table } = state;
   const is = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
-  return html`<tr data-peer=${node} class="${is(selection) ? 'row-chosen' : ''} ${
+  return html`<tr data-row-of=${node} class="${is(selection) ? 'row-chosen' : ''} ${
     is(hover) ? 'row-near' : ''
   }"><th scope="row"><button class="plain" data-node=${node}
       aria-pressed=${is(selection)}>${nodeName(names, node)}${
@@ -330,11 +330,11 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
 }
 
 /** @param {State} state @param {Head} head */
-function columnHead(state, { item, made, overdraft }) {
-  const chosen = isFollowed(state, item);
+function columnHead(state, { payment, made, overdraft }) {
+  const chosen = isFollowed(state, payment);
   return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
     made ? '' : 'unmade'
-  }" data-item=${item.id} aria-pressed=${chosen}>${itemName(item)}${
+  }" data-payment=${payment.id} aria-pressed=${chosen}>${paymentName(payment)}${
     overdraft && made
       ? html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`
       : null
@@ -357,10 +357,10 @@ function grid(state, model) {
   const { heads, rows, record } = model;
   const { show } = state.table;
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
-  const peers = model.peers.all;
+  const nodeCount = model.nodes.all;
   return html`<table class="cells cells-${show}">
     <caption class="unseen">${t('table-caption', { what: t(`table-show.${show}`) })}</caption>
-    <thead><tr><th scope="col">${t('table-peer')}</th><th scope="col">${t('table-falses')}</th>
+    <thead><tr><th scope="col">${t('table-node-head')}</th><th scope="col">${t('table-falses')}</th>
       ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
       ${heads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
@@ -376,7 +376,7 @@ function grid(state, model) {
         (head) => html`<td data-nones=${head.nones}>${head.made ? head.nones : null}</td>`,
       )}</tr>
       <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${heads.map(
-        ({ nones, made }) => shareCell(nones / Math.max(1, peers), made),
+        ({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made),
       )}</tr>
     </tfoot></table>`;
 }
@@ -392,19 +392,19 @@ function differenceOf({ differs, there }) {
 /** @param {State} state @param {Marked | null} entry */
 function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
-  const { item, value, since, differs } = entry;
-  const chosen = isFollowed(state, item) ? 'cell-chosen' : '';
-  return html`<td class=${chosen}><button class="plain" data-item=${item.id}>${itemName(
-    item,
+  const { payment, value, since, differs } = entry;
+  const chosen = isFollowed(state, payment) ? 'cell-chosen' : '';
+  return html`<td class=${chosen}><button class="plain" data-payment=${payment.id}>${paymentName(
+    payment,
   )}</button></td>
     <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
     <td class="small">${formatTime(since)}</td>
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
 
-/** @param {State} state @param {Items} items @param {0 | 1} side
+/** @param {State} state @param {Payments} payments @param {0 | 1} side
  * @param {[number, number]} pair */
-function chooser({ names, change }, items, side, pair) {
+function chooser({ names, change }, payments, side, pair) {
   const set = (/** @type {Event} */ { target }) => {
     /** @type {[number, number]} */
     const stores = [...pair];
@@ -412,7 +412,7 @@ function chooser({ names, change }, items, side, pair) {
     change({ stores });
   };
   return html`<label>${side === 0 ? t('table-left') : t('table-right')} <select @change=${set}>${Array.from(
-    { length: items.peers },
+    { length: payments.nodeCount },
     (_, node) => html`<option value=${node}
       .selected=${node === pair[side]}>${nodeName(names, node)}</option>`,
   )}</select></label>`;
@@ -420,19 +420,19 @@ function chooser({ names, change }, items, side, pair) {
 
 /** @param {State} state @param {Run} run */
 function twoStores(state, run) {
-  const { items } = readersOf(run);
+  const { payments } = readersOf(run);
   const { events, header } = run.trace;
   const { now, names } = state;
-  const pair = storesShown(state, items.peers);
-  const [left, right] = pair.map((node) => storeOf(items, now, node, events.value, events.time));
+  const pair = storesShown(state, payments.nodeCount);
+  const [left, right] = pair.map((node) => storeOf(payments, now, node, events.value, events.time));
   const { lines, both, versions, places, missing } = compareStores(left, right);
   const [one, other] = pair.map((node) => nodeName(names, node));
   const [mine, yours] = pair.map((node) =>
-    balanceAt(items, now, node, header.payments?.balance ?? 0),
+    balanceAt(payments, now, node, header.payments?.balance ?? 0),
   );
   return {
-    controls: html`<p class="pair-choice">${chooser(state, items, 0, pair)}
-      ${chooser(state, items, 1, pair)}</p>`,
+    controls: html`<p class="pair-choice">${chooser(state, payments, 0, pair)}
+      ${chooser(state, payments, 1, pair)}</p>`,
     notes:
       lines.length === 0
         ? html`<p>${t('table-empty-stores')}</p>`
@@ -442,7 +442,7 @@ function twoStores(state, run) {
     <caption class="unseen">${t('table-legend.stores')}</caption>
     <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
       <tr>${[0, 1].map(
-        () => html`<th scope="col">${t('table-verdict-columns.item')}</th>
+        () => html`<th scope="col">${t('table-verdict-columns.payment')}</th>
         <th scope="col">${t('table-version-head')}</th><th scope="col">${t('table-since')}</th>
         <th scope="col">${t('table-marks')}</th>`,
       )}</tr></thead>
@@ -454,16 +454,16 @@ function twoStores(state, run) {
   };
 }
 
-/** @param {ItemResult} verdict @returns {string} */
-export function verdictSentence({ item, state, value, held, after }) {
-  const loyal = after.a + after.b + after.tampered + after.none;
+/** @param {PaymentResult} verdict @returns {string} */
+export function verdictSentence({ payment, state, value, held, after }) {
+  const correct = after.a + after.b + after.tampered + after.none;
   if (state === 'split') return t('table-split', { counts: versionCounts(after) });
   if (state === 'undecided') return t('table-end-open', { left: after.none });
   if (state === 'open') return t('table-open', { left: after.none });
   return t('table-agreed', {
     version: versionMarkup(versionLetter(value)),
-    count: loyal,
-    recorded: value === item.record,
+    count: correct,
+    recorded: value === payment.record,
     heldBy: held ?? 'most',
   });
 }
@@ -471,22 +471,22 @@ export function verdictSentence({ item, state, value, held, after }) {
 /** @param {State} state @param {Run} run */
 function verdicts(state, run) {
   const { now } = state;
-  const found = itemResults(run, now);
+  const found = paymentResults(run, now);
   if (found.length === 0) return null;
   const agreed = found.filter((one) => one.state === 'agreed');
-  const good = agreed.filter(({ value, item }) => value === item.record);
+  const good = agreed.filter(({ value, payment }) => value === payment.record);
   const open = found.filter((one) => one.state === 'open').length;
   const sign = { agreed: '✓', split: '✗', undecided: '✗', open: '…' };
   return html`<section class="part" data-verdicts><h3>${t('table-verdicts')}</h3>
     <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${t('table-verdicts')}>
     <table class="tally verdict-table"><thead><tr>
-      ${[t('table-verdict-columns.item'), t('table-verdict-columns.before'), t('table-verdict-columns.verdict')].map((name) => html`<th scope="col">${name}</th>`)}
+      ${[t('table-verdict-columns.payment'), t('table-verdict-columns.before'), t('table-verdict-columns.verdict')].map((name) => html`<th scope="col">${name}</th>`)}
     </tr></thead><tbody>${found.map(
       (one) => html`<tr data-verdict=${one.state}
-      class=${isFollowed(state, one.item) ? 'row-chosen' : ''}>
-      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
-        one.item,
+      class=${isFollowed(state, one.payment) ? 'row-chosen' : ''}>
+      <th scope="row"><button class="plain" data-payment=${one.payment.id}>${paymentName(
+        one.payment,
       )}</button></th>
       <td>${coloredText(versionCounts(one.before))}</td>
       <td class="verdict-words"><span class="verdict-${one.state}"

@@ -145,8 +145,8 @@ export function describeCard(scene, id) {
   const { trace, index, names } = scene;
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   const groups = index.faults.groups(scene.now);
-  const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];
-  const nodes = peers.map((peer) => nodeName(names, peer)).join(', ');
+  const others = groups.find((group) => group.includes(id))?.filter((other) => other !== id) ?? [];
+  const nodes = others.map((other) => nodeName(names, other)).join(', ');
   return [
     role,
     ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
@@ -157,6 +157,6 @@ export function describeCard(scene, id) {
         committed: Math.min(committed, log.length),
         entries: log.slice(-SPOKEN_MAX).map(entryText).join('; '),
       }),
-    groups.length > 1 && t('stage-reaches', { count: peers.length, nodes }),
+    groups.length > 1 && t('stage-reaches', { count: others.length, nodes }),
   ];
 }

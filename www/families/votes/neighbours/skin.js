@@ -114,14 +114,14 @@ const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
 function isVoting(scene, node) {
-  const { peers, decidedIn, roundAt } = scene.index.votes;
+  const { nodeCount, decidedIn, roundAt } = scene.index.votes;
   const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.now) - 1;
   const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
-  return node < peers && !hasStopped && !isFaulty;
+  return node < nodeCount && !hasStopped && !isFaulty;
 }
 
 /**
- * The peer whose vote is explained: the selected one, or the one whose turn it is. Otherwise one that
+ * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one that
  * changes in this round, or else the one that hears most other values.
  * @param {Scene} scene @returns {Focus | null}
  */
@@ -150,7 +150,7 @@ function focusOf(scene) {
 /** @param {Scene} scene @param {number | null} value */
 const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
-/** What a peer heard, and what follows. @param {Scene} scene @param {Focus} focus */
+/** What a node heard, and what follows. @param {Scene} scene @param {Focus} focus */
 function textsOf(scene, { node, turn: { round, heard, before, after } }) {
   const { header, messages } = scene.trace;
   const values = heard.map((id) => messages.value[id]);
@@ -183,7 +183,7 @@ function sentenceOf(scene, focus) {
 /** @param {Pen} pen @param {string} value @param {number} x @param {number} y @param {number} r */
 function drawVote(pen, value, x, y, r) {
   pen.ellipse(x, y, r).paint(`decided.${value}`);
-  if (r >= 6) pen.text(valueStyle(value).letter, x, y + 0.42 * r, 'peer-letter', { size: 1.2 * r });
+  if (r >= 6) pen.text(valueStyle(value).letter, x, y + 0.42 * r, 'disc-letter', { size: 1.2 * r });
 }
 
 /** An arrow from each neighbour, with the value that it sent.
@@ -216,8 +216,8 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   }
 }
 
-/** Marks the peer, and the neighbours that have changed since they sent. If the reader has selected
- * the peer, all others are pale.
+/** Marks the node, and the neighbours that have changed since they sent. If the reader has selected
+ * the node, all others are pale.
  * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus @param {Box} [bubble] */
 function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
   const { nodes, r } = frame.layout;

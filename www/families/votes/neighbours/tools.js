@@ -1,4 +1,4 @@
-// The buttons over a majority among neighbours. They change the first value of the selected peer, or
+// The buttons over a majority among neighbours. They change the first value of the selected node, or
 // one of its edges. Each change makes a new scenario, so it has an undo and a link.
 
 import { html, nothing } from 'lit';
@@ -18,7 +18,7 @@ import { hasRoundTable } from './skin.js';
 /** @import { Host } from '../../../ui/view.js' */
 
 /** @param {Run} run @param {Target | null} target @returns {number | null} null for a client too */
-const peerIn = ({ trace: { header } }, target) =>
+const nodeIn = ({ trace: { header } }, target) =>
   target?.kind === 'node' && target.id < header.n ? target.id : null;
 
 /** @param {Host} host of the toolbar, which is inside the stage
@@ -42,7 +42,7 @@ function createTools({ el, store, update, signal }, commands) {
     const [{ run, node }, { selection, scenario }] = [start, store.state()];
     start = null;
     update();
-    const other = peerIn(run, selection);
+    const other = nodeIn(run, selection);
     if (other === null || other === node) return;
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
     open(toggleEdge(run, scenario, node, other));
@@ -53,7 +53,7 @@ function createTools({ el, store, update, signal }, commands) {
   return (run) => {
     const { selection, scenario } = store.state();
     if (start?.run !== run || !selection) start = null;
-    const node = start?.node ?? peerIn(run, selection);
+    const node = start?.node ?? nodeIn(run, selection);
     if (node === null) return html`<p class="stage-tools quiet">${t('neighbours-select')}</p>`;
     const name = nodeName(namesIn(run.trace.header), node);
     const { header } = run.trace;

@@ -63,7 +63,7 @@ function drawDiscs(pen, frame, look) {
     });
     const name = names[id];
     if (name.box || highlight)
-      pen.text(name.text, name.x, name.y, 'peer-name', { size: name.size });
+      pen.text(name.text, name.x, name.y, 'disc-name', { size: name.size });
   });
 }
 
@@ -71,7 +71,7 @@ function drawDiscs(pen, frame, look) {
 export function drawDisc(pen, r, value, isSquare = false) {
   if (isSquare) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
   else pen.ellipse(0, 0, r);
-  pen.paint(value ? `peer.${value}` : 'mark', { width: Math.max(1, r / 10) });
+  pen.paint(value ? `disc.${value}` : 'mark', { width: Math.max(1, r / 10) });
   if (value) drawValue(pen, r, value);
 }
 
@@ -83,7 +83,7 @@ function drawValue(pen, r, value) {
   if (literalOf(value)) {
     const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
     pen.ellipse(0, 0, r).paint(`dot.${value}`);
-    if (r >= LABEL_RADIUS_MIN) pen.text(text, 0, size * 0.36, 'peer-letter', { size });
+    if (r >= LABEL_RADIUS_MIN) pen.text(text, 0, size * 0.36, 'disc-letter', { size });
     return;
   }
   const { letter, shape } = valueStyle(value);
@@ -91,19 +91,19 @@ function drawValue(pen, r, value) {
   glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
   pen.paint(`dot.${value}`);
   if (r >= LABEL_RADIUS_MIN && shape !== 'cross')
-    pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'peer-letter', { size });
+    pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'disc-letter', { size });
 }
 
 /** @param {Pen} pen @param {number} r */
 function drawByzantine(pen, r) {
-  pen.ellipse(0, 0, r * RING).paint('traitor-ring', { width: 1 });
-  pen.ellipse(0, 0, r).paint('peer-faulty');
+  pen.ellipse(0, 0, r * RING).paint('byzantine-ring', { width: 1 });
+  pen.ellipse(0, 0, r).paint('disc-faulty');
   pen.group({ scale: r / 17 }, () => mask(pen));
 }
 
 /** @param {Pen} pen @param {number} r @param {() => void} [body] shows through */
 export function drawOffline(pen, r, body) {
-  pen.ellipse(0, 0, r).paint('peer-off');
+  pen.ellipse(0, 0, r).paint('disc-off');
   if (body) pen.group({ opacity: 0.34 }, body);
   pen.move(-r * 1.05, r * 1.05).line(r * 1.05, -r * 1.05);
   pen.paint('strike', { width: Math.max(2, r / 5) });
@@ -132,7 +132,7 @@ function drawSquares(pen, frame, look) {
     const letter = value && valueStyle(value).letter;
     if (!letter || r < 7.5 || textWidth(letter, size) > 2 * r) continue;
     for (const id of ids)
-      pen.text(letter, nodes[id].x, nodes[id].y + size * 0.36, 'peer-letter', { size });
+      pen.text(letter, nodes[id].x, nodes[id].y + size * 0.36, 'disc-letter', { size });
   }
   for (const id of nodes.keys()) {
     const highlight = highlightOf(frame, 'node', id);
@@ -142,6 +142,6 @@ function drawSquares(pen, frame, look) {
 
 /** @param {Scene} scene @param {number} id @param {NodeLook} look */
 function squareStyle(scene, id, look) {
-  if (faultOf(scene, id) === 'byzantine') return 'peer-faulty';
+  if (faultOf(scene, id) === 'byzantine') return 'disc-faulty';
   return isCrashed(scene, id) ? 'mark' : look.square(scene, id);
 }

@@ -110,7 +110,7 @@ function legend(frame) {
   const faults = trace.header.faulty.map((id) => faultOf(frame, id));
   /** @param {Pen} pen */
   const byzantine = (pen) => {
-    pen.ellipse(0, 0, 9).paint('traitor-ring', { width: 1 });
+    pen.ellipse(0, 0, 9).paint('byzantine-ring', { width: 1 });
     pen.group({ scale: 0.5 }, () => mask(pen));
   };
   const entries = [
@@ -122,7 +122,7 @@ function legend(frame) {
       entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
     trace.signatures.length > 0 &&
       entry(t('stage-signatures'), (pen) => pen.text('0·2', -9, 4, 'signature')),
-    index.votes.loyal.some((id) => index.decidedAt(id) !== null) &&
+    index.votes.correct.some((id) => index.decidedAt(id) !== null) &&
       entry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];
   return { entries, captions: [] };

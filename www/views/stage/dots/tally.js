@@ -25,7 +25,7 @@ export function layOutTally(size, hasTally) {
   const top = size.height - (hasLegend ? LEGEND_HEIGHT : 8);
   if (height < SHOWN_FROM.bar) return { top, hasLegend, bar: null };
   const bar = { x: MARGIN, y: top - HEIGHT.bar - 4, width, height: HEIGHT.bar };
-  // On a circle, the name of the lowest peer needs a line of its own.
+  // On a circle, the name of the lowest node needs a line of its own.
   return { top: bar.y - HEIGHT.title - 10, hasLegend, bar };
 }
 

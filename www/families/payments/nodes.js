@@ -1,4 +1,4 @@
-// A network of peers at a tick: who listens to whom, what waits in each inbox, and
+// A network of nodes at a tick: who listens to whom, what waits in each inbox, and
 // what is final. All of it comes from the events of the trace.
 
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
@@ -13,14 +13,14 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  *   other, 1 if one does, 2 if both do
  */
 /**
- * @typedef {Object} Peers
- * @property {number} peers     ids from here on are clients
- * @property {number[]} loyal   the honest peers
+ * @typedef {Object} Network
+ * @property {number} nodeCount     ids from here on are clients
+ * @property {number[]} correct   the honest nodes
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
  * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that failed
  *   to arrive in (tick - span, tick]
- * @property {(tick: number, node: number, item: number) => number | null} decided  the version that a
+ * @property {(tick: number, node: number, payment: number) => number | null} decided  the version that a
  *   node treats as final
  */
 
@@ -33,15 +33,15 @@ const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 /**
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @returns {Peers}
+ * @returns {Network}
  */
 export function network(trace, kinds) {
   const { header } = trace;
-  const peers = header.n - header.clients;
+  const nodeCount = header.n - header.clients;
   const faulty = new Set(header.faulty);
   return {
-    peers,
-    loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !faulty.has(id)),
+    nodeCount,
+    correct: Array.from({ length: nodeCount }, (_, id) => id).filter((id) => !faulty.has(id)),
     links: linksOf(trace, kinds),
     inboxes: inboxesOf(trace),
     undelivered: undeliveredOf(trace, kinds),
@@ -73,7 +73,7 @@ function linksOf({ header, events }, kinds) {
 /**
  * A message waits from its arrival until the receiver has processed it.
  * @param {Trace} trace
- * @returns {Peers['inboxes']}
+ * @returns {Network['inboxes']}
  */
 function inboxesOf({ messages, header }) {
   const { arrived, handled, to, outcome } = messages;
@@ -88,7 +88,7 @@ function inboxesOf({ messages, header }) {
 /**
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @returns {Peers['undelivered']}
+ * @returns {Network['undelivered']}
  */
 function undeliveredOf({ events }, kinds) {
   const all = kinds.events(...UNDELIVERED_KINDS);
@@ -102,7 +102,7 @@ function undeliveredOf({ events }, kinds) {
  * The version that each node treats as final.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @returns {Pick<Peers, 'decided'>}
+ * @returns {Pick<Network, 'decided'>}
  */
 function decisionsOf({ events, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
@@ -111,8 +111,8 @@ function decisionsOf({ events, header }, kinds) {
     (event) => `${events.about[event]} ${events.node[event]}`,
   );
   return {
-    decided: (tick, node, item) => {
-      const found = decisions.get(`${item} ${node}`)?.findLast((event) => events.time[event] <= tick);
+    decided: (tick, node, payment) => {
+      const found = decisions.get(`${payment} ${node}`)?.findLast((event) => events.time[event] <= tick);
       return found === undefined ||
         events.kind[found] === reverse ||
         events.value[found] >= header.values.length

@@ -1,18 +1,18 @@
-// The result for each item of a lottery: who held which version before and
+// The result for each payment of a lottery: who held which version before and
 // after, and whether they agree. The counts are from the events, the verdict is that of the core.
 
 import { VERSION } from '../payments.js';
 import { madeBy, settlementOf } from '../counts.js';
 import { readersOf } from '../readers.js';
 
-/** @import { Item } from '../payments.js' */
+/** @import { Payment } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Judged } from '../../../trace/timeline.js' */
 
-/** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest peers */
+/** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest nodes */
 /**
- * @typedef {object} ItemResult
- * @property {Item} item
+ * @typedef {object} PaymentResult
+ * @property {Payment} payment
  * @property {Counts} before  what they received first
  * @property {Counts} after   what they have decided at the tick; `none` counts those without a result
  * @property {'agreed' | 'split' | 'undecided' | 'open'} state  undecided: some never get a result
@@ -34,7 +34,7 @@ function count(values) {
   return counts;
 }
 
-/** @param {Counts} before @param {number} value @returns {ItemResult['held']} */
+/** @param {Counts} before @param {number} value @returns {PaymentResult['held']} */
 function shareOf(before, value) {
   const name = NAMES.get(value);
   if (!name || before[name] === 0) return 'nobody';
@@ -42,30 +42,30 @@ function shareOf(before, value) {
   return others.length === 0 ? 'most' : 'few';
 }
 
-/** @param {Judged} judged the verdict on an item @returns {ItemResult['state']} */
+/** @param {Judged} judged the verdict on a payment @returns {PaymentResult['state']} */
 function stateOf({ verdict, violation }) {
   if (violation) return violation.reason === 'undecided' ? 'undecided' : 'split';
   return verdict === 'held' ? 'agreed' : 'open';
 }
 
-/** @param {Run} run @param {number} tick @param {Item} item @returns {ItemResult} */
-function resultOf(run, tick, item) {
-  const { items, network } = readersOf(run);
-  const { loyal } = network;
-  const values = loyal.map((node) => network.decided(tick, node, item.id));
+/** @param {Run} run @param {number} tick @param {Payment} payment @returns {PaymentResult} */
+function resultOf(run, tick, payment) {
+  const { payments, network } = readersOf(run);
+  const { correct } = network;
+  const values = correct.map((node) => network.decided(tick, node, payment.id));
   const before = count(
-    loyal.map((node) => items.held(Infinity, node, item.position)?.value ?? null),
+    correct.map((node) => payments.held(Infinity, node, payment.position)?.value ?? null),
   );
   const after = count(values);
-  const state = stateOf(run.index.verdict(tick, 'confirmation', item.id));
+  const state = stateOf(run.index.verdict(tick, 'confirmation', payment.id));
   const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
-  return { item, before, after, state, value, held };
+  return { payment, before, after, state, value, held };
 }
 
 /**
  * @param {Run} run @param {number} tick
- * @returns {ItemResult[]}  for every item made up to the tick
+ * @returns {PaymentResult[]}  for every payment made up to the tick
  */
-export const itemResults = (run, tick) =>
-  settlementOf(run) ? madeBy(run, tick).map((item) => resultOf(run, tick, item)) : [];
+export const paymentResults = (run, tick) =>
+  settlementOf(run) ? madeBy(run, tick).map((payment) => resultOf(run, tick, payment)) : [];

@@ -12,7 +12,7 @@ import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/families/payment
 import { runOf } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
-/** @import { Items } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/families/payments/payments.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const CRASHES =
@@ -140,13 +140,13 @@ const SMALL = {
 function small(one = SMALL) {
   const trace = decode(encode(one));
   const index = indexTrace(trace);
-  return { items: readersOf({ trace }).items, index };
+  return { items: readersOf({ trace }).payments, index };
 }
 
 // Seed rows 34, 36.
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
   const { items } = small();
-  assert.equal(items.item(72), null);
+  assert.equal(items.payment(72), null);
   const [two, one] = items.list;
   assert.equal(two.record, VERSION.b);
   assert.equal(one.record, VERSION.a);
@@ -183,7 +183,7 @@ test('a balance follows from what a node holds', () => {
 
 test('a run without items gives no items', () => {
   const plain = readersOf({ trace: decode(encode({ rows: [], messages: [], hops: [] })) });
-  assert.deepEqual([plain.items.list, plain.chain, plain.ledger], [[], null, null]);
+  assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
 });
 
 for (const text of [
@@ -195,18 +195,18 @@ for (const text of [
     const { buffer, report } = run(text);
     const trace = decode(buffer);
     const { header, events } = trace;
-    const items = readersOf({ trace }).items;
+    const items = readersOf({ trace }).payments;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
       const tick = Math.floor(header.ticks * share);
       const held = items.list.map(() => new Map());
       for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
-        const item = items.item(events.about[event]);
+        const item = items.payment(events.about[event]);
         if (events.kind[event] === stored && item) held[item.position].set(events.node[event], event);
       }
       const table = tableModel(runOf(trace, report), tick, DEFAULT_TABLE);
       let falses = 0;
-      for (let node = 0; node < items.peers; node++) {
+      for (let node = 0; node < items.nodeCount; node++) {
         let [wrong, spent] = [0, 0];
         for (const item of items.list) {
           const event = held[item.position].get(node);
