@@ -102,8 +102,8 @@ test('an error in a property is marked only in the text that has it', async ({ p
     await expect(page.locator('.program-error')).toHaveCount(1);
   }
   await open({ py: program + property });
-  await expect(page.locator('.line-fault')).toContainText('1 // 0');
+  await expect(page.locator('.line-failed')).toContainText('1 // 0');
   await open({ py: program, properties: property });
   await expect(error).toContainText('Properties, line 2');
-  await expect(page.locator('.line-fault')).toHaveCount(0);
+  await expect(page.locator('.line-failed')).toHaveCount(0);
 });

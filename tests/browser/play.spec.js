@@ -55,7 +55,10 @@ const shown = (page) =>
       /** @type {unknown} */ (document.querySelector('#stage'))
     );
     const tick = document.querySelector('[role=slider]')?.getAttribute('aria-valuenow');
-    return { now: Number(tick), drawn: [...(stage?.drawn ?? [])].sort((one, other) => one - other) };
+    return {
+      now: Number(tick),
+      drawn: [...(stage?.drawn ?? [])].sort((one, other) => one - other),
+    };
   });
 
 test('the stage shows the messages that are in transit in the trace', async ({ page }) => {

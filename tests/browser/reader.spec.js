@@ -60,7 +60,8 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
     riding.every(
       (other) =>
         other === id ||
-        Math.hypot(spot(id, tick).x - spot(other, tick).x, spot(id, tick).y - spot(other, tick).y) > 60,
+        Math.hypot(spot(id, tick).x - spot(other, tick).x, spot(id, tick).y - spot(other, tick).y) >
+          60,
     ),
   );
   const id = apart ?? riding[0];

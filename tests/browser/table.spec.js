@@ -87,7 +87,10 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   );
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-row-of="6"] th button').click();
-  await expect(page.locator('tr[data-row-of="6"] th button')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('tr[data-row-of="6"] th button')).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
   await openView(page, 'details');
   await expect(page.locator('.node-choice')).toHaveValue('6');
 });

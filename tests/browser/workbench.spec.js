@@ -108,7 +108,7 @@ test('an error has a traceback, and leads to its node and its moment', async ({ 
     'me.tried',
     'me.id',
   ]);
-  await expect(page.locator('.line-ran.line-fault')).toContainText('return 6');
+  await expect(page.locator('.line-ran.line-failed')).toContainText('return 6');
   await expect(page.locator('.program-printed li')).toHaveCount(3);
   await page.keyboard.press('Home');
   await expect(page.locator('.program-printed li')).toHaveCount(0);

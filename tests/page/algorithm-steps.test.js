@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { builtInName } from '../../www/i18n/core.js';
 import { suffixesOf } from '../../www/i18n/index.js';
 import * as steps from '../../www/views/algorithm/step.js';
-import { SOURCES } from '../../www/i18n/sources.js';
+import { FAMILIES, loadFamily } from '../../www/app/families.js';
 import { describe } from './support/core.js';
 import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
@@ -23,9 +23,9 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
     const run = load(`v=2&alg=om&n=4&faulty=3&order=attack&rule=${rule}`);
     const { messages, events } = run.trace;
     const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
-    assert.equal(algorithmStepAt(run, 0)?.step, 'order');
-    assert.equal(algorithmStepAt(run, messages.departed[first])?.step, 'relay');
-    assert.equal(algorithmStepAt(run, events.time[events.length - 1])?.step, last);
+    assert.equal(algorithmStepAt(run, 0), 'order');
+    assert.equal(algorithmStepAt(run, messages.departed[first]), 'relay');
+    assert.equal(algorithmStepAt(run, events.time[events.length - 1]), last);
     assert.equal(algorithmStepAt(run, -1), null);
   }
 });
@@ -33,13 +33,13 @@ test('an order is step 1, relays are step 2, and decisions are the fold or the c
 test('a vote tells, chooses and stops; random agreement goes through both phases', () => {
   const vote = load('v=2&alg=majority&n=7&t=1&values=2');
   const last = vote.trace.events.time[vote.trace.events.length - 1];
-  assert.equal(algorithmStepAt(vote, 1)?.step, 'tell');
-  assert.equal(algorithmStepAt(vote, last)?.step, 'stop');
+  assert.equal(algorithmStepAt(vote, 1), 'tell');
+  assert.equal(algorithmStepAt(vote, last), 'stop');
   const coins = load('v=2&alg=ben-or&n=11&t=2&strategy=split');
   const { messages } = coins.trace;
   const second = messages.departed.findIndex((_, id) => messages.phase[id] === 2);
-  assert.equal(algorithmStepAt(coins, 1)?.step, 'report');
-  assert.equal(algorithmStepAt(coins, messages.departed[second])?.step, 'propose');
+  assert.equal(algorithmStepAt(coins, 1), 'report');
+  assert.equal(algorithmStepAt(coins, messages.departed[second]), 'propose');
 });
 
 test('each step of each page is lit in some shipped run, and no other', () => {
@@ -51,10 +51,10 @@ test('each step of each page is lit in some shipped run, and no other', () => {
     const { time, length } = run.trace.events;
     for (let event = 0; event < length; event += Math.max(1, Math.floor(length / 400))) {
       const at = algorithmStepAt(run, time[event]);
-      if (at) lit.add(`${builtInName(at.algorithm)} ${at.step}`);
+      if (at) lit.add(`${builtInName(run.trace.header.algorithm)} ${at}`);
     }
     const end = algorithmStepAt(run, time[length - 1]);
-    if (end) lit.add(`${builtInName(end.algorithm)} ${end.step}`);
+    if (end) lit.add(`${builtInName(run.trace.header.algorithm)} ${end}`);
   }
   const told = suffixesOf('about-').flatMap((algorithm) =>
     suffixesOf(`about-${algorithm}.step-`).map((step) => `${algorithm} ${step}`),
@@ -62,6 +62,8 @@ test('each step of each page is lit in some shipped run, and no other', () => {
   assert.deepEqual([...lit].sort(), told.sort());
 });
 
-test('every built-in algorithm names its sources', () => {
-  for (const name of suffixesOf('core-algorithms.')) assert.ok(SOURCES[name].length > 1, name);
+test('every built-in algorithm names its sources', async () => {
+  const families = await Promise.all(Object.keys(FAMILIES).map(loadFamily));
+  const sources = Object.assign({}, ...families.map((family) => family.sources));
+  for (const name of suffixesOf('core-algorithms.')) assert.ok(sources[name].length > 1, name);
 });

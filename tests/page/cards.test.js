@@ -65,7 +65,8 @@ test('a card shows the role, the timer and the log at the playhead', () => {
   const [before, after] = [499_999, 500_000].map((tick) => cardOf(at(tick), 0));
   assert.deepEqual([before.role, before.standsOut, before.isLeader], ['BACKUP', false, false]);
   assert.deepEqual([after.role, after.isLeader, after.timer], ['PRIMARY', true, undefined]);
-  const entries = (/** @type {number} */ tick) => draw(at(tick)).text.match(/(?<=data-committed=")\w+/g);
+  const entries = (/** @type {number} */ tick) =>
+    draw(at(tick)).text.match(/(?<=data-committed=")\w+/g);
   assert.deepEqual([599_999, 600_000, 610_000, 620_000].map(entries), [
     null,
     ['false'],
@@ -304,7 +305,8 @@ test('a promise names the ballot in which its value was accepted', () => {
 
 test('the command of an isolated leader is open until it is replaced', () => {
   const run = runOf('raft-log', 2);
-  const fates = (/** @type {number} */ tick) => ['x', 'y', 'z'].map((one) => fateOf(run, tick, one));
+  const fates = (/** @type {number} */ tick) =>
+    ['x', 'y', 'z'].map((one) => fateOf(run, tick, one));
   assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
   assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
   assert.equal(committedBy(run, Infinity), 4);

@@ -98,7 +98,11 @@ function compareTable(known, tick, core, items) {
     const inputs = core.get(idOf(payment)) ?? new Array(items.nodeCount).fill(null);
     model.rows.forEach(({ node, cells }) => {
       const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
-      assert.equal(cells[column].letter, expected, `peer ${node}, item ${payment.counter} at ${tick}`);
+      assert.equal(
+        cells[column].letter,
+        expected,
+        `peer ${node}, item ${payment.counter} at ${tick}`,
+      );
     });
     const record = payment.record === 1 ? 'b' : 'a';
     const falses = inputs
@@ -160,7 +164,9 @@ VOTES.forEach((text, position) => {
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),
-        header.values.map((_, value) => votes.correct.filter((node) => held[node] === value).length),
+        header.values.map(
+          (_, value) => votes.correct.filter((node) => held[node] === value).length,
+        ),
       );
     }
   });

@@ -32,7 +32,10 @@ test('every event of a run is a line that reads back', () => {
       assert.equal(line.length, keys.length);
       const cell = Object.fromEntries(line.map((one, i) => [keys[i], one]));
       assert.equal(cell.value, valueName(header, events.value[event]) ?? '');
-      assert.equal(cell.cause, events.cause[event] === absent(events.cause) ? '' : `${events.cause[event]}`);
+      assert.equal(
+        cell.cause,
+        events.cause[event] === absent(events.cause) ? '' : `${events.cause[event]}`,
+      );
       assert.equal(cell.kind, header.kinds[events.kind[event]]);
       assert.equal(cell.time, String(events.time[event]));
     });

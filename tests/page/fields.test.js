@@ -28,9 +28,9 @@ const program = (lines, settings = 'alg=program&n=2&t=0') =>
 
 /** @param {Run} run @returns {string} */
 const log = (run) =>
-  Array.from({ length: run.trace.events.length }, (_, event) => plainText(eventText(run, event))).join(
-    '\n',
-  );
+  Array.from({ length: run.trace.events.length }, (_, event) =>
+    plainText(eventText(run, event)),
+  ).join('\n');
 
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);

@@ -195,7 +195,9 @@ test('gossip reaches the nodes that the remarks name', () => {
 test('the neighbours hold the values that the remarks name, and the student can succeed', () => {
   const { trace, index } = runOf('neighbours', 0);
   const values = momentsOf('neighbours', 0).map((tick) =>
-    [0, 1, 2, 3, 4, 5].map((node) => trace.header.values[index.votes.held(tick, node) ?? -1]).join(''),
+    [0, 1, 2, 3, 4, 5]
+      .map((node) => trace.header.values[index.votes.held(tick, node) ?? -1])
+      .join(''),
   );
   assert.deepEqual([values, trace.header.rounds], [['bbaaaa', 'aabaaa', 'aaaaaa'], 2]);
   const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });

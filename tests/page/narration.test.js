@@ -120,7 +120,8 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
     assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
     for (const { from, to, pace } of stretches) {
       let ms = 0;
-      for (let tick = from; playedFor(run, tick, 20) <= to && tick < to; ms += 20) tick = playedFor(run, tick, 20);
+      for (let tick = from; playedFor(run, tick, 20) <= to && tick < to; ms += 20)
+        tick = playedFor(run, tick, 20);
       // The time in which nodes only connect may be short.
       const least = to < trace.header.ticks ? 0 : 2_500;
       assert.ok(ms >= least && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);

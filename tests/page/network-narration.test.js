@@ -40,7 +40,11 @@ test('before the first message the page says what to look for, and no sentence i
     for (let i = 1; i <= 60; i++) {
       for (const followedItem of [null, run.net.list[1].id]) {
         const tick = Math.floor((ticks * i) / 60);
-        const sentence = narrationOf({ ...state, now: tick, ...following(followedItem) }, run, null);
+        const sentence = narrationOf(
+          { ...state, now: tick, ...following(followedItem) },
+          run,
+          null,
+        );
         assert.ok(/[.”]$/.test(plainText(sentence)), `${text} ${tick}: ${sentence}`);
         assert.doesNotMatch(plainText(sentence), /undefined|null|NaN|[{}]/);
       }
@@ -98,7 +102,9 @@ test('coverage never falls, and delivery is violated only at the end', () => {
 test('events that only long runs have also have sentences', () => {
   const run = small();
   const { trace } = run;
-  const event = Array.from(trace.events.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
+  const event = Array.from(trace.events.kind).findIndex(
+    (kind) => trace.header.kinds[kind] === 'store',
+  );
   const textAs = (/** @type {string} */ kind) => {
     const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
     return eventText({ ...run, trace: { ...trace, header } }, event);

@@ -95,7 +95,9 @@ test('a node shows its version of the followed item, or the number of items it h
   );
   assert.deepEqual(held({ now: 3000 })[1], { value: 'b' }, 'the only payment is followed');
   const three = realIndex('v=2&alg=gossip&n=4&payments=3');
-  const parts = [0, three.trace.header.ticks].map((tick) => contentOf(sceneAt(three, { now: tick }), 1).parts);
+  const parts = [0, three.trace.header.ticks].map(
+    (tick) => contentOf(sceneAt(three, { now: tick }), 1).parts,
+  );
   assert.deepEqual(parts, [[], [['a', 3]]]);
 });
 
@@ -169,7 +171,10 @@ test('once a payment is confirmed, a node shows the version in its chain', () =>
   const { ticks } = run.trace.header;
   const state = { ...following(run.net.list[0].id) };
   const shown = (/** @type {number} */ tick) =>
-    new Set(run.net.correct.map((id) => JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id))))
-      .size;
+    new Set(
+      run.net.correct.map((id) =>
+        JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id)),
+      ),
+    ).size;
   assert.deepEqual([shown(200_000), shown(ticks)], [2, 1]);
 });

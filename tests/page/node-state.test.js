@@ -17,7 +17,8 @@ const program = (text, settings = 'alg=program&n=2&t=0') =>
   `v=2&${settings}&py=${encodeURIComponent(text)}`;
 
 /** @param {Run} run @returns {string} the state of node 0 */
-const shown = ({ trace }, tick = Infinity) => fieldsText([...(stateAt(trace, tick, 0)?.fields ?? [])]);
+const shown = ({ trace }, tick = Infinity) =>
+  fieldsText([...(stateAt(trace, tick, 0)?.fields ?? [])]);
 
 /** @param {string} scenario @returns {string} the card of node 0 */
 function card(scenario, share = 1) {

@@ -202,7 +202,8 @@ for (const text of [
       const held = items.list.map(() => new Map());
       for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
         const item = items.payment(events.about[event]);
-        if (events.kind[event] === stored && item) held[item.position].set(events.node[event], event);
+        if (events.kind[event] === stored && item)
+          held[item.position].set(events.node[event], event);
       }
       const table = tableModel(runOf(trace, report), tick, DEFAULT_TABLE);
       let falses = 0;

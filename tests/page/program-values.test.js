@@ -34,7 +34,9 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
 
 test('a string is never read as markup, and a long one is cut', () => {
   const { run } = open(`v=2&alg=floodset&n=2&inputs=['}{r}','${'x'.repeat(150)}']`);
-  const log = Array.from(run.trace.events.kind, (_, event) => plainText(eventText(run, event))).join();
+  const log = Array.from(run.trace.events.kind, (_, event) =>
+    plainText(eventText(run, event)),
+  ).join();
   assert.ok(log.includes("'}{r}'"));
   assert.match(log, /'x{22}…/);
 });

@@ -30,7 +30,9 @@ const scenario = (lines, settings) =>
 
 /** @param {Run} run @returns {string[]} the sentences of the log */
 const log = (run) =>
-  Array.from({ length: run.trace.events.length }, (_, event) => plainText(eventWithOutput(run, event)));
+  Array.from({ length: run.trace.events.length }, (_, event) =>
+    plainText(eventWithOutput(run, event)),
+  );
 
 test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=2&alg=program&n=4&t=2', 1);

@@ -55,7 +55,10 @@ test('later moments are never above earlier ones, and a height leads back to its
         const tick = (ticks * i) / 200;
         const height = scale.height(tick);
         assert.ok(height >= before && height <= scale.length, `${text} ${by} ${tick}: ${height}`);
-        assert.ok(Math.abs(scale.moment(height) - tick) <= ticks * 1e-6 + 1e-6, `${text} ${by} ${tick}`);
+        assert.ok(
+          Math.abs(scale.moment(height) - tick) <= ticks * 1e-6 + 1e-6,
+          `${text} ${by} ${tick}`,
+        );
         before = height;
       }
     }

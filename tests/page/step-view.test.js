@@ -174,7 +174,9 @@ test('only the messages to the followed node are drawn, whatever the algorithm',
     const run = load(scenario);
     const tick = run.trace.messages.departed[run.trace.messages.length - 1];
     const receivers = (/** @type {object} */ state) =>
-      new Set(draw(sceneAt(run, { now: tick, ...state })).drawn.map((id) => run.trace.messages.to[id]));
+      new Set(
+        draw(sceneAt(run, { now: tick, ...state })).drawn.map((id) => run.trace.messages.to[id]),
+      );
     assert.ok(receivers({}).size > 1);
     assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
   }

@@ -112,8 +112,9 @@ test('two stores side by side: what is in both, in which version, at which place
   assert.equal(found.missing, one.length + other.length - 2 * twins.length);
   assert.equal(
     found.versions,
-    twins.filter(({ payment, value }) => other.find((entry) => entry.payment === payment)?.value !== value)
-      .length,
+    twins.filter(
+      ({ payment, value }) => other.find((entry) => entry.payment === payment)?.value !== value,
+    ).length,
   );
   assert.equal(found.lines.length, Math.max(one.length, other.length));
   assert.deepEqual(
@@ -140,7 +141,10 @@ test('the decisions of a lottery agree with the report, and each item has a sent
   }
   for (const one of found) assert.match(plainText(verdictSentence(one)), /^All [^{}]*\.$/);
   const model = tableModel(run, ticks, settings({ stage: 'after' }));
-  assert.equal(model.falses, 11 * found.filter(({ value, payment }) => value !== payment.record).length);
+  assert.equal(
+    model.falses,
+    11 * found.filter(({ value, payment }) => value !== payment.record).length,
+  );
   assert.deepEqual(paymentResults(open(BASE).run, Infinity), []);
 });
 

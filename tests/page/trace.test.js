@@ -235,7 +235,11 @@ for (const text of RUNS) {
       const tick = Math.floor((trace.header.ticks * i) / 40);
       assert.deepEqual(sorted(index.inFlight(tick)), slow.inFlight(tick), `in flight at ${tick}`);
       for (let node = 0; node < trace.header.n; node++) {
-        assert.deepEqual(index.heard(tick, node), slow.heard(tick, node), `heard by ${node} at ${tick}`);
+        assert.deepEqual(
+          index.heard(tick, node),
+          slow.heard(tick, node),
+          `heard by ${node} at ${tick}`,
+        );
         assert.deepEqual(
           sorted(index.waiting(tick, node).ids),
           slow.waiting(tick, node),

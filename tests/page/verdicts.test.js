@@ -17,14 +17,16 @@ import { markupOf } from './support/template.js';
 function open(text) {
   const store = storeAt(text, 0);
   const run = store.run() ?? assert.fail();
-  const markup = (/** @type {number} */ tick) => markupOf(verdicts({ ...store.state(), now: tick }, run));
+  const markup = (/** @type {number} */ tick) =>
+    markupOf(verdicts({ ...store.state(), now: tick }, run));
   return {
     ...run,
     markup,
     end: run.trace.header.ticks,
     ending: plainText(endingOf(run)),
     moments: [...new Set(run.trace.events.time)],
-    narration: (/** @type {number} */ tick) => narrationOf({ ...store.state(), now: tick }, run, null),
+    narration: (/** @type {number} */ tick) =>
+      narrationOf({ ...store.state(), now: tick }, run, null),
     shown: (/** @type {number} */ tick) =>
       Object.fromEntries(
         Array.from(
@@ -230,6 +232,7 @@ test('in a vote the timeline names the round of the slowest node', () => {
 test('Raft has terms, so the page names no round', () => {
   const source = programIn('alg=raft');
   const { moments, narration, index } = open(program(source, 'n=5'));
-  for (const tick of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(tick)), /round/i);
+  for (const tick of moments.slice(1))
+    assert.doesNotMatch(JSON.stringify(narration(tick)), /round/i);
   assert.deepEqual(index.roundBands(), []);
 });

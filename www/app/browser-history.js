@@ -119,7 +119,11 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (isLessonStep(state, before)) onLesson(state, before);
     if (state.scenario !== before.scenario) onParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
-    else if (state.now === before.now && state.phase === before.phase && state.lesson === before.lesson)
+    else if (
+      state.now === before.now &&
+      state.phase === before.phase &&
+      state.lesson === before.lesson
+    )
       return;
     if (!waiting && state.scenario) wait(state.now, WAITS_MAX);
   });

@@ -30,7 +30,6 @@ import * as notices from '../views/notices.js';
 import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/narration/view.js';
-import * as stageToolbar from '../views/stage/toolbar.js';
 import * as stage from '../views/stage/view.js';
 import * as placeholder from '../views/placeholder.js';
 import * as timeline from '../views/timeline.js';
@@ -77,7 +76,7 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
   stage.mount(byId('stage'), store, { commands });
-  stageToolbar.mount(byId('stage-toolbar'), store, { commands });
+  stage.toolbar(byId('stage-toolbar'), store, { commands });
   placeholder.mount(byId('placeholder'), store, { commands });
   notices.mount(byId('notices'), store, { commands });
   narration.mount(byId('narration'), store, { commands, announce });

@@ -13,6 +13,8 @@ import { styleOf } from './styles.js';
  */
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+/** An element of the page keeps these attributes, although no tree has them. */
+const KEPT = ['role', 'aria-label', 'class'];
 
 /** @param {number} number @returns {string} */
 const short = (number) => String(Math.round(number * 100) / 100);
@@ -165,14 +167,13 @@ function textAttributes(style, palette, ink) {
  * works even if the picture changes between press and release.
  * @param {Element} element
  * @param {Tree} tree  with the same tag
- * @param {string[]} [keep]  attributes of the element to keep although the tree does not have them
  */
-export function show(element, tree, keep = ['role', 'aria-label', 'class']) {
+export function show(element, tree) {
   for (const [key, value] of Object.entries(tree.attributes)) {
     if (key !== 'xmlns' && element.getAttribute(key) !== value) element.setAttribute(key, value);
   }
   for (const { name } of [...element.attributes]) {
-    if (!(name in tree.attributes) && !keep.includes(name)) element.removeAttribute(name);
+    if (!(name in tree.attributes) && !KEPT.includes(name)) element.removeAttribute(name);
   }
   tree.children.forEach((child, i) => showChild(element, child, element.childNodes[i]));
   while (element.childNodes.length > tree.children.length) element.lastChild?.remove();

@@ -3,6 +3,7 @@
 
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';
+import { attempt } from '../platform/browser.js';
 
 const KEY = 'bivouac-language';
 
@@ -13,19 +14,10 @@ export function supportedLanguage(tag) {
   return find(tag ?? '') ?? find(tag?.split('-')[0]);
 }
 
-/** @param {Window} scope @returns {string | null} null in a sandbox, where reading `localStorage`
- * throws */
-function remembered(scope) {
-  try {
-    return scope.localStorage.getItem(KEY);
-  } catch {
-    return null;
-  }
-}
-
 /** @param {Window} scope @param {URLSearchParams} query @returns {string} */
 export function languageOf(scope, query) {
-  const tags = [query.get('lang'), remembered(scope), ...(scope.navigator.languages ?? [])];
+  const remembered = attempt(() => scope.localStorage.getItem(KEY));
+  const tags = [query.get('lang'), remembered, ...(scope.navigator.languages ?? [])];
   return tags.map(supportedLanguage).find(Boolean) ?? 'en';
 }
 
@@ -38,17 +30,6 @@ export function translateMarkup(document) {
   }
   for (const el of document.querySelectorAll('[data-label]')) {
     el.setAttribute('aria-label', t(el.getAttribute('data-label') ?? ''));
-  }
-}
-
-/** @param {Window} scope @param {string} language @returns {boolean} whether the browser stored
- * it */
-function remember(scope, language) {
-  try {
-    scope.localStorage.setItem(KEY, language);
-    return true;
-  } catch {
-    return false;
   }
 }
 
@@ -73,13 +54,10 @@ export function languageMenuOf(scope, href) {
  */
 function changeLanguage(scope, language, href) {
   const address = new URL(href);
-  const isStored = remember(scope, language);
+  const isStored = attempt(() => scope.localStorage.setItem(KEY, language)) !== null;
   if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
   if (address.search !== scope.location.search) return scope.location.replace(address.href);
-  try {
-    scope.history.replaceState(scope.history.state, '', address.href);
-  } catch {
-    // A sandbox may refuse this. Then the reloaded page opens what its address names.
-  }
+  // A sandbox may refuse this. Then the reloaded page opens what its address names.
+  attempt(() => scope.history.replaceState(scope.history.state, '', address.href));
   return scope.location.reload();
 }

@@ -1,7 +1,6 @@
 // What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
-import { toString } from 'mdast-util-to-string';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { current } from '../store/history.js';
@@ -146,7 +145,7 @@ function finishStep(store, opener, progress) {
 
 /** Plays the worlds with one choice of a trial. The step is done once all choices are tried.
  * @param {Store} store @param {Commands} commands @param {Step} step @param {Choice} choice */
-async function attempt(store, commands, step, { value, label }) {
+async function attempt(store, commands, step, { value }) {
   const settings = paramsOf(value);
   const others = store.state().lesson?.attempts.filter((one) => one.value !== value) ?? [];
   store.dispatch({ type: 'lesson', change: { settings, guess: value, attempts: others } });
@@ -154,7 +153,7 @@ async function attempt(store, commands, step, { value, label }) {
   const { lesson } = store.state();
   if (!isOpen || lesson?.settings !== settings) return;
   const fails = lesson.runs.map((run) => violationIn(run, Infinity) !== null);
-  const attempts = [...others, { value, label: toString(label).trim(), fails }];
+  const attempts = [...others, { value, fails }];
   const isLast = lesson.phase === 'trying' && attempts.length === step.trial?.choices.length;
   const end = /** @type {const} */ ({ phase: 'playing', answer: 'yes' });
   store.dispatch({ type: 'lesson', change: { attempts, ...(isLast ? end : {}) } });

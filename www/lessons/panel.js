@@ -303,8 +303,8 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
-    const fault = store.run()?.report.output?.error;
-    const problem = lesson.problem || (fault ? errorText(fault.error) : '');
+    const failure = store.run()?.report.output?.error;
+    const problem = lesson.problem || (failure ? errorText(failure.error) : '');
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>

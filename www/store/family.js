@@ -29,6 +29,7 @@
  * @property {Narration} narration the sentence above the stage
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
+ * @property {Record<string, string[]>} sources the papers about each built-in algorithm
  * @property {Question[]} [questions] that “How it works” answers
  * @property {FamilyView} [toolbar] over the stage
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event

@@ -73,7 +73,9 @@ export function addFault(moment, fault) {
   const { from, to } = moment.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   return {
-    text: withParams(moment.scenario, { schedule: [...keptEntries(moment), entryOf(moment, fault)] }),
+    text: withParams(moment.scenario, {
+      schedule: [...keptEntries(moment), entryOf(moment, fault)],
+    }),
     edit: { ...fault, ...ends, tick: moment.now },
   };
 }
@@ -170,7 +172,9 @@ export const lieEntry = (target, code) =>
  * @returns {EditedRun}
  */
 export function setLies(moment, node, targets, value) {
-  const others = keptEntries(moment).filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
+  const others = keptEntries(moment).filter(
+    (entry) => !targets.includes(lieIn(entry)?.target ?? ''),
+  );
   const code = value && valueCode(moment.run.trace.header, value);
   const lies = code === null ? [] : targets.map((target) => lieEntry(target, code));
   return {

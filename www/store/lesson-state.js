@@ -70,7 +70,7 @@ export const SHOW_ALL = {
  * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last
  */
 
-/** @typedef {{ value: string, label: string, fails: boolean[] }} Attempt `fails` is by world */
+/** @typedef {{ value: string, fails: boolean[] }} Attempt `fails` is by world */
 
 /** @type {LessonState} */
 const OPENING = Object.freeze({

@@ -85,7 +85,8 @@ export function faultsOf({ header, events, messages }, kinds) {
   const ever = new Set([...header.byzantine, ...sides.keys()]);
   const outages = groupBy(kinds.events('offline', 'online'), (event) => events.node[event]);
   /** @type {Faults['crashed']} */
-  const crashed = (tick, node) => crashes.get(node)?.findLast((one) => one.tick <= tick)?.kind === 'crash';
+  const crashed = (tick, node) =>
+    crashes.get(node)?.findLast((one) => one.tick <= tick)?.kind === 'crash';
   /** @type {Faults['offline']} */
   function offline(tick, node) {
     const last = outages.get(node)?.findLast((event) => events.time[event] <= tick);
@@ -133,7 +134,8 @@ function cutsOf({ n, edges }, all, sideOf) {
       const until = heals.find(({ event }) => event > cut.event)?.tick ?? Infinity;
       return { from: cut.tick, until, side, separates, links: links.slice(0, LINKS_MAX) };
     });
-  const at = (/** @type {number} */ tick) => cuts.filter(({ from, until }) => from <= tick && tick < until);
+  const at = (/** @type {number} */ tick) =>
+    cuts.filter(({ from, until }) => from <= tick && tick < until);
   return {
     partitioned: (tick) => at(tick).length > 0,
     isCut: (tick, one, two) => at(tick).some(({ separates }) => separates(one, two)),

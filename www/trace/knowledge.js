@@ -33,7 +33,11 @@ export function knowledge(trace, kinds) {
   const totals = header.values.map((_, value) =>
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === value)),
   );
-  const marks = groupItems(kinds.events('hold', 'toss', 'decide', 'silence'), events.node, header.n);
+  const marks = groupItems(
+    kinds.events('hold', 'toss', 'decide', 'silence'),
+    events.node,
+    header.n,
+  );
   const decisions = decisionsOf(trace, kinds.events('decide'));
   /** @type {Knowledge['heard']} */
   const heard = (tick, node) => totals.map((total) => total(tick, node));

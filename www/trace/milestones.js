@@ -23,11 +23,16 @@ function decisionEvents({ trace, index }) {
   const kinds = byKind(trace);
   const decisions = kinds
     .events('decide')
-    .filter((event) => present(events.value, event) !== null && !header.faulty.includes(events.node[event]));
+    .filter(
+      (event) =>
+        present(events.value, event) !== null && !header.faulty.includes(events.node[event]),
+    );
   const violation = header.verdicts.find((event) => event.violation?.end === null)?.violation;
   const wrong = decisions.findLast(
     (event) =>
-      violation && events.time[event] === tickOf(violation) && violation.nodes.includes(events.node[event]),
+      violation &&
+      events.time[event] === tickOf(violation) &&
+      violation.nodes.includes(events.node[event]),
   );
   return [
     ['first-wrong-decision', wrong],

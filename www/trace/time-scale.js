@@ -36,7 +36,8 @@ export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'rounds') return byRounds(index.roundBands(), ticks);
-  const times = by === 'events' ? trace.events.time.filter((tick, event, all) => tick !== all[event - 1]) : [];
+  const times =
+    by === 'events' ? trace.events.time.filter((tick, event, all) => tick !== all[event - 1]) : [];
   return times.length > 1
     ? linear(times, [...times.keys()])
     : linear([0, Math.max(ticks, 1)], [0, 1]);

@@ -8,7 +8,6 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /**
  * @typedef {Object} VoteHistory
- * @property {number} nodeCount           how many nodes vote
  * @property {number[]} correct         the honest nodes
  * @property {number[]} deciders      those of them that have to decide: all but the sender of a broadcast
  * @property {number} rounds          the number of rounds
@@ -76,9 +75,8 @@ export function valueCode(header, name) {
 export function voteHistory(trace, kinds) {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
-  const nodeCount = header.n;
   const hasSender = header.settings.problem === 'generals';
-  const correct = Array.from({ length: nodeCount }, (_, id) => id).filter((id) => !faulty.has(id));
+  const correct = Array.from({ length: header.n }, (_, id) => id).filter((id) => !faulty.has(id));
   const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
@@ -95,7 +93,6 @@ export function voteHistory(trace, kinds) {
   // What the messages of a reader's own program mean, only the program knows.
   const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
-    nodeCount,
     correct,
     lastChange: events.time[holds.findLast((event) => !faulty.has(events.node[event])) ?? -1] ?? 0,
     phases,
@@ -146,7 +143,10 @@ function proposals({ header, messages }) {
  */
 function byRound({ header, events }, list) {
   const found = new Map(
-    Array.from(list, (event) => [events.round[event] * header.n + events.node[event], events.value[event]]),
+    Array.from(list, (event) => [
+      events.round[event] * header.n + events.node[event],
+      events.value[event],
+    ]),
   );
   return (round, node) => found.get(round * header.n + node) ?? null;
 }

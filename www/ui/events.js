@@ -2,7 +2,8 @@
 // message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
-import { has, idFor, t } from '../i18n/index.js';
+import { errorText } from '../i18n/core.js';
+import { capitalize, has, idFor, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
@@ -189,4 +190,14 @@ export function eventButton(store, run, event, { classes = '', isCurrent = false
     @click=${() => store.dispatch({ type: 'seek', now: tick })}>
     ${eventSentence(run, event)}
   </button>`;
+}
+
+/** The error with which a program has ended, with its node and its time.
+ * @param {Run} run @returns {string} empty without an error */
+export function failureText({ report, trace }) {
+  const failure = report.output?.error;
+  if (!failure) return '';
+  const node = capitalize(nodeNamesOf(trace.header).name(failure.node));
+  const time = timeText(tickOf(failure));
+  return `${t('notice-program-failed', { node, time })} ${errorText(failure.error)}`;
 }

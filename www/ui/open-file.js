@@ -20,11 +20,11 @@ export async function readFile(file) {
   // Decoding removes a byte order mark.
   const text = (await file.text().catch(() => '')).replace(/\r\n?/g, '\n');
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
-  if (/\.py$/i.test(name)) return { kind: 'python', name, text };
-  if (/\.toml$/i.test(name)) return { kind: 'assignment', name, text };
+  if (/\.py$/i.test(name)) return { kind: 'python', text };
+  if (/\.toml$/i.test(name)) return { kind: 'assignment', text };
   // A lesson begins with a heading. A scenario may begin with the # of its link.
-  if (/\.md$/i.test(name) || /^\s*#\W/.test(text)) return { kind: 'lesson', name, text };
-  return { kind: 'scenario', name, text: text.trim().replace(/^#/, '') };
+  if (/\.md$/i.test(name) || /^\s*#\W/.test(text)) return { kind: 'lesson', text };
+  return { kind: 'scenario', text: text.trim().replace(/^#/, '') };
 }
 
 /** Opens a file, or says why it cannot. @param {File} file @param {Store} store

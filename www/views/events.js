@@ -137,7 +137,9 @@ export const mount = defineView(({ el, store, query, update }) => {
       const { first, last } = measure();
       const rows =
         run &&
-        Array.from({ length: last - first }, (_, i) => eventRow(store, run, first + i, search.event));
+        Array.from({ length: last - first }, (_, i) =>
+          eventRow(store, run, first + i, search.event),
+        );
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : html`<p class="quiet pad">${t('panel-no-run')}</p>`}

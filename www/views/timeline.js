@@ -32,7 +32,11 @@ export function marks({ lesson }, run) {
   const bands = run.index.roundBands();
   const rounds = bands
     .filter((_, i) => i % Math.ceil(bands.length / ROUNDS_MAX) === 0)
-    .map(({ round, from }) => ({ kind: 'round', tick: from, text: t('timeline-round', { round }) }));
+    .map(({ round, from }) => ({
+      kind: 'round',
+      tick: from,
+      text: t('timeline-round', { round }),
+    }));
   // Milestones would be those of only one world.
   const milestones = (lesson?.runs.length ? [] : milestonesOf(run)).map((one) => ({
     ...one,

@@ -7,9 +7,8 @@ import { hasCome } from '../trace/timeline.js';
 import { TAMPERED, valueName } from '../trace/votes.js';
 import { nodeNamesOf } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
-import { sentences } from '../ui/events.js';
+import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { failureText } from '../ui/notices.js';
 import { defineView } from '../ui/view.js';
 
 /** @import { Header, PropertyInfo, Verdict, Violation } from '../pkg/types.js' */

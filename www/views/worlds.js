@@ -26,9 +26,9 @@ import { definitionText, reasonText } from './verdicts.js';
  * @typedef {object} WorldParts
  * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] in place of the stage
  * @property {(world: World) => string | null} [property] the one to show if none is violated
- * @property {(world: World, show: Show) => unknown} [below] the picture
+ * @property {(world: World) => unknown} [below] the picture
  * @property {(worlds: World[], show: Show) => unknown} [footer] below all worlds
- * @property {(world: World, show: Show) => boolean} [isWide] on a phone it needs the whole width
+ * @property {(world: World) => boolean} [isWide] on a phone it needs the whole width
  */
 
 /** So many nodes are described to screen readers. */
@@ -79,8 +79,8 @@ function mainVerdict(world) {
     <span class="world-long">${why}</span></span></p>`;
 }
 
-/** @param {World} world @param {number} i @param {Show} show */
-function card(world, i, show) {
+/** @param {World} world @param {number} i */
+function card(world, i) {
   const { run, tick, label, scene } = world;
   const described = Math.min(run.trace.header.n, DESCRIBED_MAX);
   const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
@@ -89,7 +89,7 @@ function card(world, i, show) {
       <b>${label}</b></p>
     <div class="world-verdict">${mainVerdict(world)}</div>
     <canvas role="img" aria-label=${nodes.join('; ')}></canvas>
-    ${run.family.world?.below?.(world, show)}</li>`;
+    ${run.family.world?.below?.(world)}</li>`;
 }
 
 /** @type {import('../store/family.js').FamilyView} */
@@ -112,9 +112,9 @@ export const mount = defineView(({ el }) => {
     render(state) {
       const [worlds, show] = [worldsOf(state), state.lesson?.show];
       if (!show) return nothing;
-      const isWide = worlds.some((world) => world.run.family.world?.isWide?.(world, show));
+      const isWide = worlds.some((world) => world.run.family.world?.isWide?.(world));
       return html`<div class="worlds" data-count=${worlds.length} ?data-wide=${isWide}>
-        <ol>${worlds.map((world, i) => card(world, i, show))}</ol>
+        <ol>${worlds.map(card)}</ol>
         ${worlds[0]?.run.family.world?.footer?.(worlds, show)}</div>`;
     },
     updated(state) {

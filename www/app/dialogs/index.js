@@ -7,10 +7,11 @@ import { t } from '../../i18n/index.js';
 import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
-import { assignmentList } from './assignments.js';
 import { glossary } from '../../ui/glossary.js';
 import { settingsDialog } from './settings.js';
 import { shareDialog } from './share.js';
+import { translated } from '../../store/assignment.js';
+import { scrollToPanel } from '../panel.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -23,6 +24,18 @@ const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
 
 const tutorialLink = () => html`<p><a href="./docs/tutorial.html" target="_blank"
   rel="noopener">${t('lesson-tutorial')}</a></p>`;
+
+/** The assignments that come with Bivouac. @param {Commands} commands */
+async function assignmentList({ shippedAssignments, openAssignment }) {
+  // If the worker is broken, the lessons are listed all the same.
+  const all = await shippedAssignments().catch(() => []);
+  return html`<h3>${t('assignment-list')}</h3>
+    <p class="dialog-intro">${t('assignment-list.intro')}</p>
+    <p class="buttons">${all.map(
+      ([name, { title }]) => html`<button data-assignment=${name}
+        @click=${() => openAssignment(name).then(scrollToPanel)}>${translated(title)}</button>`,
+    )}</p>`;
+}
 
 /** Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then

@@ -68,5 +68,5 @@ example-tampering-relays = Gossip: gefälschte Zahlungen
     .text = Sieben von 25 Knoten ändern die Zahlungen, die sie weitergeben. Die Zahlungen sind nicht
         signiert, also merkt es niemand.
 example-own-program = Dein eigener Algorithmus
-    .text = Jeder Knoten führt ein kurzes Programm in Python aus: Mehrheit in einer Runde. Öffne das
-        Programm, ändere eine Zeile, und führe es wieder aus.
+    .text = Jeder Knoten führt ein kurzes Programm in Python aus: Mehrheit in einer Runde. Ändere eine Zeile im Code,
+        und führe ihn wieder aus.

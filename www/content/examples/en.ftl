@@ -67,5 +67,5 @@ example-tampering-relays = Gossip: forged payments
     .text = Seven of 25 nodes change the payments that they pass on. The payments are not signed, so
         nobody notices.
 example-own-program = Your own algorithm
-    .text = Every node runs a short program in Python: a majority in one round. Open the program,
-        change a line, and run it again.
+    .text = Every node runs a short program in Python: a majority in one round. Change a line of its code,
+        and run it again.

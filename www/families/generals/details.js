@@ -18,7 +18,11 @@ export const details = {
     const { trace, index } = run;
     const [count, all] = [state.now, Infinity].map((tick) => index.arrivals(tick, node).length);
     const queued = index.waiting(state.now, node).count;
-    const decision = valueLabel(trace.header, index.decision(state.now, node), t('details-not-yet'));
+    const decision = valueLabel(
+      trace.header,
+      index.decision(state.now, node),
+      t('details-not-yet'),
+    );
     return {
       subtitle: node === COMMANDER ? '' : t('details-general.received', { count, all }),
       facts: [

@@ -20,6 +20,14 @@ export default {
     { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
     { id: 'finished', on: ['om'], file: 'notebook-4-2' },
   ],
+  sources: {
+    om: [
+      'Lamport, Shostak, Pease: The Byzantine Generals Problem. ACM TOPLAS 4(3), 1982, ' +
+        'algorithm OM(m), Lemma 1, Theorem 1.',
+      'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM 27(2), 1980.',
+      'Bar-Noy, Dolev, Dwork, Strong: Shifting Gears. Information and Computation 97, 1992 (EIG).',
+    ],
+  },
   manyRuns,
   controls,
   skin: () => camps,

@@ -30,7 +30,7 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * @typedef {{tick: number, node: number, left: number, event: number}} Reorganisation  how many blocks
+ * @typedef {{tick: number, node: number, left: number}} Reorganisation  how many blocks
  *   of its chain a node replaced
  */
 /**
@@ -73,7 +73,8 @@ export function chainOf(trace, kinds) {
     return event === undefined ? GENESIS : headAt(event);
   };
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
-  const heads = (/** @type {number} */ tick) => groupBy(Array(nodeCount).keys(), (node) => head(tick, node));
+  const heads = (/** @type {number} */ tick) =>
+    groupBy(Array(nodeCount).keys(), (node) => head(tick, node));
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
@@ -97,7 +98,6 @@ export function chainOf(trace, kinds) {
       tick: events.time[event],
       node: events.node[event],
       left: events.round[event],
-      event,
     })),
   };
 }

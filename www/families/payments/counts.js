@@ -29,7 +29,8 @@ export function shareHeld(run, tick) {
 /** For how many payments a property holds.
  * @param {Run} run @param {number} tick @param {string} property */
 export const countPayments = (run, tick, property) =>
-  madeBy(run, tick).filter(({ id }) => run.index.verdict(tick, property, id).verdict === 'held').length;
+  madeBy(run, tick).filter(({ id }) => run.index.verdict(tick, property, id).verdict === 'held')
+    .length;
 
 /** How many honest nodes have the most common chain, and its height.
  * @param {Run} run @param {Chain} chain @param {number} tick */

@@ -88,7 +88,8 @@ export const details = {
         .join(' · '),
       facts: [
         region && fact(t('details-holder.region'), region),
-        payments.list.length > 0 && fact(t('details-holder.payments'), t('details-holder.part', stored)),
+        payments.list.length > 0 &&
+          fact(t('details-holder.payments'), t('details-holder.part', stored)),
         ...followedFacts(context, node),
         chainFact(context, node),
         unread && fact(t('details-holder.inbox'), unread),

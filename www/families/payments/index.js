@@ -21,6 +21,17 @@ export default {
     { id: 'order', on: ['gossip', 'lottery'], file: 'blockchain' },
     { id: 'confirmations', on: ['lottery'], file: 'double-spend' },
   ],
+  sources: {
+    gossip: [
+      'Demers et al.: Epidemic Algorithms for Replicated Database Maintenance. PODC 1987.',
+      'Karp, Schindelhauer, Shenker, Vöcking: Randomized Rumor Spreading. FOCS 2000.',
+    ],
+    lottery: [
+      'Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System. 2008, sections 4, 5, 11.',
+      'Rosenfeld: Analysis of Hashrate-Based Double Spending. 2012.',
+      'Garay, Kiayias, Leonardos: The Bitcoin Backbone Protocol. EUROCRYPT 2015.',
+    ],
+  },
   manyRuns,
   controls,
   skin: (scene) => (showsBlockTree(scene) ? blocks : network),

@@ -63,7 +63,12 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
   };
   const entries = (/** @type {number} */ tick) =>
     payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
-  return { shop, ship, entries, lost: (tick) => entries(tick).reduce((sum, { lost }) => sum + lost, 0) };
+  return {
+    shop,
+    ship,
+    entries,
+    lost: (tick) => entries(tick).reduce((sum, { lost }) => sum + lost, 0),
+  };
 }
 
 /**

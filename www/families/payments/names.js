@@ -1,6 +1,6 @@
-// The names of payments, of their versions and of blocks.
+// The names of payments, of their versions and of blocks, and their amounts.
 
-import { t } from '../../i18n/index.js';
+import { formatNumber, t } from '../../i18n/index.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { VERSION } from './payments.js';
@@ -30,3 +30,10 @@ export function blockText(run, id, subject) {
   const args = { height: block.height, miner: nodeNamesOf(run.trace.header).name(block.miner) };
   return t(block.miner === subject ? 'event-block.own' : 'event-block', args);
 }
+
+/** @param {number} amount */
+export const formatAmount = (amount) => formatNumber(amount).replace('-', '−');
+
+/** A version in the markup of `coloredText`. @param {string | null} letter */
+export const versionMarkup = (letter) =>
+  letter === null ? t('table-no-version') : `{${letter}:${letter.toUpperCase()}}`;

@@ -141,7 +141,11 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
     variants: [type, payment?.versions.length === 2 && 'conflict'],
     args: {
       payment: name,
-      value: t('event-version', { letter: version, payment: name, value: markedValue(header, version) }),
+      value: t('event-version', {
+        letter: version,
+        payment: name,
+        value: markedValue(header, version),
+      }),
       block: isBlock ? blockText(run, about, node) : null,
       count: message === null ? 0 : paymentsIn(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),

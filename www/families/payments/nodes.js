@@ -94,7 +94,10 @@ function undeliveredOf({ events }, kinds) {
   const all = kinds.events(...UNDELIVERED_KINDS);
   return (tick, span) =>
     Array.from(
-      all.subarray(upperBoundBy(all, events.time, tick - span), upperBoundBy(all, events.time, tick)),
+      all.subarray(
+        upperBoundBy(all, events.time, tick - span),
+        upperBoundBy(all, events.time, tick),
+      ),
     );
 }
 
@@ -112,7 +115,9 @@ function decisionsOf({ events, header }, kinds) {
   );
   return {
     decided: (tick, node, payment) => {
-      const found = decisions.get(`${payment} ${node}`)?.findLast((event) => events.time[event] <= tick);
+      const found = decisions
+        .get(`${payment} ${node}`)
+        ?.findLast((event) => events.time[event] <= tick);
       return found === undefined ||
         events.kind[found] === reverse ||
         events.value[found] >= header.values.length

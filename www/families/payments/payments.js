@@ -11,6 +11,7 @@ import {
   sumsUpTo,
 } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { TAMPERED } from '../../trace/votes.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -20,7 +21,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * The versions by number: the first, the second, and one that a relay altered.
  * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
  */
-export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
+export const VERSION = Object.freeze({ a: 0, b: 1, tampered: TAMPERED, none: 255 });
 /** The versions that a node can hold. */
 export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
@@ -78,7 +79,9 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 export function paymentsOf(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
-  const list = Array.from({ length: trace.items.length }, (_, position) => paymentAt(trace, position));
+  const list = Array.from({ length: trace.items.length }, (_, position) =>
+    paymentAt(trace, position),
+  );
   const positions = new Map(list.map(({ id, position }) => [id, position]));
   const about = new Uint32Array(events.length);
   const known = (/** @type {Uint32Array} */ some) =>
@@ -93,7 +96,12 @@ export function paymentsOf(trace, kinds) {
   const byPayment = groupItems(stores, about, list.length);
   const paymentOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
   const wave = memoizeWeak((/** @type {Payment} */ payment) =>
-    waveOf(trace, payment, itemsUpTo(byPayment, payment.position, events.time, Infinity), nodeCount),
+    waveOf(
+      trace,
+      payment,
+      itemsUpTo(byPayment, payment.position, events.time, Infinity),
+      nodeCount,
+    ),
   );
   const ticks = list.map(({ tick }) => tick);
   return {
@@ -197,7 +205,13 @@ function holdings({ events }, byNode, list) {
 function waveOf({ header, events }, payment, stores, nodeCount) {
   /** @type {(Receipt | null)[]} */
   const by = new Array(header.n).fill(null);
-  by[payment.client] = { node: payment.client, tick: payment.tick, value: payment.record, from: null, hop: 0 };
+  by[payment.client] = {
+    node: payment.client,
+    tick: payment.tick,
+    value: payment.record,
+    from: null,
+    hop: 0,
+  };
   /** @type {Receipt[]} */
   const order = [];
   for (const event of stores) {

@@ -17,6 +17,13 @@ import './pen-styles.js';
 /** @type {import('../../store/family.js').Family} */
 export default {
   name: 'programs',
+  sources: {
+    program: [
+      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty ' +
+        'Process. JACM 32(2), 1985.',
+      'Berman, Garay, Perry: Towards Optimal Distributed Consensus. FOCS 1989 (Phase King).',
+    ],
+  },
   manyRuns,
   controls,
   skin: (scene, size) => (layOut(scene, size) ? cards : dots),

@@ -19,11 +19,11 @@ const COLUMN_MIN = 4;
 
 /** @param {Run} run @param {number} width @returns {Table} */
 export function layOutDiagram(run, width) {
-  const { nodeCount, rounds } = run.index.votes;
+  const [{ n }, { rounds }] = [run.trace.header, run.index.votes];
   const left = labelWidth(rounds);
   const free = Math.max(60, width - left - COUNTS - 6);
-  const stride = Math.ceil((nodeCount * COLUMN_MIN) / free);
-  const nodes = [...Array(nodeCount).keys()].filter((node) => node % stride === 0);
+  const stride = Math.ceil((n * COLUMN_MIN) / free);
+  const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
   const cell = { width: Math.min(42, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, ROWS_MAX);
   return { nodes, rows, cell, left, top: TOP, width, beside: 'counts', showsLater: true };

@@ -24,6 +24,26 @@ export default {
     },
     { id: 'coins', on: ['ben-or'], file: 'benor-cell' },
   ],
+  sources: {
+    majority: [
+      'Goles, Olivos: Comportement périodique des fonctions à seuil binaires et ' +
+        'applications. Discrete Applied Mathematics 3, 1981.',
+      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
+        'JACM 32(2), 1985.',
+    ],
+    neighbours: [
+      'Goles, Olivos: Comportement périodique des fonctions à seuil binaires et ' +
+        'applications. Discrete Applied Mathematics 3, 1981.',
+      'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
+        'Computer Science 282(2), 2002.',
+    ],
+    'ben-or': [
+      'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
+      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
+        'JACM 32(2), 1985.',
+      'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
+    ],
+  },
   manyRuns,
   controls,
   skin: (scene) => (hasRoundTable(scene) ? neighbours : dots),

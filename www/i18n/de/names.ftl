@@ -28,9 +28,9 @@ name-run =
     { $algorithm }: { $n } { $n ->
         [one] Knoten
        *[other] Knoten
-    }, { $faulty ->
-        [0] keiner fehlerhaft
-       *[other] { $faulty } fehlerhaft
+    }{ $faulty ->
+        [0] { "" }
+       *[other] , { $faulty } fehlerhaft
     }
 name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
 name-milliseconds = { $ms } ms

@@ -1,7 +1,7 @@
 ## The controls above the stage.
 
 control-nodes = Knoten
-control-faulty = Fehlerhafte Knoten
+control-faulty = Anfangs fehlerhaft
 control-loss = Verlorene Nachrichten
 control-delay = Laufzeit im Netz
     .regions = nach Region

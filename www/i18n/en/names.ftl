@@ -20,9 +20,9 @@ name-run =
     { $algorithm }: { $n } { $n ->
         [one] node
        *[other] nodes
-    }, { $faulty ->
-        [0] none faulty
-       *[other] { $faulty } faulty
+    }{ $faulty ->
+        [0] { "" }
+       *[other] , { $faulty } faulty
     }
 name-message = { CAPITALIZE($from) } to { $to }
 name-milliseconds = { $ms } ms

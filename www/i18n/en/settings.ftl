@@ -1,7 +1,7 @@
 ## The controls above the stage.
 
 control-nodes = Nodes
-control-faulty = Faulty nodes
+control-faulty = Faulty at the start
 control-loss = Lost messages
 control-delay = Network delay
     .regions = by region

@@ -20,7 +20,11 @@ export function createHistoryCommands(store, client, openRun) {
     const target = history.steps[step];
     if (!target) return;
     const isEdit = history.steps[Math.max(step, history.at)].edit !== null;
-    openRun(atTick(target.text, isEdit ? now : target.tick), { from: 'history', step, confirmed: true });
+    openRun(atTick(target.text, isEdit ? now : target.tick), {
+      from: 'history',
+      step,
+      confirmed: true,
+    });
   }
 
   return {

@@ -17,7 +17,7 @@ import { runSweep } from '../../worker/sweep.js';
 /** @import { Store } from '../store.js' */
 /** @import { DraftEditor } from '../../platform/documents.js' */
 
-/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment', name: string,
+/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment',
  *   text: string }} OpenedFile */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 

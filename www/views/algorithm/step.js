@@ -9,8 +9,6 @@ import { kindOf } from '../../trace/fields.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
 
-/** @typedef {{ algorithm: string, step: string }} Step */
-
 /** How many events this looks back. */
 const REACH = 600;
 /** For this share of the run an important step hides the steps after it. */
@@ -36,7 +34,7 @@ function belongingTo({ trace }, event) {
 
 /**
  * @param {Run} run @param {number} tick @param {Algorithm[]} algorithms that the core knows
- * @returns {Step | null} null before the first event
+ * @returns {string | null} its name; null before the first event
  */
 export function algorithmStepAt(run, tick, algorithms) {
   const { header, events } = run.trace;
@@ -49,7 +47,7 @@ export function algorithmStepAt(run, tick, algorithms) {
     if (found && events.time[event] < since) break;
     const step = steps.find(belongingTo(run, event));
     if (step && step.weight > weight) {
-      found = { algorithm: header.algorithm, step: step.name };
+      found = step.name;
       ({ weight } = step);
     }
   }

@@ -7,7 +7,6 @@ import { EXAMPLES } from '../../store/examples.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { algorithmStepAt } from './step.js';
-import { SOURCES } from '../../i18n/sources.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
 import { withParams } from '../../trace/scenario.js';
 import { libraryAlgorithm } from '../../store/library.js';
@@ -54,12 +53,12 @@ export function algorithmPage(state, store, services) {
   if (!valid) return nothing;
   const { algorithm } = valid;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
-  const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
+  const sources = libraryAlgorithm(algorithm)?.sources ?? state.family?.sources[algorithm] ?? [];
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
   const answers = questions(state, algorithm, services);
   return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
-    ${steps(algorithm, step?.step ?? null, store)}
+    ${steps(algorithm, step, store)}
     <h3>${t(algorithm === 'program' ? 'algorithm-page.aims' : 'algorithm-page.guarantees')}</h3>
     ${bulletList(`about-${algorithm}.guarantee-`, store)}
     <h3>${t('algorithm-page.assumptions')}</h3>

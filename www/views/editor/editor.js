@@ -28,7 +28,7 @@ import { complete } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
 /** @import { InputError } from '../../pkg/types.js' */
-/** @typedef {{ ran: number[], fault: number | null }} Marks lines, from 1 */
+/** @typedef {{ ran: number[], failed: number | null }} Marks lines, from 1 */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
 const COLOURS = HighlightStyle.define([
@@ -50,7 +50,7 @@ const LOOK = EditorView.theme({
   '.cm-activeLineGutter': { backgroundColor: 'var(--line-2)', color: 'var(--ink)' },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '34px' },
   '.line-ran': { backgroundColor: 'var(--accent-soft)' },
-  '.line-fault': { boxShadow: 'inset 4px 0 var(--violated)' },
+  '.line-failed': { boxShadow: 'inset 4px 0 var(--violated)' },
   '.cm-lintRange-error': {
     backgroundImage: 'none',
     textDecoration: 'underline wavy var(--violated)',
@@ -99,15 +99,15 @@ function diagnosticsOf(state, error) {
 /** @type {import('@codemirror/state').StateEffectType<Marks>} */
 const mark = StateEffect.define();
 const RAN = Decoration.line({ class: 'line-ran' });
-const FAULT = Decoration.line({ class: 'line-fault' });
+const FAILED = Decoration.line({ class: 'line-failed' });
 
 /** @param {EditorState} state @param {Marks} marks */
-function decorations({ doc }, { ran, fault }) {
+function decorations({ doc }, { ran, failed }) {
   /** @param {Decoration} decoration @param {number | null} line */
   const at = (decoration, line) =>
     line && line <= doc.lines ? decoration.range(doc.line(line).from) : [];
   return Decoration.set(
-    [[...new Set(ran)].flatMap((line) => at(RAN, line)), at(FAULT, fault)].flat(),
+    [[...new Set(ran)].flatMap((line) => at(RAN, line)), at(FAILED, failed)].flat(),
     true,
   );
 }

@@ -31,7 +31,7 @@ export function refusal(error, editor) {
 }
 
 /** The error with which a run ended, and the ways to its lines, its node and its moment.
- * @param {RunError} fault @param {Run} run @param {Store} store @param {Editor | null} editor */
+ * @param {RunError} failed @param {Run} run @param {Store} store @param {Editor | null} editor */
 export function failure({ node, ms, error }, { trace: { header } }, store, editor) {
   const at = locationOf(error);
   if (!at) return nothing;

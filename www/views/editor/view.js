@@ -106,8 +106,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
     const report = store.run()?.report;
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // The properties of an assignment are another text.
-    const fault = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
-    const now = { ran: call?.lines ?? [], fault };
+    const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
+    const now = { ran: call?.lines ?? [], failed };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);
     editor.mark(now);

@@ -7,11 +7,10 @@ import { current } from '../../store/history.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.js';
-import { eventText, sentences } from '../../ui/events.js';
+import { eventText, failureText, sentences } from '../../ui/events.js';
 import { editText } from '../../ui/fault-menus.js';
 import { READING_MS } from '../../ui/live-region.js';
 import { nodeNamesOf } from '../../ui/names.js';
-import { failureText } from '../../ui/notices.js';
 import { isFiltered } from '../stage/scene.js';
 import { reasonText } from '../verdicts.js';
 
@@ -110,7 +109,11 @@ export function recentEvent({ trace }, tick, weightOf, { span = Infinity, reach 
   const end = upperBound(events.time, tick);
   let best = null;
   let bestWeight = 0;
-  for (let event = end - 1; event >= Math.max(end - reach, 0) && events.time[event] > tick - span; event--) {
+  for (
+    let event = end - 1;
+    event >= Math.max(end - reach, 0) && events.time[event] > tick - span;
+    event--
+  ) {
     const weight = weightOf(header.kinds[events.kind[event]], event) ?? 0;
     if (weight > bestWeight) [best, bestWeight] = [event, weight];
   }

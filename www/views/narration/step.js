@@ -17,7 +17,8 @@ export function stepFrom(store, by) {
   /** @type {Map<number, string>} */
   const known = new Map();
   const sentenceAt = (/** @type {number} */ tick) => {
-    const sentence = known.get(tick) ?? narrationOf({ ...state, now: tick, playing: false }, run, null);
+    const sentence =
+      known.get(tick) ?? narrationOf({ ...state, now: tick, playing: false }, run, null);
     known.set(tick, sentence);
     return sentence;
   };

@@ -27,7 +27,9 @@ export function newsText(run, tick) {
   /** @param {string} kind @param {number} event */
   const weightOf = (kind, event) =>
     kind === 'decide' && header.faulty.includes(events.node[event]) ? 0 : WEIGHTS[kind];
-  const event = recentEvent(run, tick, weightOf, { span: Math.max(1, run.index.votes.endOf(1)) / 4 });
+  const event = recentEvent(run, tick, weightOf, {
+    span: Math.max(1, run.index.votes.endOf(1)) / 4,
+  });
   return event === null ? null : progressText(run, tick, event);
 }
 

@@ -83,7 +83,6 @@ export const mount = defineView(({ store }, /** @type {Services} */ services) =>
       'history',
       'stage',
       'description',
-      'theme',
       'lesson',
     ],
   };

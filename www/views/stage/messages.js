@@ -22,7 +22,7 @@ import { highlightOf, isFiltered, isMessageShown } from './scene.js';
  * @property {string} content `value`; or `other`, which is drawn faintly; or else the style of
  *   its dot
  * @property {string} value
- * @property {boolean} isLie and the reader may know it
+ * @property {boolean} isLie
  * @property {boolean} isHighlighted it is selected or hovered
  * @property {boolean} isRelated it, its sender or its receiver is highlighted
  * @property {number} opacity

@@ -108,7 +108,7 @@ export function highlightOf({ selection, hover, remarked }, kind, id) {
 
 /**
  * @param {Scene} scene @param {number} id
- * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
+ * @returns {'byzantine' | 'crash' | null} how a node is faulty
  */
 export function faultOf(scene, id) {
   if (!scene.index.faults.faulty(scene.now, id)) return null;

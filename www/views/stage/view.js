@@ -4,9 +4,9 @@
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
-import { invitesActions } from '../../store/lesson-state.js';
+import { invitesActions, stepShows } from '../../store/lesson-state.js';
 import { nodeActions } from '../../ui/fault-menus.js';
-import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
+import { defineView, paintCanvas, switchView, trackHover } from '../../ui/view.js';
 import { placeActions } from './actions.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
 import { sceneOf } from './scene.js';
@@ -19,17 +19,11 @@ import { sceneOf } from './scene.js';
 /** @import { Host, Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/**
- * @typedef {object} Options
- * @property {Commands} [commands] without them, a selected node has no actions
- */
-
 /** @type {Record<string, number>} */
 const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** @type {Mount<Options & {[service: string]: unknown}>} */
-export const mount = defineView((host, options) => {
-  const { commands } = options;
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView((host, { commands }) => {
   const { el, store, query } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas. @type {Frame | null} */
@@ -58,7 +52,7 @@ export const mount = defineView((host, options) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => [listBox(store, targetAt), commands && actions(store, commands, query)],
+    render: () => [listBox(store, targetAt), actions(store, commands, query)],
     updated: repaint,
   };
 });
@@ -159,3 +153,8 @@ export function picture(store, size) {
   const scene = current && { ...current, hover: null, paused: true };
   return scene && pictureOf(frameOf(scene, layOut(scene, size)));
 }
+
+/** The toolbar over the stage is the family's. @type {import('../../store/family.js').FamilyView} */
+export const toolbar = switchView((state, store) =>
+  stepShows(state, 'tools') ? store.run()?.family.toolbar : null,
+);

@@ -9,5 +9,5 @@ about-missing-line = Übung: Eine Zeile fehlt
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-missing-line-fails = Übung: Eine Zeile fehlt
-    .text = Knoten 0 sendet verschiedene Befehle, und die anderen sind uneinig. Öffne das Programm
-        und schreibe die fehlende Zeile.
+    .text = Knoten 0 sendet verschiedene Befehle, und die anderen sind uneinig. Schreibe die
+        fehlende Zeile.

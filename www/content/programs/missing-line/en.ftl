@@ -7,5 +7,4 @@ about-missing-line = Exercise: one line is missing
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-missing-line-fails = Exercise: one line is missing
-    .text = Node 0 sends different orders, and the others disagree. Open the program and write the
-        missing line.
+    .text = Node 0 sends different orders, and the others disagree. Write the missing line.

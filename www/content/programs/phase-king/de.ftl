@@ -11,8 +11,8 @@ about-phase-king = Phase King
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-phase-king-holds = Phase King
-    .text = Fünf Knoten tolerieren einen, der lügt. Öffne das Programm, ändere eine Zeile, und führe
-        es wieder aus.
+    .text = Fünf Knoten tolerieren einen, der lügt. Ändere eine Zeile im Code,
+        und führe ihn wieder aus.
 
 example-phase-king-fails = Phase King: ein Knoten zu wenig
     .text = Phase King braucht fünf Knoten, um einen zu tolerieren, der lügt. Hier sind es vier, und

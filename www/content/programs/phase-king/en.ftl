@@ -8,7 +8,8 @@ about-phase-king = Phase King
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-phase-king-holds = Phase King
-    .text = Five nodes tolerate one that lies. Open the program, change a line, and run it again.
+    .text = Five nodes tolerate one that lies. Change a line of its code,
+        and run it again.
 
 example-phase-king-fails = Phase King: one node too few
     .text = Phase King needs five nodes to tolerate one that lies. Here there are four, and two

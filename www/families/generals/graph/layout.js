@@ -3,7 +3,7 @@
 // Labels cover no node and no other label.
 
 import { textWidth } from '../../../draw/pen.js';
-import { overlap } from '../../../draw/text-layout.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { COMMANDER } from '../orders.js';
 
@@ -167,20 +167,12 @@ const LABEL_OFFSETS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78];
  * @returns {Map<Arc, Box>}  an arrow without room for its label has none
  */
 export function layOutLabels({ nodes, radius }, arcs, textOf) {
-  const taken = nodes.map(({ x, y }) => ({
-    x: x - radius,
-    y: y - radius,
-    width: 2 * radius,
-    height: 2 * radius,
-  }));
+  const taken = nodes.map((node) => boxAround(node, radius));
   /** @type {Map<Arc, Box>} */
   const placed = new Map();
   for (const arc of arcs) {
     const width = textWidth(textOf(arc), LABEL_SIZE, 700) + 2;
-    const boxes = LABEL_OFFSETS.map((u) => {
-      const { x, y } = arcAt(arc, u);
-      return { x: x - width / 2, y: y - LABEL_SIZE / 2 - 1, width, height: LABEL_SIZE + 2 };
-    });
+    const boxes = LABEL_OFFSETS.map((u) => boxAround(arcAt(arc, u), width / 2, LABEL_SIZE / 2 + 1));
     const box = boxes.find((one) => !taken.some((other) => overlap(one, other)));
     if (!box) continue;
     taken.push(box);

@@ -124,7 +124,7 @@ function sentOn({ trace: { messages }, now }, arc) {
 /**
  * @param {Scene} scene
  * @param {Arc} arc
- * @returns {boolean}  a lie that may be shown was sent by now
+ * @returns {boolean}  a lie was sent by now
  */
 function liesOn(scene, arc) {
   if (!scene.index.faults.everFaulty(arc.from)) return false;

@@ -1,7 +1,7 @@
 // Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
 // three may be a group of generals: their tents begin on a ring, and move together as the run plays.
 
-import { crown, flag, glyph, mask } from '../../../draw/figures.js';
+import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { banner, rider, tents } from '../camps/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
@@ -154,12 +154,8 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
   const [left, right, bottom] = [x - half - 12 * scale, x + half + 12 * scale, y + 14 * scale];
-  const r = 14 * scale;
-  pen.move(left + r, top).line(right - r, top);
-  pen.bend(right, top, right, top + r).line(right, bottom - r);
-  pen.bend(right, bottom, right - r, bottom).line(left + r, bottom);
-  pen.bend(left, bottom, left, bottom - r).line(left, top + r);
-  pen.bend(left, top, left + r, top).paint('group-ring');
+  const box = { x: left, y: top, width: right - left, height: bottom - top };
+  roundedRect(pen, box, 14 * scale).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
   const fits = hasWords && textWidth(role, text, 600) < 1.3 * (right - left);
   const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;

@@ -46,9 +46,7 @@ function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
 /** A partition explains a fork, also when it is over.
  * @param {Placed} tree @returns {string} empty if there was none */
 function splitText({ scene: { index, names, now } }) {
-  const last = index.faults.all.findLast(
-    ({ kind, tick }) => kind === 'partition' && tick <= now,
-  );
+  const last = index.faults.all.findLast(({ kind, tick }) => kind === 'partition' && tick <= now);
   const part = index.faults.detail(last?.event ?? -1)?.side ?? [];
   if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
   const named = part.slice(0, 4).map((node) => nodeName(names, node));

@@ -181,7 +181,10 @@ function purchaseOf(scene) {
     entries.find(({ shipped }) => !shipped) ??
     entries.at(-1);
   if (!ledger || !entry) return null;
-  const end = chain.head(entry.unpaid && entry.reversed ? entry.reversed.tick - 1 : now, ledger.shop);
+  const end = chain.head(
+    entry.unpaid && entry.reversed ? entry.reversed.tick - 1 : now,
+    ledger.shop,
+  );
   const found = chain.depthIn(entry.payment.id, end);
   const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
   return { entry, value, block: found?.block ?? null, end };
@@ -205,7 +208,8 @@ function pinnedHeights(scene, teams, purchase, isOpen) {
     heights.push(Math.min(shipped, heightOf(purchase.end)), isOpen ? first : first - 1);
   }
   heights.push(heightOf(fork) + 1, heightOf(fork));
-  const deep = isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);
+  const deep =
+    isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);
   if (!deep) return heights;
   const last = heightOf(head(deep.tick - 1, deep.node));
   return [...heights, last - deep.left + 1, last - deep.left, last, last + 1];

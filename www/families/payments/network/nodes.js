@@ -97,7 +97,8 @@ export const look = {
     if (value) return `cell.${value}`;
     if (height !== undefined) return behind ? 'disc-behind' : 'square-all';
     if (parts.length === 0) return 'mark';
-    const hasAll = sum(parts.map(([, count]) => count)) === readersOf(scene).payments.madeBy(scene.now);
+    const hasAll =
+      sum(parts.map(([, count]) => count)) === readersOf(scene).payments.madeBy(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };

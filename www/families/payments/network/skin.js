@@ -57,7 +57,9 @@ export const network = {
     const { id, x, y, content } = message;
     if (content === 'value') return dots.drawMessage(pen, frame, message, box);
     if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
-    pen.group({ x, y }, () => (content === 'block' ? drawBlock(pen) : drawVersions(pen, frame, id)));
+    pen.group({ x, y }, () =>
+      content === 'block' ? drawBlock(pen) : drawVersions(pen, frame, id),
+    );
   },
   drawForeground(pen, frame) {
     if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);

@@ -5,6 +5,7 @@ import { VERSION } from '../payments.js';
 import { settlementOf } from '../counts.js';
 import { versionLetter } from '../names.js';
 import { readersOf } from '../readers.js';
+import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -108,13 +109,15 @@ export function tableModel(run, tick, settings) {
   };
 }
 
-/** @param {number[]} list */
-const sum = (list) => list.reduce((all, one) => all + one, 0);
-
 /** The client's balance, as a node computes it from its payments.
  * @param {Payments} payments @param {number} tick @param {number} node @param {number} start */
 export const balanceAt = (payments, tick, node, start) =>
-  start - sum(payments.list.map((payment) => paid(payment, payments.held(tick, node, payment.position)?.value)));
+  start -
+  sum(
+    payments.list.map((payment) =>
+      paid(payment, payments.held(tick, node, payment.position)?.value),
+    ),
+  );
 
 /** A version that was tampered with pays nobody. @param {Payment} payment @param {number} [value] */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
@@ -125,7 +128,10 @@ const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
  * @param {Payments} payments @param {Payments['held']} held @param {number} tick @param {number} made
  * @returns {Sums} */
 function sumsOf(payments, held, tick, made) {
-  const [falses, nones] = [new Array(payments.nodeCount).fill(0), new Array(payments.nodeCount).fill(0)];
+  const [falses, nones] = [
+    new Array(payments.nodeCount).fill(0),
+    new Array(payments.nodeCount).fill(0),
+  ];
   const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
   for (let position = 0; position < made; position++) {
     for (let node = 0; node < payments.nodeCount; node++) {

@@ -6,13 +6,12 @@ import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
 import { settlementOf } from '../counts.js';
-import { paymentName, versionLabel, versionLetter } from '../names.js';
+import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { readersOf } from '../readers.js';
-import { namesIn, nodeName, nodeNamesOf } from '../../../ui/names.js';
+import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import * as icons from '../../../ui/icons.js';
 import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
-import { formatAmount, formatTime, versionMarkup } from './payment-text.js';
 import { paymentResults } from './results.js';
 import {
   balanceAt,
@@ -142,8 +141,8 @@ function cellSentence({ table, names, now }, run, payment) {
         who,
         payment: name,
         version: versionMarkup(versionLetter(held.value)),
-        since: formatTime(held.since),
-        delay: formatTime(held.since - payment.tick),
+        since: timeText(held.since),
+        delay: timeText(held.since - payment.tick),
         hasSender: from !== null,
         sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
       })
@@ -154,7 +153,7 @@ function cellSentence({ table, names, now }, run, payment) {
       who,
       payment: name,
       version: versionMarkup(versionLetter(came.value)),
-      since: formatTime(came.since),
+      since: timeText(came.since),
     });
   return [received, decided].map((text) => text && html`<p>${coloredText(text)}</p>`);
 }
@@ -187,7 +186,7 @@ function details(state, run) {
   const payment = payments.payment(Number(state.stage.follow));
   if (!payment || payment.position >= payments.madeBy(state.now)) return null;
   return html`<section class="part" data-detail aria-live="polite">
-    <h3>${t('table-payment', { name: paymentName(payment), time: formatTime(payment.tick) })}</h3>
+    <h3>${t('table-payment', { name: paymentName(payment), time: timeText(payment.tick) })}</h3>
     ${cellSentence(state, run, payment)}
     <ul>${payment.versions.map((version) => versionLine(payment, version))}</ul>
     ${payment.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
@@ -398,7 +397,7 @@ function entryCells(state, entry) {
     payment,
   )}</button></td>
     <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
-    <td class="small">${formatTime(since)}</td>
+    <td class="small">${timeText(since)}</td>
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
 

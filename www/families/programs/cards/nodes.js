@@ -219,7 +219,8 @@ function drawValue(pen, { value, hasDecided }) {
 }
 
 /** @param {CardFrame} frame @param {number} event of a request */
-const commandIn = ({ index }, event) => index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
+const commandIn = ({ index }, event) =>
+  index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
 
 /** @param {Scene} scene @param {number} id @returns the last request to a node of a replicated log */
 const requestTo = ({ trace, index, now }, id) =>

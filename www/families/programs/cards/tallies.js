@@ -46,7 +46,7 @@ export function drawTally(pen, tally, hasChips) {
 /** A chip about an entry of the log looks like that entry.
  * @param {Pen} pen @param {number} node @param {Answer} answer @param {number} width
  * @param {Tally['entry']} [entry] */
-export function drawChip(pen, node, answer, width, entry) {
+function drawChip(pen, node, answer, width, entry) {
   const isValue = typeof answer === 'string';
   const sign = isValue ? valueStyle(answer).letter : answer === false ? '×' : '';
   const text = sign ? [node, sign].join(width > 28 ? ': ' : '') : `${node}`;

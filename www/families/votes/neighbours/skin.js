@@ -66,7 +66,8 @@ export const neighbours = {
     const { focus, bubble } = explanationOf(frame);
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
-    else if (focus) drawCaption(pen, frame, focus);
+    // The sentence above the stage tells whose turn it is, and what it hears.
+    else if (focus && (frame.selection || !isInTurn(frame))) drawCaption(pen, frame, focus);
   },
   targetAt({ layout }, x, y) {
     const id = nodeInTable(layout.table, x, y);
@@ -112,12 +113,16 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
 /** Where all hear all, the arrows would say nothing. @param {Scene} scene */
 const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 
+/** Whether the nodes are taking turns now. @param {Scene} scene */
+const isInTurn = ({ trace: { header }, now }) =>
+  header.settings.update === 'in_place' && now < header.ticks;
+
 /** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
 function isVoting(scene, node) {
-  const { nodeCount, decidedIn, roundAt } = scene.index.votes;
+  const { decidedIn, roundAt } = scene.index.votes;
   const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.now) - 1;
   const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
-  return node < nodeCount && !hasStopped && !isFaulty;
+  return !hasStopped && !isFaulty;
 }
 
 /**
@@ -130,11 +135,10 @@ function focusOf(scene) {
   const { heldAfter, held } = scene.index.votes;
   const ticks = turnTicks(run);
   const voters = [...ticks.keys()].filter((node) => isVoting(scene, node));
-  const isInTurn = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
   /** @param {number} node */
   const interest = (node) => {
     const round = upperBound(ticks[node], now);
-    if (isInTurn) return ticks[node][round - 1] ?? -1;
+    if (isInTurn(scene)) return ticks[node][round - 1] ?? -1;
     const others = trace.header.edges
       .filter((edge) => edge.includes(node))
       .filter(([a, b]) => held(now, a) !== held(now, b));
