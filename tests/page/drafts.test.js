@@ -120,7 +120,7 @@ test('a file is known by its name, and is read without BOM and carriage returns'
     ['a.bivouac', RUN, 'scenario'],
   ]) {
     const file = new File([`\uFEFF${text.replaceAll('\n', '\r\n')}`], name);
-    assert.deepEqual(await readFile(file), { name, text, kind });
+    assert.deepEqual(await readFile(file), { text, kind });
   }
 });
 

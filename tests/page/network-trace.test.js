@@ -1,5 +1,5 @@
 // The index of a network, for a run that is small enough to check by hand: who is online and who
-// listens, which messages wait in an inbox, how an item spreads, and what a message contains.
+// listens, which messages wait in an inbox, how a payment spreads, and what a message contains.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -45,7 +45,7 @@ test('a message to an offline node is lost and never waits', () => {
   assert.ok(![...net.inboxes(5500).keys()].includes(3));
 });
 
-test('for each item it is known who got it from whom, and over how many hops', () => {
+test('for each payment it is known who got it from whom, and over how many hops', () => {
   const { net } = smallIndex();
   const wave = net.wave(ITEM);
   assert.ok(wave);
@@ -71,7 +71,7 @@ test('what a node holds is counted by version, and a client holds what it made',
 
 test('every type of message belongs to a class, and its contents are known', () => {
   const { trace } = smallIndex();
-  assert.deepEqual(carriedBy(trace, 2), [{ item: ITEM, value: 1 }]);
+  assert.deepEqual(carriedBy(trace, 2), [{ payment: ITEM, value: 1 }]);
   assert.deepEqual([carriedBy(trace, 4), paymentsIn(trace, 4)], [[], []]);
   assert.equal(kindOf(trace, 4), 'ping');
   assert.deepEqual(
@@ -80,7 +80,7 @@ test('every type of message belongs to a class, and its contents are known', () 
   );
 });
 
-test('in a real run the inboxes and the items of each node agree with the messages', () => {
+test('in a real run the inboxes and the payments of each node agree with the messages', () => {
   const { trace, net } = realIndex(CRASHES);
   const { arrived, handled, to, outcome } = trace.messages;
   const delivered = describe().outcomes.indexOf('delivered');

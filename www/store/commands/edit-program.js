@@ -18,7 +18,7 @@ import { programIn } from '../library.js';
 /** @import { OpenRun } from './open-run.js' */
 
 /** What a reader without a draft begins with. */
-export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate&rounds=2';
+export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
 /** The exercise keeps its task as long as it keeps its first comment. @param {string} program */
 export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);

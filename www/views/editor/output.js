@@ -63,9 +63,12 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
 /** `me.disk` has the program's own data. @param {{ name: string }} variable */
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
-/** The program's own variables come first. @param {ProgramCall} call @param {Run} run */
+/** The program's own variables come first. They are those at the end of a tick, in which rounds
+ * without messages can pass, so `me.round` is left out. @param {ProgramCall} call @param {Run} run */
 export function variables({ node, variables: all }, run) {
-  const sorted = all.toSorted((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
+  const sorted = all
+    .filter(({ name }) => name !== 'round')
+    .sort((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
   return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
     <dl class="program-variables">${sorted.map(
       ({ name, value, changed }) => html`<div class=${changed ? 'changed' : ''}><dt>me.${name}</dt>
