@@ -54,6 +54,14 @@ class Check(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
 
+    def test_a_counterexample_that_ends_with_an_error_can_be_shown(self):
+        text = "# bivouac: n=3 faults=crash timing=sync problem=consensus\ndef start(me): 1 // 0"
+        found = bivouac.check(bivouac.program(text))
+        self.assertIn("line 2", found.counterexample.error)
+        self.assertIn("has an error", outputs_of(found.counterexample)[0]["text/html"])
+        self.assertIn("kind", found.counterexample.trace)
+        self.assertRaises(bivouac.ProgramError, bivouac.run, found)
+
 
 class Settings(unittest.TestCase):
     def test_values_of_python_are_those_of_the_text(self):

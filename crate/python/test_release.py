@@ -70,7 +70,9 @@ class WithoutRustAndNode(unittest.TestCase):
         cls.env = {**os.environ, **own, "PATH": str(cls.folder / "venv/bin")}
         [wheel] = RELEASE.glob("*.whl")
         cls.printed("pip", "install", "--no-compile", wheel, JUPYTERLAB)
-        shutil.copy(ROOT / "tests/data/corpus/wrong-paxos-own-value.py", cls.folder / "paxos.py")
+        shutil.copy(
+            ROOT / "tests/data/corpus/wrong-floodset-f-rounds.py", cls.folder / "floodset.py"
+        )
         cls.start_jupyterlab()
 
     @classmethod
@@ -120,13 +122,13 @@ class WithoutRustAndNode(unittest.TestCase):
         expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
 
     def test_a_notebook_checks_a_wrong_program_and_plays_its_counterexample(self):
-        code = "found = bivouac.check('paxos.py')\nprint(found)\nfound.counterexample"
+        code = "found = bivouac.check('floodset.py')\nprint(found)\nfound.counterexample"
         cell = self.run_cell("check.ipynb", code)
         cell.get_by_text("Violated: agreement").wait_for()
         see_the_end(cell.frame_locator("iframe"), "violated")
 
     def test_the_link_of_a_counterexample_opens(self):
-        script = "import bivouac; print(bivouac.check('paxos.py').counterexample.link)"
+        script = "import bivouac; print(bivouac.check('floodset.py').counterexample.link)"
         page = new_page(self)
         page.goto(self.printed("python", "-c", script).strip())
         see_the_end(page, "violated")
@@ -136,7 +138,7 @@ class WithoutRustAndNode(unittest.TestCase):
         browser, address = self.folder / "browser", self.folder / "address"
         browser.write_text('#!/bin/sh\necho "$1" > address.tmp && /bin/mv address.tmp address\n')
         browser.chmod(0o755)
-        checked = self.printed("bivouac", "check", "paxos.py", code=1)
+        checked = self.printed("bivouac", "check", "floodset.py", code=1)
         command = shlex.split(re.search("To watch it: (.*)", checked)[1])
         env = {**self.env, "BROWSER": str(browser)}
         server = self.enterContext(subprocess.Popen(command, cwd=self.folder, env=env))

@@ -28,11 +28,12 @@ def show(run):
     page is in a widget because a notebook does not save the state of widgets unless it is asked to.
     """
     verdicts = ", ".join(f"{name} {word}" for name, word in run.verdict.items())
-    svg = picture(run.report, verdicts.capitalize())
+    heading = "The run has an error" if run.error else verdicts.capitalize()
+    svg = picture(run.report, heading)
     # A notebook that is not trusted shows no SVG, but it shows an img element.
     source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"
     name = f"bivouac-{uuid4().hex}"
-    image = f'<img class="{name}" alt="{verdicts.capitalize()}" src="{source}">'
+    image = f'<img class="{name}" alt="{heading}" src="{source}">'
     display({"text/html": image, "image/svg+xml": svg, "text/plain": repr(run)}, raw=True)
     if not hasattr(get_ipython(), "kernel"):
         return

@@ -53,6 +53,8 @@ class Run:
     """`describe()["measures"]` explains them."""
     violations: list[Violation] = field(repr=False)
     """The earliest first."""
+    error: str | None = field(repr=False)
+    """The error of a program or a property. Only a counterexample can have one."""
     report: dict = field(repr=False)
     """All that the command reports."""
 
@@ -94,8 +96,8 @@ class CheckResult:
 
     @cached_property
     def counterexample(self) -> Run | None:
-        """Its run. Raises `ProgramError` if the program or a property has an error in it."""
-        return self.scenario and run(self.scenario)
+        """Its run, even if that ends with an error."""
+        return self.scenario and _run([self.scenario])
 
     def __repr__(self):
         return self.report["text"]
@@ -113,6 +115,20 @@ def _violation(found):
     return found and Violation(found["property"], found["reason"], found["ms"], found["nodes"])
 
 
+def _run(arguments):
+    answer = call("run", *arguments, "--format", "json")
+    report = _report(answer if answer.code else answer.warn())
+    same = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
+    return Run(
+        **{key: report[key] for key in same},
+        decisions=[value_of(name) for name in report["decisions"]],
+        messages=report["messages"]["sent"],
+        violations=[_violation(found) for found in report["violations"]],
+        error="\n".join(answer.notes) if answer.code else None,
+        report=report,
+    )
+
+
 def run(scenario=None, /, **settings) -> Run:
     """Runs one scenario, as in `run(alg="om", n=7, t=2)`.
 
@@ -120,23 +136,14 @@ def run(scenario=None, /, **settings) -> Run:
     Settings replace its own. Raises `BivouacError` if they are wrong, and `ProgramError` if the
     program or a property has an error.
     """
-    answer = call("run", *words(scenario, settings), "--format", "json")
-    report = _report(answer)
-    if answer.code:
-        error = ProgramError("\n".join(answer.notes))
-        error.report = report
-        for printed in report["output"]["printed"]:
+    result = _run(words(scenario, settings))
+    if result.error is not None:
+        error = ProgramError(result.error)
+        error.report = result.report
+        for printed in result.report["output"]["printed"]:
             error.add_note("node {node} printed at {ms:.12g} ms: {text}".format(**printed))
         raise error
-    answer.warn()
-    same = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
-    return Run(
-        **{key: report[key] for key in same},
-        decisions=[value_of(name) for name in report["decisions"]],
-        messages=report["messages"]["sent"],
-        violations=[_violation(found) for found in report["violations"]],
-        report=report,
-    )
+    return result
 
 
 def check(
