@@ -60,7 +60,7 @@ def see_the_end(page, verdict):
 
 
 class WithoutRustAndNode(unittest.TestCase):
-    """The wheel and JupyterLab are installed in a new environment, and nothing else is on the path."""
+    """The wheel and JupyterLab in a new environment. Nothing else is on the path."""
 
     @classmethod
     def setUpClass(cls):

@@ -161,8 +161,8 @@ def check(
 ) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
-    It tries 20,000 random `runs`. With exhaustive=True it tries every run instead, within the bounds
-    `timers`, `repeats` and `memory` (in MB). `run` takes the result, and repeats its
+    It tries 20,000 random `runs`. With exhaustive=True it tries every run instead, within the
+    bounds `timers`, `repeats` and `memory` (in MB). `run` takes the result, and repeats its
     counterexample.
     """
     given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
