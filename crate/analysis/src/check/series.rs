@@ -15,8 +15,9 @@ use std::ops::Range;
 
 /// How many runs a series has.
 const SERIES_RUNS: u32 = 5_000;
-/// So many runs of a series begin afresh, and after that every second one.
+/// So many runs of a series begin afresh, and after that one in `FRESH_EVERY`.
 const FRESH_RUNS: u32 = 100;
+const FRESH_EVERY: u32 = 4;
 /// After a run that only blocks, a series looks for a violation of safety in so many more.
 const FURTHER_RUNS: u32 = 2_000;
 /// How late a run may get new chance, in usual times of a run. Its faults then end within the limit
@@ -64,12 +65,12 @@ struct Changes {
 
 impl Changes {
     /// The kind of a change says which gauge has moved in which direction, whether other nodes now
-    /// have lower and higher levels, and whether a node has decided.
+    /// have lower and higher levels, and how many nodes have decided.
     fn note(&mut self, run: &dyn ProtocolRun) {
         let mut gauges = Vec::new();
         let Some(node) = run.gauges(&mut gauges) else { return };
         let (before, engine) = (self.nodes.remove(&node).unwrap_or_default(), run.engine());
-        let has_decided = engine.trace().tally().decided.iter().any(Option::is_some);
+        let decided = engine.trace().tally().decided.iter().flatten().count() as u64;
         for (_, new) in
             gauges.iter().enumerate().filter(|&(index, new)| before.get(index) != Some(new))
         {
@@ -78,8 +79,9 @@ impl Changes {
             };
             let Some(old) = order(&before).filter(|it| it.is_ne()) else { continue };
             let has = |wanted| self.nodes.values().any(|other| order(other) == Some(wanted));
-            let facts = [old == Less, has(Less), has(Greater), has_decided].map(u64::from);
-            self.first.entry(DrawState::new(new.path, 0).by(&facts).bits()).or_insert(engine.now());
+            let facts = [old == Less, has(Less), has(Greater)].map(u64::from);
+            let kind = DrawState::new(new.path, 0).by(&facts).by(&[decided]);
+            self.first.entry(kind.bits()).or_insert(engine.now());
         }
         self.nodes.insert(node, gauges);
     }
@@ -129,7 +131,7 @@ impl Series {
 
     /// A run that goes on from a novelty.
     fn continuation(&mut self, checker: &Checker, run: u32) -> Option<Origin> {
-        if self.tried < FRESH_RUNS || self.novelties.is_empty() || run.is_multiple_of(2) {
+        if self.tried < FRESH_RUNS || self.novelties.is_empty() || run.is_multiple_of(FRESH_EVERY) {
             return None;
         }
         let mut random = Random::new(checker.base.seed, &[run.into(), 3]);

@@ -177,6 +177,8 @@ impl Strengths {
 
 #[derive(Clone, Debug)]
 struct Swarm {
+    /// Each message and each handler begins it anew. So one choice does not shift the later ones, and
+    /// a run that goes on from another one keeps its start.
     random: Random,
     seed: u64,
     n: u32,
@@ -185,8 +187,6 @@ struct Swarm {
     /// When it takes over, and those that follow it, the next one last.
     start: Tick,
     forks: Vec<Self>,
-    /// Whether it also decides on the messages that are missing when it takes over.
-    redraws: bool,
     /// How long a message usually takes.
     delay: Tick,
     /// From this tick on, only Byzantine nodes cause new faults.
@@ -250,7 +250,6 @@ impl Swarm {
             strengths,
             start,
             forks: Vec::new(),
-            redraws: model.asynchronous && random.chance(50),
             delay: checker.base.network.delay,
             stable: start + stable,
             longest,
@@ -319,6 +318,7 @@ impl Swarm {
     fn message_faults(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let Outgoing { now, id, .. } = *message;
         let on = |fault| ScheduleEntry::On(id.into(), fault);
+        self.random = Random::new(self.seed, &[id.from.into(), id.to.into(), id.count.into()]);
         let link =
             self.chain.windows(2).nth(usize::from(message.view.key.round().saturating_sub(1)));
         if let Some(&[node, next]) = link
@@ -344,8 +344,8 @@ impl Swarm {
             entries.push(on(MessageFault::Duplicate(1 + self.random.below(latest))));
         }
         let mut delay = self.fate(message);
-        // A message that has not arrived when a fork begins may count as sent at that moment.
-        for fork in self.forks.iter_mut().rev().filter(|fork| fork.redraws) {
+        // A message that has not arrived when a fork begins counts as sent at that moment.
+        for fork in self.forks.iter_mut().rev().filter(|fork| fork.asynchronous) {
             if delay.is_none_or(|ticks| now + ticks >= fork.start) {
                 let again = Outgoing { now: fork.start, ..*message };
                 delay = fork.fate(&again).map(|ticks| fork.start - now + ticks);
@@ -408,6 +408,7 @@ impl FaultSource for Swarm {
 
     fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
         self.limited(now, |swarm| {
+            swarm.random = Random::new(swarm.seed, &[now, node.into(), 0, 0]);
             swarm.node_faults(now, node).into_iter().chain(swarm.early_timer(now)).collect()
         })
     }
