@@ -255,3 +255,12 @@ fn algorithms_of_the_library_settle_a_double_spend() {
         assert_eq!(verdicts, [Verdict::Held; 2], "{name}");
     }
 }
+
+/// Many programs cancel a timer by giving the next one a new name.
+#[test]
+fn a_node_can_use_thousands_of_names_for_timers() {
+    let program = "def start(me): wake(me, ('tick', 0))\n\
+        def wake(me, name): me.wake_in(1, ('tick', name[1] + 1)) if name[1] < 3000 else me.decide('a')";
+    let run = bivouac::Run::begin(&format!("alg=program&n=1&py={}", escape(program))).unwrap();
+    assert!(run.finish().judgement().terminated);
+}

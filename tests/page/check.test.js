@@ -18,13 +18,19 @@ import { createStore } from '../../www/store/store.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { result } from '../../www/views/check.js';
 import { stepsOf } from '../../www/views/spacetime/steps.js';
-import { runCheck } from '../../www/worker/checker.js';
+import { runSearch } from '../../www/worker/checker.js';
 import { call, describe, memoryBytes, parse, run } from './support/core.js';
 import { markupOf } from './support/template.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+
+/** @param {string} text @param {number} runs */
+async function reportOf(text, runs) {
+  const { tried, finding } = await runSearch(pool, text, runs);
+  return call({ check_report: { text, runs: tried, found: finding } });
+}
 
 /** @param {string} name of a wrong program @param {string} scenario the run on the page */
 function textOf(name, scenario) {
@@ -35,8 +41,8 @@ function textOf(name, scenario) {
 
 test('tasks find the same run as one search, and its link is checked in the same model', async () => {
   const text = textOf('paxos-own-value', RUN);
-  const { runs, scenario } = await runCheck(pool, text, 500);
-  const found = call({ check: { text, from: 0, to: 500 } });
+  const { runs, scenario } = await reportOf(text, 500);
+  const found = call({ check: { text, from: 0, to: 500 } }).finding;
   assert.equal(runs - 1, found?.forks.at(-1)?.[1] ?? found?.first);
   assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
 });
@@ -58,7 +64,7 @@ test('counterexamples of different properties are told in sentences', async () =
     'student-logs-differ': /commits/,
   };
   for (const [name, pattern] of Object.entries(expected)) {
-    const { model, story, violation } = await runCheck(pool, textOf(name, RUN), 200);
+    const { model, story, violation } = await reportOf(textOf(name, RUN), 200);
     assert.ok(violation, name);
     assert.match(
       [modelText(model), ...story.map(storyText), violationText(violation)].join(' '),
@@ -105,7 +111,7 @@ async function visit(scenario, workers = pool) {
 const endlessPool = (onExhaustive) => ({
   /** @param {any[]} requests @param {{ signal: AbortSignal }} options */
   async run([request], { signal }) {
-    if (!request.check_all) return [request.check ? null : call(request)];
+    if (!request.check_all) return [request.check ? { tried: 5000, finding: null } : call(request)];
     return new Promise((_, reject) => {
       signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
       onExhaustive();
@@ -148,11 +154,33 @@ test('a counterexample does not open while the reader writes again', async () =>
 
 test('Stop and another run end the exhaustive search, and the first result stays', async () => {
   for (const isLeft of [false, true]) {
-    const stop = () => (isLeft ? page.openRun('v=2&alg=om&n=4') : page.check.abort());
+    const stop = () => (isLeft ? page.openRun('v=2&alg=om&n=4') : page.stopCheck());
     /** @type {Awaited<ReturnType<typeof visit>>} */
     const page = await visit('v=2&alg=floodset&n=4', endlessPool(stop));
     await page.check();
     assert.match(markupOf(result(page.state().check)), /No violation.*no proof.*was stopped/s);
+  }
+});
+
+test('Stop gives the result so far, also if only a later series has a finding', async () => {
+  for (const [alg, expected] of /** @type {const} */ ([
+    ['floodset&n=4', /No violation was found. Runs: 40\..*was stopped/s],
+    ['om&n=3&t=1', /Violated: /],
+  ])) {
+    /** @type {Awaited<ReturnType<typeof visit>>} */
+    const page = await visit(`v=2&alg=${alg}`, {
+      // The first series never begins, and the second one never gets beyond 40 runs.
+      async run(/** @type {any[]} */ [request], /** @type {any} */ { signal, onProgress }) {
+        if (!request.check) return [call(request)];
+        if (request.check.from === 5000) {
+          onProgress(call({ check: { ...request.check, to: 5040 } }));
+          queueMicrotask(page.stopCheck);
+        }
+        return new Promise((_, reject) => signal.addEventListener('abort', reject));
+      },
+    });
+    await page.check();
+    assert.match(markupOf(result(page.state().check)), expected);
   }
 });
 

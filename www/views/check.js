@@ -44,7 +44,7 @@ export function result({ report, message }) {
 }
 
 /** One button starts and stops, so that it keeps the focus. @type {Mount<Commands>} */
-export const mount = defineView((_, { check }) => ({
+export const mount = defineView((_, { check, stopCheck }) => ({
   reads: ['check', 'preview', 'lesson'],
   render(state) {
     const { isBusy } = state.check;
@@ -53,7 +53,7 @@ export const mount = defineView((_, { check }) => ({
       !isBusy && isChecked(state) ? result(state.check) : nothing
     }</div>${progress(state.check)}
       <button class="plain link" data-action="find-failure"
-        @click=${() => (isBusy ? check.abort() : check())}>${t(
+        @click=${() => (isBusy ? stopCheck() : check())}>${t(
           isBusy ? 'check-stop' : 'check-find',
         )}</button>`;
   },

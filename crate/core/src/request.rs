@@ -16,7 +16,7 @@ pub enum Request {
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// The finding of the checker in the series of runs from `from` up to, not including, `to`.
+    /// What the checker finds in the series of runs from `from` up to, not including, `to`.
     Check { text: String, from: u32, to: u32 },
     /// The result of a check of so many runs. The run that was `found` is shrunk for it.
     CheckReport { text: String, runs: u32, found: Option<Origin> },

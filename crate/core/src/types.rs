@@ -54,9 +54,9 @@ fn scenarios(text: &mut Vec<String>) {
 /// The results of the checker.
 fn checks(text: &mut Vec<String>) {
     use crate::check::exhaustive::{ExhaustiveReport, Progress, Reason};
-    use crate::check::{CheckReport, CheckResult, ModelReport, Origin, StoryStep};
+    use crate::check::{CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep};
     declare!(text, ExhaustiveReport, Progress, Reason);
-    declare!(text, CheckReport, CheckResult, ModelReport, Origin, StoryStep);
+    declare!(text, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep);
 }
 
 /// Assignments and their grades.

@@ -20,7 +20,7 @@ pub(crate) struct Message {
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
-  Report, ReportTree, Request, CheckOrigin, CheckReport, ExhaustiveProgress } from './types.js';
+  Report, ReportTree, Request, SeriesResult, CheckReport, ExhaustiveProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
 
@@ -31,7 +31,7 @@ export interface Answers {
   describe: Description;
   parse: Preview;
   run: RunAnswer;
-  check: CheckOrigin | null;
+  check: SeriesResult;
   check_report: CheckReport;
   check_all: CheckReport;
   assignments: [string, Assignment][];

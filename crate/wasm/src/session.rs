@@ -180,7 +180,7 @@ impl Session {
             }
             Some(Work::Check { checker, series }) => {
                 let done = series.advance(checker, amount.div_ceil(EVENTS_PER_RUN));
-                (to_js(&series.tried), done)
+                (to_js(series), done)
             }
             Some(Work::Shrink { checker, shrinker, .. }) => {
                 (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
@@ -200,7 +200,7 @@ impl Session {
 
     fn finish(&mut self) -> Result<Step, Failure> {
         Ok(Step::Done(match self.work.take() {
-            Some(Work::Check { series, .. }) => to_js(&series.finding),
+            Some(Work::Check { series, .. }) => to_js(&series),
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)
             }

@@ -11,6 +11,7 @@ check-exhaustive = Jeder Lauf wird probiert. Zustände: { $states }
 check-shrinking = Verletzung gefunden. Fehler, die dafür nicht nötig sind, werden entfernt.
 check-stopped = Die Suche wurde angehalten.
 check-failed = Der Algorithmus konnte nicht geprüft werden. { $reason }
+check-folded = Weitere Schritte, die dazu geführt haben
 check-counterexample = Gegenbeispiel
 check-violated = { CAPITALIZE($property) } ist verletzt
 check-choice =

@@ -4,7 +4,8 @@
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
-import { runCheck, runExhaustive } from '../../worker/checker.js';
+import { runExhaustive, runSearch } from '../../worker/checker.js';
+import { stopped } from '../../worker/supervised-worker.js';
 import { assignmentOf, within } from '../assignment.js';
 import { baseScenario, checkText, isChecked, showsCounterexample } from '../fault-model.js';
 import { NO_CHECK, programOf } from '../state.js';
@@ -16,34 +17,41 @@ import { latest } from './task.js';
 /** @import { Store } from '../store.js' */
 /** @import { OpenRun } from './open-run.js' */
 
-/** @typedef {{ pool: Pool, signal: AbortSignal, update: (change: Partial<Check>) => void }} Work */
+/**
+ * @typedef {object} Work
+ * @property {Pool} pool
+ * @property {() => AbortSignal} nextSignal for the next part of the work; Stop ends only that part
+ * @property {(change: Partial<Check>) => void} update
+ */
 
 /** How many random runs are tried at most, as in the command. */
 const RUNS = 20_000;
 
-/** Random runs, and then every run of a program. If the second search is stopped, the first result
- * stays. @param {Work} work @param {string} text */
-async function search({ pool, signal, update }, text) {
-  const report = await runCheck(pool, text, RUNS, {
-    signal,
-    onProgress: ({ tried, isShrinking }) =>
-      update({
-        message: isShrinking ? t('check-shrinking') : t('check-progress', { tried, runs: RUNS }),
-        done: tried / RUNS,
-      }),
+/** Random runs, and then every run of a program. If a search is stopped, the result so far stays.
+ * @param {Work} work @param {string} text */
+async function search({ pool, nextSignal, update }, text) {
+  const { tried, finding } = await runSearch(pool, text, RUNS, {
+    signal: nextSignal(),
+    onProgress: (tried) =>
+      update({ message: t('check-progress', { tried, runs: RUNS }), done: tried / RUNS }),
   });
+  if (finding) update({ message: t('check-shrinking'), done: null });
+  const request = { check_report: { text, runs: tried, found: finding } };
+  const [report] = await pool.run([request], { signal: nextSignal() });
   update({ report });
+  if (!finding && tried < RUNS) throw stopped();
   // Only programs have a problem.
-  if (report.violation || !report.model.problem) return;
-  const onProgress = ({ states = 0 }) =>
+  if (finding || !report.model.problem) return;
+  const onProgress = (states = 0) =>
     update({ message: t('check-exhaustive', { states }), done: null });
-  onProgress({});
-  update({ report: await runExhaustive(pool, text, report.runs, { signal, onProgress }) });
+  onProgress();
+  update({ report: await runExhaustive(pool, text, tried, { signal: nextSignal(), onProgress }) });
 }
 
 /** The counterexample is that of the first case that fails.
  * @param {Work} work @param {OpenAssignment} assignment @param {string} program */
-async function grade({ pool, signal, update }, assignment, program) {
+async function grade({ pool, nextSignal, update }, assignment, program) {
+  const signal = nextSignal();
   const { source, cases } = assignment.content;
   const sum = (/** @type {number[]} */ all) => all.reduce((total, one) => total + one);
   const [runs, tried] = [sum(cases.map((one) => one.runs)), cases.map(() => 0)];
@@ -101,22 +109,30 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     set({ step });
   }
 
+  let part = new AbortController();
   const check = latest(async (signal) => {
+    signal.addEventListener('abort', () => part.abort());
+    part = new AbortController();
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // An edited program runs first, so that the stage is about the program that is checked.
     if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
+    if (part.signal.aborted) check.abort();
     const [text, assignment] = [checkText(state()), assignmentOf(state())];
     set({ text });
     /** @type {Work} */
-    const work = { pool, signal, update: (change) => signal.aborted || set(change) };
+    const work = {
+      pool,
+      nextSignal: () => (signal.aborted ? signal : (part = new AbortController()).signal),
+      update: (change) => signal.aborted || set(change),
+    };
     const result = assignment ? grade(work, assignment, state().program.text) : search(work, text);
     set({ message: await result.then(() => '', failureText), isBusy: false });
-    // The reader may have stopped it, or be writing again.
+    // The reader may have opened another run, or be writing again.
     if (!signal.aborted && isChecked(state())) await showCounterexample();
   });
 
   subscribe((now, before) => {
     if (now.preview !== before.preview && now.check.text && !isChecked(now)) check.abort();
   });
-  return { check, showCounterexample };
+  return { check, stopCheck: () => part.abort(), showCounterexample };
 }

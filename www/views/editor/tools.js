@@ -55,7 +55,7 @@ export function tools(store, services, editor, run) {
   function check(event) {
     event.preventDefault();
     const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
-    if (isBusy) commands.check.abort();
+    if (isBusy) commands.stopCheck();
     else if (form?.reportValidity()) commands.check();
   }
   return html`${task(store, services)}<form>

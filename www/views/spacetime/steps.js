@@ -1,7 +1,7 @@
 // The steps of a counterexample, as a list beside the space-time diagram. The browser lays out the
 // sentences, and the diagram then stretches time, so that each step happens beside its sentence.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { storyText, titleOfProperty, violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { showsCounterexample } from '../../store/fault-model.js';
@@ -9,7 +9,7 @@ import { timeScaleOf } from '../../trace/time-scale.js';
 import { tickOf } from '../../trace/time.js';
 import { resultLine } from '../check.js';
 
-/** @import { Violation } from '../../pkg/types.js' */
+/** @import { StoryStep, Violation } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 
@@ -52,13 +52,18 @@ export function stepsOf(state, run) {
   });
 }
 
-/** @param {Violation} violation */
-export const heading = (violation) => html`<div class="check-heading" tabindex="0">
+/** @param {Violation} violation @param {StoryStep[]} folded the steps that the story leaves out */
+export const heading = (violation, folded) => html`<div class="check-heading" tabindex="0">
   <h2>${resultLine(false, titleOf(violation))}</h2><p>${violationText(violation)}</p>
   ${violation.states.map(
     ({ node, fields }) =>
       html`<p class="small">${t('core-violation.state', { node, fields: fields.join(', ') })}</p>`,
-  )}</div>`;
+  )}${
+    folded.length > 0
+      ? html`<details class="small"><summary>${t('check-folded')}</summary>
+        ${folded.map((step) => html`<p>${storyText(step)}</p>`)}</details>`
+      : nothing
+  }</div>`;
 
 /** @param {Step[]} steps @param {Run} run @param {(step: number) => void} show */
 export function stepList(steps, run, show) {

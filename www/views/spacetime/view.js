@@ -161,7 +161,7 @@ export const mount = defineView((host, { commands }) => {
       const steps = stepsOf(state, run);
       const violation = steps.length > 0 && state.check.report?.violation;
       return html`<div class="spacetime">
-        ${violation ? heading(violation) : tools(scale, run ? leastZoom(run) : 0, setScale)}
+        ${violation ? heading(violation, state.check.report?.folded ?? []) : tools(scale, run ? leastZoom(run) : 0, setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && violation ? stepList(steps, run, commands.showCounterexample) : nothing}
           <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"

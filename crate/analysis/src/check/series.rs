@@ -9,6 +9,7 @@ use bivouac_interpreter::Gauge;
 use bivouac_protocols::protocol::ProtocolRun;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::{NodeId, Tick};
+use serde::Serialize;
 use std::cmp::Ordering::{Greater, Less};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -41,14 +42,18 @@ struct Novelty {
     visits: u32,
 }
 
-/// A search in some runs, which are tried in order.
-#[derive(Debug)]
+/// A search in some runs, which are tried in order. As JSON it is its result so far.
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SeriesResult"))]
 pub struct Series {
+    #[serde(skip)]
     runs: Range<u32>,
     /// How many it has tried.
     pub tried: u32,
+    #[serde(skip)]
     novelties: Vec<Novelty>,
     /// Their indices, by the hash of the change.
+    #[serde(skip)]
     indices: BTreeMap<u64, usize>,
     /// The first violation of safety so far, or else the first one of termination.
     pub finding: Option<Origin>,
@@ -65,12 +70,16 @@ struct Changes {
 
 impl Changes {
     /// The kind of a change says which gauge has moved in which direction, whether other nodes now
-    /// have lower and higher levels, and how many nodes have decided.
+    /// have lower and higher levels, and how many nodes have decided. After the last decision
+    /// no change counts.
     fn note(&mut self, run: &dyn ProtocolRun) {
         let mut gauges = Vec::new();
         let Some(node) = run.gauges(&mut gauges) else { return };
         let (before, engine) = (self.nodes.remove(&node).unwrap_or_default(), run.engine());
         let decided = engine.trace().tally().decided.iter().flatten().count() as u64;
+        if decided == engine.trace().tally().decided.len() as u64 {
+            return;
+        }
         for (_, new) in
             gauges.iter().enumerate().filter(|&(index, new)| before.get(index) != Some(new))
         {

@@ -178,7 +178,7 @@ impl Strengths {
 #[derive(Clone, Debug)]
 struct Swarm {
     /// Each message and each handler begins it anew. So one choice does not shift the later ones, and
-    /// a run that goes on from another one keeps its start.
+    /// the nodes that do not lag repeat the run that a fork goes on from.
     random: Random,
     seed: u64,
     n: u32,
@@ -187,6 +187,8 @@ struct Swarm {
     /// When it takes over, and those that follow it, the next one last.
     start: Tick,
     forks: Vec<Self>,
+    /// A node that lags when it takes over, and by how much. What it was sent that lately is missing.
+    lag: (NodeId, Tick),
     /// How long a message usually takes.
     delay: Tick,
     /// From this tick on, only Byzantine nodes cause new faults.
@@ -243,6 +245,8 @@ impl Swarm {
             stable = if random.chance(10) && start == 0 { deadline } else { stable };
             isolated = ((0..n).filter(|_| random.chance(50)).collect(), start + stable);
         }
+        let delay = checker.base.network.delay;
+        let lag_max = random.one_of(&[1, 1, 4 * delay, unit]);
         Self {
             seed,
             n,
@@ -250,7 +254,8 @@ impl Swarm {
             strengths,
             start,
             forks: Vec::new(),
-            delay: checker.base.network.delay,
+            lag: (random.below(n.into()) as NodeId, random.below(lag_max)),
+            delay,
             stable: start + stable,
             longest,
             downtime: random.one_of(&[1, 1, longest]),
@@ -346,7 +351,8 @@ impl Swarm {
         let mut delay = self.fate(message);
         // A message that has not arrived when a fork begins counts as sent at that moment.
         for fork in self.forks.iter_mut().rev().filter(|fork| fork.asynchronous) {
-            if delay.is_none_or(|ticks| now + ticks >= fork.start) {
+            let lag = if fork.lag.0 == id.to { fork.lag.1 } else { 0 };
+            if delay.is_none_or(|ticks| now + ticks + lag >= fork.start) {
                 let again = Outgoing { now: fork.start, ..*message };
                 delay = fork.fate(&again).map(|ticks| fork.start - now + ticks);
             }

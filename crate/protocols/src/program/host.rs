@@ -34,8 +34,6 @@ const OWN_EVENT_STEPS: u64 = 100;
 const EVENTS_A_STEP: u64 = 32;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
-/// The most timers of a node.
-const TIMERS_MAX: usize = 1_000;
 
 /// What a node is, and what it has sent.
 #[derive(Clone, Debug)]
@@ -65,7 +63,9 @@ pub(super) struct Outbox {
     pub(super) draws: u64,
     /// From whom it has received a message of each round.
     pub(super) heard: BTreeSet<(Round, NodeId)>,
+    /// The names of its timers, and their numbers by the text of the name.
     pub(super) timers: Vec<Data>,
+    timer_numbers: BTreeMap<String, usize>,
     /// The value that it holds.
     pub(super) held: Value,
     pub(super) decided: Option<Value>,
@@ -117,6 +117,7 @@ impl Outbox {
             draws: 0,
             heard: BTreeSet::new(),
             timers: Vec::new(),
+            timer_numbers: BTreeMap::new(),
             held: input,
             decided: None,
             generals,
@@ -438,9 +439,8 @@ impl NodeHost<'_> {
 
     /// The number of the timer with a name, if it was ever set.
     fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
-        let timers = &self.outbox.timers;
-        self.budget().spend(OWN_EVENT_STEPS + timers.len() as u64 * name.bytes() / 1_000)?;
-        Ok(timers.iter().position(|other| other == name))
+        self.budget().spend(OWN_EVENT_STEPS + name.bytes() / 100)?;
+        Ok(self.outbox.timer_numbers.get(&name.to_string()).copied())
     }
 
     fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
@@ -468,11 +468,9 @@ impl NodeHost<'_> {
         let known = self.find_timer(&name)?;
         let timers = &mut self.outbox.timers;
         self.shared.borrow_mut().timers_set += 1;
-        if known.is_none() && timers.len() >= TIMERS_MAX {
-            return Err(Problem::TooMuchMemory);
-        }
-        budget.allocate(QUEUED_BYTES + if known.is_none() { name.bytes() } else { 0 })?;
+        budget.allocate(QUEUED_BYTES + if known.is_none() { 2 * name.bytes() } else { 0 })?;
         let timer = known.unwrap_or_else(|| {
+            self.outbox.timer_numbers.insert(name.to_string(), timers.len());
             timers.push(name);
             timers.len() - 1
         });
