@@ -132,8 +132,8 @@ function followSlide(store, holds) {
   });
 }
 
-/** A sandbox without `allow-forms` sends no event `submit`, although our forms never leave the page.
- * So it is sent from here. Enter in a field counts as a click on the form's button. */
+/** A sandbox without `allow-forms` sends no event `submit`, although our forms never leave the
+ * page. So it is sent from here. Enter in a field counts as a click on the form's button. */
 function submitFormsByScript() {
   document.addEventListener('click', (event) => {
     const submitter = event.target instanceof Element ? event.target.closest('button') : null;

@@ -85,7 +85,7 @@ function scrolls(target) {
   return false;
 }
 
-const TYPED_INTO = 'input:not([type=checkbox]), textarea, select, [contenteditable=true]';
+const TYPED_INTO = 'input, textarea, select, [contenteditable=true]';
 
 /** Whether the focused element uses the key itself, for example a text field. The path of an event
  * begins with this element, also in a shadow root. @param {KeyboardEvent} event */

@@ -1,4 +1,5 @@
-// Starts the page. Its address names the scenario, and changes with it unless the page is in a frame.
+// Starts the page. Its address names the scenario, and changes with it unless the page is in a
+// frame.
 
 import { languageMenuOf } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';

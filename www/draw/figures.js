@@ -1,5 +1,5 @@
-// The figures that several pictures have: flag, crown, mask, and the shapes of values. Each is drawn
-// at scale 1 at the origin; a group moves it to its position.
+// The figures that several pictures have: flag, crown, mask, and the shapes of values. Each is
+// drawn at scale 1 at the origin; a group moves it to its position.
 
 import { CORNERS, valueStyle } from './values.js';
 

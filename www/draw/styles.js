@@ -1,6 +1,6 @@
-// The styles of pictures, by name; colours are design tokens. Canvas and SVG use the same table, and
-// a family adds its own. In a name with a value after a dot ("flag.a"), the token "value" means the
-// colour of that value.
+// The styles of pictures, by name; colours are design tokens. Canvas and SVG use the same table,
+// and a family adds its own. In a name with a value after a dot ("flag.a"), the token "value" means
+// the colour of that value.
 
 import { valueStyle } from './values.js';
 

@@ -1,5 +1,5 @@
-// Chooses the language of the page: from the address (?lang=), else as the reader chose before, else
-// from the browser's settings.
+// Chooses the language of the page: from the address (?lang=), else as the reader chose before,
+// else from the browser's settings.
 
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';

@@ -1,5 +1,5 @@
-// Shows what a step chooses: its worlds or its view in place of the animation, or beside it what the
-// family of the run shows there.
+// Shows what a step chooses: its worlds or its view in place of the animation, or beside it what
+// the family of the run shows there.
 
 import { t } from '../i18n/index.js';
 import { switchView } from '../ui/view.js';

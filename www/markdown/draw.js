@@ -1,4 +1,5 @@
-// The templates of a text in Markdown, and of its mistakes. What they do not know becomes plain text.
+// The templates of a text in Markdown, and of its mistakes. What they do not know becomes plain
+// text.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';

@@ -20,8 +20,8 @@
 /**
  * @typedef {object} Family
  * @property {import('../pkg/types.js').Family} name
- * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]} controls
- *   above the stage: five at most, because the seed is the sixth
+ * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
+ *   controls above the stage: five at most, because the seed is the sixth
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(scene: Scene, size: Size) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
@@ -57,7 +57,8 @@
  * @typedef {object} Axis
  * @property {string} key @property {string} label
  * @property {number[]} values @property {'share' | 'ms'} [unit]
- * @property {import('../trace/scenario.js').Changes} [needs] settings without which it has no effect
+ * @property {import('../trace/scenario.js').Changes} [needs] settings without which it has no
+ *   effect
  */
 
 export {};

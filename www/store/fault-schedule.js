@@ -23,7 +23,8 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 /**
  * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
- *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string }} FaultEdit
+ *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string }}
+ *   FaultEdit
  */
 /** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
 
@@ -39,7 +40,8 @@ function messageName({ trace, index }, message) {
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
-/** @param {RunMoment} moment @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
+/** @param {RunMoment} moment @param {Fault} fault
+ * @returns {string} as docs/scenarios.md writes it */
 function entryOf({ run, now }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;

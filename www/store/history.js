@@ -51,7 +51,8 @@ export function withPlayhead(history, tick) {
 }
 
 /**
- * Adds a scenario that was opened, and makes it the current step. Steps that were undone are dropped.
+ * Adds a scenario that was opened, and makes it the current step. Steps that were undone are
+ * dropped.
  * @param {History} history
  * @param {{ text: string, edit?: FaultEdit | null, madeHere?: boolean }} opened
  * @returns {History}

@@ -99,8 +99,10 @@ export const invitesActions = ({ lesson }) =>
   lesson?.phase === 'done' && lesson.show.parts.includes('actions');
 
 /**
- * The node that a step follows: the selected one, or else the one that it names. It is never faulty.
- * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state @param {Pick<Run, 'trace' | 'index'>} run
+ * The node that a step follows: the selected one, or else the one that it names. It is never
+ * faulty.
+ * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state
+ * @param {Pick<Run, 'trace' | 'index'>} run
  * @returns {number | null}
  */
 export function followedNode({ lesson, selection }, run) {

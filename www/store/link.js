@@ -1,5 +1,6 @@
 // Reads what an address names, and writes it: a scenario (`#v=2&alg=om`), a step of a lesson
-// (`#lesson=three-generals.2`), or the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
+// (`#lesson=three-generals.2`), or the compressed text of any other lesson
+// (`#lesson-text=7Vdt….2`).
 
 import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';

@@ -117,8 +117,8 @@ const BLOCK = 128;
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from  by id
  * @param {Numbers} to    by id
- * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick, or any
- *   moment from the tick to `until`, sorted by their start
+ * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick,
+ *   or any moment from the tick to `until`, sorted by their start
  */
 export function intervals(ids, from, to) {
   const latest = new Float64Array(Math.ceil(ids.length / BLOCK));

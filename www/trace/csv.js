@@ -11,7 +11,8 @@ import { reportedValue } from './votes.js';
 
 const LINES = 4000;
 
-/** @param {Trace} trace @returns {Generator<string, void>} the heading, then some lines at a time */
+/** @param {Trace} trace
+ * @returns {Generator<string, void>} the heading, then some lines at a time */
 export function* csvOf(trace) {
   const { events, fields, fields_utf8: bytes } = trace;
   const columns = /** @type {[string, Column][]} */ (

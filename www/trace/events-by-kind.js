@@ -5,11 +5,11 @@ import { memoizeWeak } from './memoize.js';
 /** @import { Trace } from './decode.js' */
 
 /** @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence'
- *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'offline'
- *   | 'online' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise'
- *   | 'confirm' | 'reverse' | 'ship' | 'corrupt' | 'restore'
- *   | 'cut_link' | 'crash' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
- *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
+ *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' |
+ *   'offline' | 'online' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' |
+ *   'reorganise' | 'confirm' | 'reverse' | 'ship' | 'corrupt' | 'restore' | 'cut_link' | 'crash' |
+ *   'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal' | 'duplicate' | 'inject' |
+ *   'fire_early' | 'request'} Kind */
 /**
  * @typedef {Object} EventsByKind
  * @property {(...kinds: Kind[]) => Uint32Array} events  of any of these kinds, in order

@@ -14,15 +14,17 @@ import { groupBy } from './binary-search.js';
  * @property {AppliedFault[]} all  in order
  * @property {(event: number) => { side: number[], payload: string } | undefined} detail
  * @property {(tick: number, node: number) => boolean} faulty  at a moment
- * @property {(tick: number, node: number) => boolean} byzantine  a faulty node that does more than crash
+ * @property {(tick: number, node: number) => boolean} byzantine  a faulty node that does more than
+ *   crash
  * @property {(node: number) => boolean} everFaulty
  * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
- * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a while
+ * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a
+ *   while
  * @property {(tick: number) => [number, number][]} cutLinks  the cut links to draw
  * @property {(tick: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(tick: number, one: number, two: number) => boolean} isCut
- * @property {(tick: number) => number[][]} groups  into which partitions divide the nodes, the largest
- *   first
+ * @property {(tick: number) => number[][]} groups  into which partitions divide the nodes, the
+ *   largest first
  * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
  * @property {(message: number) => AppliedFault[]} to  what happened to a message
  */

@@ -1,6 +1,6 @@
-// What each node knows at a tick: what it heard so far, and what it decided. The events of each node
-// stand next to each other, sorted by time and with running counts, so every answer is a binary
-// search.
+// What each node knows at a tick: what it heard so far, and what it decided. The events of each
+// node stand next to each other, sorted by time and with running counts, so every answer is a
+// binary search.
 
 import { absent } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
@@ -10,15 +10,16 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
 
 /**
  * @typedef {Object} Knowledge
- * @property {(tick: number, node: number) => number[]} heard  how often a node heard each value up to
- *   the tick
- * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node received
- *   something up to the tick, in order
+ * @property {(tick: number, node: number) => number[]} heard  how often a node heard each value up
+ *   to the tick
+ * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
+ *   received something up to the tick, in order
  * @property {(tick: number, node: number) => number | null} decision  a value, or null before the
  *   decision
  * @property {(node: number) => number | null} decidedAt  the tick of its decision
- * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events with
- *   from <= time <= until in which a node takes a value, tosses a coin, decides or misses a message
+ * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events
+ *   with from <= time <= until in which a node takes a value, tosses a coin, decides or misses a
+ *   message
  * @property {number} mostHeard  the largest count of one value at any node, at the end
  */
 

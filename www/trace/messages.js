@@ -12,12 +12,12 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
  * @property {(tick: number) => number[]} inFlight  messages in transit, by departure
  * @property {(from: number, until: number) => number[]} inFlightDuring  messages in transit at any
  *   moment of a period, by departure
- * @property {(tick: number) => number[]} returning  messages whose messenger is on the way back; none
- *   if every message has its own messenger
- * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting  messages that
- *   wait for the messenger of a node, the next one first
- * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did not
- *   send in (tick - span, tick]
+ * @property {(tick: number) => number[]} returning  messages whose messenger is on the way back;
+ *   none if every message has its own messenger
+ * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting  messages
+ *   that wait for the messenger of a node, the next one first
+ * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did
+ *   not send in (tick - span, tick]
  * @property {(tick: number) => {departed: number, arrived: number}} counts  how many messages
  *   departed and were delivered up to the tick
  */

@@ -7,8 +7,8 @@ import { tickOf } from './time.js';
 
 /** @import { Run } from './run.js' */
 
-/** @typedef {[string, number | undefined][]} MilestoneEvents the name of each, and its event if the run
- *   has one. The most important comes first. */
+/** @typedef {[string, number | undefined][]} MilestoneEvents the name of each, and its event if the
+ *   run has one. The most important comes first. */
 
 /** @type {(run: Run) => { kind: string, tick: number }[]} the most important first */
 export const milestonesOf = memoizeWeak((run) =>

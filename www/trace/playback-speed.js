@@ -1,6 +1,6 @@
 // How fast a run plays at speed 1x. One message is slow enough to follow, and a whole run is short
-// enough for a lesson. The time in which nodes only connect has a speed of its own, so that the reader
-// does not wait long.
+// enough for a lesson. The time in which nodes only connect has a speed of its own, so that the
+// reader does not wait long.
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';

@@ -9,7 +9,8 @@ import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 /**
  * @typedef {Object} VoteHistory
  * @property {number[]} correct         the honest nodes
- * @property {number[]} deciders      those of them that have to decide: all but the sender of a broadcast
+ * @property {number[]} deciders      those of them that have to decide: all but the sender of a
+ *   broadcast
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
@@ -110,8 +111,8 @@ export function voteHistory(trace, kinds) {
 }
 
 /**
- * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a decision
- * names no round, so the round follows from its time.
+ * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a
+ * decision names no round, so the round follows from its time.
  * @param {Trace} trace @param {EventsByKind} kinds @param {number[]} ends
  */
 function ofReceivers({ events }, kinds, ends) {

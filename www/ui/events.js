@@ -29,8 +29,8 @@ import { tickOf } from '../trace/time.js';
 /** The most characters of fields in a sentence. */
 const FIELDS_MAX = 200;
 
-/** Decodes an event. `letter` names the value that is sent or decided, `held` the one that an honest
- * sender would have sent. @param {Run} run @param {number} event */
+/** Decodes an event. `letter` names the value that is sent or decided, `held` the one that an
+ * honest sender would have sent. @param {Run} run @param {number} event */
 export function eventOf({ trace, index }, event) {
   const { header, events, messages } = trace;
   const message = present(events.message, event);

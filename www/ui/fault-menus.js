@@ -25,7 +25,8 @@ import { inputValue } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, FaultEdit, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, MessageGroup } from '../store/fault-schedule.js' */
+/** @import { PendingMessage, RunMoment } from '../store/fault-schedule.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */

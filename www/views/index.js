@@ -1,5 +1,5 @@
-// The list of views, and the five tabs that hold them. The panel, the parameters of a frame, lessons
-// and the keyboard read it.
+// The list of views, and the five tabs that hold them. The panel, the parameters of a frame,
+// lessons and the keyboard read it.
 
 import { html, render } from 'lit';
 import { t, tFor } from '../i18n/index.js';
@@ -33,7 +33,8 @@ const lazy = (load) => (el, store, services) => {
 
 const spacetime = lazy(() => import('./spacetime/view.js'));
 
-/** @param {Pick<Store, 'run'>} store @returns {FamilyView | null} the family's, if the run has one */
+/** @param {Pick<Store, 'run'>} store
+ * @returns {FamilyView | null} the family's, if the run has one */
 export function ownDiagram(store) {
   const run = store.run();
   return run && run.family.diagram(run);

@@ -27,7 +27,8 @@ const share = (state, tick) => (state.ticks > 0 ? Math.min(tick / state.ticks, 1
 const percent = (state, tick) => `${(100 * share(state, tick)).toFixed(3)}%`;
 
 /** The starts of rounds and the milestones. Their labels are placed in this order.
- * @param {State} state @param {Run} run @returns {{ kind: string, tick: number, text: string }[]} */
+ * @param {State} state @param {Run} run @returns {{ kind: string, tick: number, text: string
+ *   }[]} */
 export function marks({ lesson }, run) {
   const bands = run.index.roundBands();
   const rounds = bands

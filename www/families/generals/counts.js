@@ -1,5 +1,5 @@
-// The table of all lieutenants: what each has heard, and how it decides by either rule. The core can
-// compute it without messages, so a scenario that is too large to run has it too.
+// The table of all lieutenants: what each has heard, and how it decides by either rule. The core
+// can compute it without messages, so a scenario that is too large to run has it too.
 
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';

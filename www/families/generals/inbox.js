@@ -50,7 +50,8 @@ export function inboxTable(run, tick, node) {
   return html`<table><tbody>${senders.filter((from) => from !== node).map(row)}</tbody></table>`;
 }
 
-/** The votes that a general counts: its messages so far, and after its decision the votes behind it.
+/** The votes that a general counts: its messages so far, and after its decision the votes behind
+ * it.
  * @param {Run} run @param {number} tick @param {number} node @returns {number[]} by value */
 function votesOf(run, tick, node) {
   const hasDecided = run.index.decision(tick, node) !== null;

@@ -1,5 +1,5 @@
-// What one general heard, and how it decides: the inbox for one round of reports, the tree for more.
-// Details shows it, and so does a lesson beside the stage.
+// What one general heard, and how it decides: the inbox for one round of reports, the tree for
+// more. Details shows it, and so does a lesson beside the stage.
 
 import { html, noChange, nothing } from 'lit';
 import { t } from '../../i18n/index.js';

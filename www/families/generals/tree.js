@@ -1,6 +1,6 @@
 // The reports of a general as a tree, with the commander's order at the left. A flag shows what a
-// report said, and a circle the majority of that flag and of the circles to its right. All majorities
-// are the core's. Levels for which there is no room are left out.
+// report said, and a circle the majority of that flag and of the circles to its right. All
+// majorities are the core's. Levels for which there is no room are left out.
 
 import { flag, glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';

@@ -21,9 +21,8 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
- * @property {Version[]} payments
+ * @property {import('./messages.js').Version[]} payments
  */
-/** @typedef {{payment: number, value: number}} Version  the id of a payment and its version */
 /** @typedef {{block: number, value: number}} Placement  a block that contains a payment */
 /**
  * `depth` is 1 in the last block.
@@ -40,14 +39,14 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
  * @property {(node: number) => Uint32Array} headEvents  the events that changed it
- * @property {(tick: number) => number} best  the last block of the chain that most nodes have; among
- *   equals, the highest
+ * @property {(tick: number) => number} best  the last block of the chain that most nodes have;
+ *   among equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
  * @property {(payment: number) => Placement[]} placements  of any version, in the order of mining
- * @property {(payment: number, head: number) => Depth | null} depthIn  how deep the first payment of
- *   a payment is in the chain that ends in a head
+ * @property {(payment: number, head: number) => Depth | null} depthIn  how deep the first placement
+ *   of a payment is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
  */
 

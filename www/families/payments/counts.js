@@ -1,5 +1,5 @@
-// Counts at a tick: how far the payments have spread, how many nodes have the most common chain, and
-// how many payments have a certain verdict of the core.
+// Counts at a tick: how far the payments have spread, how many nodes have the most common chain,
+// and how many payments have a certain verdict of the core.
 
 import { readersOf } from './readers.js';
 

@@ -1,5 +1,5 @@
-// What gossip and lotteries add to Details: the payments and the chain of a node, and what a message
-// contains.
+// What gossip and lotteries add to Details: the payments and the chain of a node, and what a
+// message contains.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';

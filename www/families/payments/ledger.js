@@ -73,7 +73,8 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
 
 /**
  * @param {Trace['events']} events @param {Uint32Array} list @param {number} shop
- * @returns {(tick: number, payment: Payment) => Moment[]} the merchant's events about a payment, up to the tick
+ * @returns {(tick: number, payment: Payment) => Moment[]} the merchant's events about a payment, up
+ *   to the tick
  */
 function momentsByPayment(events, list, shop) {
   const own = list.filter((event) => events.node[event] === shop);
@@ -85,9 +86,11 @@ function momentsByPayment(events, list, shop) {
 }
 
 /**
- * Finds when a payment left the merchant's chain after the goods were shipped. Each result is cached.
+ * Finds when a payment left the merchant's chain after the goods were shipped. Each result is
+ * cached.
  * @param {Trace['events']} events @param {number} shop @param {Chain} chain
- * @returns {(tick: number, payment: number, sent: Moment) => Moment | null} null if it has not by the tick
+ * @returns {(tick: number, payment: number, sent: Moment) => Moment | null} null if it has not by
+ *   the tick
  */
 function departures(events, shop, chain) {
   const heads = Array.from(chain.headEvents(shop), (event) => ({

@@ -14,8 +14,10 @@ import { listOf } from '../../trace/scenario.js';
 /**
  * @typedef {object} Miners
  * @property {number[]} shares of the hash power, by node; their sum is 1
- * @property {(tick: number, node: number) => boolean} hides whether its strategy keeps blocks secret
- * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the block
+ * @property {(tick: number, node: number) => boolean} hides whether its strategy keeps blocks
+ *   secret
+ * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the
+ *   block
  * @property {(tick: number, node: number) => number} tip the block that it extends
  */
 

@@ -18,10 +18,10 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {number[]} correct   the honest nodes
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
- * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that failed
- *   to arrive in (tick - span, tick]
- * @property {(tick: number, node: number, payment: number) => number | null} decided  the version that a
- *   node treats as final
+ * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that
+ *   failed to arrive in (tick - span, tick]
+ * @property {(tick: number, node: number, payment: number) => number | null} decided  the version
+ *   that a node treats as final
  */
 
 /**

@@ -50,7 +50,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  */
 /**
  * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
- *   `order` in time, only nodes
+ *   `order` in time, without clients
  */
 /**
  * @typedef {Object} Payments
@@ -62,13 +62,15 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(tick: number, node: number, position: number) => Holding | null} settled  the version
  *   that a node has settled on: its decision, what its chain confirms, or its value so far
  * @property {(id: number) => Wave | null} wave  how a payment spread
- * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds  the
- *   number of payments that a node holds, in total and for each version
+ * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds
+ *   the number of payments that a node holds, in total and for each version
  * @property {boolean} settles  whether nodes settle on versions in this run
- * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node stored an
- *   payment up to the tick, in order
- * @property {(tick: number) => number} stored  how many payments all nodes together stored up to the tick
- * @property {(event: number) => number} positionAt  the position of the payment that an event is about
+ * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
+ *   stored a payment up to the tick, in order
+ * @property {(tick: number) => number} stored  how many payments all nodes together stored up to
+ *   the tick
+ * @property {(event: number) => number} positionAt  the position of the payment that an event is
+ *   about
  */
 
 /**
@@ -145,8 +147,8 @@ function paymentAt({ items: table, hashes }, position) {
 }
 
 /**
- * Finds the last event up to the tick of a node about a payment. The events are grouped by payment and sorted by
- * node inside, so two binary searches are enough.
+ * Finds the last event up to the tick of a node about a payment. The events are grouped by payment
+ * and sorted by node inside, so two binary searches are enough.
  * @param {Trace} trace
  * @param {Groups} byNode  events
  * @param {Uint32Array} about  the position of its payment, by event
@@ -178,7 +180,8 @@ function settledHolding(trace, byNode, about, count) {
   };
 }
 
-/** @param {Trace} trace @param {Groups} byNode @param {Payment[]} list @returns {Payments['holds']} */
+/** @param {Trace} trace @param {Groups} byNode @param {Payment[]} list
+ * @returns {Payments['holds']} */
 function holdings({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),

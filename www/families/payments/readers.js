@@ -22,7 +22,8 @@ const read = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {{ trace: Trace }} run or a scene */
 export const readersOf = ({ trace }) => read(trace);
 
-/** The payment whose spread the stage shows: the one that the reader chose, or the only one of gossip.
+/** The payment whose spread the stage shows: the one that the reader chose, or the only one of
+ * gossip.
  * @param {{ trace: Trace, options: StageOptions }} scene */
 export function followedIn(scene) {
   const { payments, chain } = readersOf(scene);

@@ -1,4 +1,5 @@
-// What Many runs offers for a program. It begins with: how many nodes tolerate how many faulty ones?
+// What Many runs offers for a program. It begins with: how many nodes tolerate how many faulty
+// ones?
 
 import { t } from '../../i18n/index.js';
 

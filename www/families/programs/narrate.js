@@ -26,7 +26,8 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
 
-/** @typedef {{tick: number, node: number, kind: string, role?: string, index?: number}} StateEvent */
+/** @typedef {{tick: number, node: number, kind: string, role?: string, index?: number}}
+ *   StateEvent */
 
 /** How many leaders a sentence names. */
 const LEADERS_MAX = 2;

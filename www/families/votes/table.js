@@ -1,6 +1,6 @@
 // The table of nodes by rounds: a column for each node, and a row with the values after each round.
-// It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the latest
-// rounds, and the diagram has more.
+// It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the
+// latest rounds, and the diagram has more.
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -157,7 +157,8 @@ function drawCells(pen, scene, cells) {
 }
 
 /** How many honest nodes hold the two most common values.
- * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x @param {number} y */
+ * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x
+ * @param {number} y */
 function drawCounts(pen, scene, round, x, y) {
   const { correct } = scene.index.votes;
   const done = correct.filter((node) => round <= roundOf(scene, node));
@@ -172,8 +173,8 @@ function drawCounts(pen, scene, round, x, y) {
   });
 }
 
-/** Where nodes take turns, each cell says when. The order is that of the first round. A cell has room
- * for only one digit.
+/** Where nodes take turns, each cell says when. The order is that of the first round. A cell has
+ * room for only one digit.
  * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
 function drawTurns(pen, { run }, cells) {
   const ticks = turnTicks(run).map(([first]) => first);

@@ -38,7 +38,8 @@ export const turnTicks = memoizeWeak(
 /**
  * The last vote of a node. Where all vote at once, it is the next one as soon as a message for it
  * has arrived.
- * @param {Run} run @param {number} tick @param {number} node @returns {Turn | null} null before the first
+ * @param {Run} run @param {number} tick @param {number} node @returns {Turn | null} null before the
+ *   first
  */
 export function turnAt(run, tick, node) {
   const { header, messages } = run.trace;

@@ -26,7 +26,8 @@ function connect(valid, tries) {
 }
 
 /** @param {string} text @param {Preview} preview of it @param {Changes} wanted by the reader
- * @param {number} tries so far @returns {Changes | null} null if the core has no objection, or nothing helps */
+ * @param {number} tries so far @returns {Changes | null} null if the core has no objection, or
+ *   nothing helps */
 function repairOf(text, { errors, notices, valid }, wanted, tries) {
   const error = errors.find(({ code }) => code !== 'E_COST');
   // There are too few nodes even for the usual number of neighbours.

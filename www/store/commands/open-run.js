@@ -147,7 +147,8 @@ function firstTick(store, preview, { from, moment }) {
 
 /** Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
  * @param {Client} client @param {string} scenario
- * @param {WorkOptions<Progress> & { signal: AbortSignal }} options @returns {Promise<Omit<Run, 'family'>>} */
+ * @param {WorkOptions<Progress> & { signal: AbortSignal }} options
+ * @returns {Promise<Omit<Run, 'family'>>} */
 export async function computeRun(client, scenario, options) {
   const { buffer, report } = await client.run(scenario, options);
   const yieldToMain = () => sleep(0).then(() => options.signal.throwIfAborted());

@@ -12,11 +12,11 @@ const THROTTLE_MS = 120;
 /** @param {Store} store @param {Client} client @param {(ms: number) => Promise<void>} sleep */
 export function createQueries(store, client, sleep) {
   /**
-   * Makes a function that a view calls whenever it renders. The core is asked only if the request or
-   * the run is new. A request that fails changes nothing.
+   * Makes a function that a view calls whenever it renders. The core is asked only if the request
+   * or the run is new. A request that fails changes nothing.
    * @param {() => void} onAnswer
-   * @returns {<R extends Request>(request: R) => AnswerTo<R> | null} the newest answer about this run,
-   *   which may be that to an earlier request
+   * @returns {<R extends Request>(request: R) => AnswerTo<R> | null} the newest answer about this
+   *   run, which may be that to an earlier request
    */
   function createQuery(onAnswer) {
     const send = latest((_, /** @type {() => Promise<void>} */ work) => work());

@@ -64,7 +64,8 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
 /** The program's own variables come first. They are those at the end of a tick, in which rounds
- * without messages can pass, so `me.round` is left out. @param {ProgramCall} call @param {Run} run */
+ * without messages can pass, so `me.round` is left out. @param {ProgramCall} call
+ * @param {Run} run */
 export function variables({ node, variables: all }, run) {
   const sorted = all
     .filter(({ name }) => name !== 'round')

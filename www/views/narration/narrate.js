@@ -1,5 +1,5 @@
-// What to say about a run at a moment. The first of these that applies is told: the end, a change by
-// the reader, the introduction, the messages of the followed node, or what the family tells.
+// What to say about a run at a moment. The first of these that applies is told: the end, a change
+// by the reader, the introduction, the messages of the followed node, or what the family tells.
 
 import { titleOfProperty, violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -35,7 +35,8 @@ const [MESSAGE_WEIGHTS, LIE_WEIGHTS] = [
 /** How many events back a single message is recent, and any other event. */
 const [RECENT_MESSAGE_EVENTS, RECENT_EVENTS] = [24, 3000];
 
-/** @param {State} state @param {Run} run @param {string | null} hint what to look for in this run */
+/** @param {State} state @param {Run} run @param {string | null} hint what to look for in this
+ *   run */
 export function narrate(state, run, hint) {
   if (state.now >= Math.min(state.ticks, run.trace.header.ticks)) return endingOf(run);
   const change = recentChange(state, run);
@@ -101,7 +102,8 @@ function violationsText({ trace: { header }, report: { violations } }) {
  * The most important recent event, and the latest of equals.
  * @param {Run} run @param {number} tick
  * @param {(kind: string, event: number) => number | undefined} weightOf
- * @param {{ span?: number, reach?: number }} recent how many ticks and events back an event is recent
+ * @param {{ span?: number, reach?: number }} recent how many ticks and events back an event is
+ *   recent
  * @returns {number | null} an event
  */
 export function recentEvent({ trace }, tick, weightOf, { span = Infinity, reach = RECENT_EVENTS }) {

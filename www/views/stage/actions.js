@@ -11,7 +11,8 @@ import { legendHeight } from './legend.js';
 const [GAP, MARGIN] = [11, 4];
 /** How far a tag may hang below a card. */
 const TAG = 12;
-/** If the actions do not fit with the node at their middle, it is this far from one of their ends. */
+/** If the actions do not fit with the node at their middle, it is this far from one of their
+ * ends. */
 const TIP = 20;
 
 /**

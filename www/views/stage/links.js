@@ -18,7 +18,8 @@ const BARS_MAX = 150;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
-/** @param {Pen} pen @param {Frame} frame @param {typeof linkStyle} [styleOf] of links that are not cut */
+/** @param {Pen} pen @param {Frame} frame @param {typeof linkStyle} [styleOf] of links that are not
+ *   cut */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   drawTopology(pen, frame, styleOf);
   drawCausalPast(pen, frame);

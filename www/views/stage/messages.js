@@ -117,7 +117,8 @@ const contentOf = ({ trace: { header, messages } }, id) => ({
 
 /**
  * Gives a box to each message that has space for its figure.
- * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @param {Message[]} messages
+ * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin
+ * @param {Message[]} messages
  */
 function assignBoxes(scene, layout, skin, messages) {
   const { rx, ry, isBox } = layout.outline;

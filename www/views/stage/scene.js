@@ -23,8 +23,8 @@ import { namesIn } from '../../ui/names.js';
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
  * @property {number} figuresMax more messages than this are drawn as dots
- * @property {{captionY: number, rows?: number} | null} legend null if there is no space for one. The
- *   caption moves to `captionY` if it does not fit beside the entries.
+ * @property {{captionY: number, rows?: number} | null} legend null if there is no space for one.
+ *   The caption moves to `captionY` if it does not fit beside the entries.
  */
 /**
  * All that one picture is drawn from.
@@ -39,7 +39,8 @@ import { namesIn } from '../../ui/names.js';
  *   drawn.
  * @property {(scene: Scene, size: Size) => L} layOut
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
- * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides nodes
+ * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides
+ *   nodes
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
@@ -51,8 +52,8 @@ import { namesIn } from '../../ui/names.js';
  *   route, if not in proportion to the time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
- * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string | false)[]}}
- *   legend explains what only this skin draws
+ * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
+ *   false)[]}} legend explains what only this skin draws
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
  *   only this skin draws
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a

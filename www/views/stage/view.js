@@ -154,7 +154,8 @@ export function picture(store, size) {
   return scene && pictureOf(frameOf(scene, layOut(scene, size)));
 }
 
-/** The toolbar over the stage is the family's. @type {import('../../store/family.js').FamilyView} */
+/** The toolbar over the stage is the family's.
+ * @type {import('../../store/family.js').FamilyView} */
 export const toolbar = switchView((state, store) =>
   stepShows(state, 'tools') ? store.run()?.family.toolbar : null,
 );

@@ -1,4 +1,5 @@
-// The armies of the loyal generals after the last decision: they march to the city, or away from it.
+// The armies of the loyal generals after the last decision: they march to the city, or away from
+// it.
 
 import { arrowsOf } from './arrows.js';
 import { army } from './figures.js';
@@ -16,7 +17,8 @@ import { COMMANDER, orderHeld } from '../orders.js';
 
 /** More armies would hide the city. */
 const GENERALS_MAX = 10;
-/** The width in px that each army needs for a word. Otherwise it has only its colour and its way. */
+/** The width in px that each army needs for a word. Otherwise it has only its colour and its
+ * way. */
 const LABEL_FROM = 70;
 
 /** @param {CampFrame} frame */

@@ -31,7 +31,8 @@ const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /** A longer tag would hide its arrow. */
 const LETTERS_MAX = 6;
-/** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not compete. */
+/** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not
+ * compete. */
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /** Whether a general sends this report of its order, or another passes it on to the followed one.
@@ -87,7 +88,8 @@ export function drawArrow(pen, { route, values, hasLie }) {
   arrowhead(pen, route).paint(hasLie ? 'arrow-lie' : `dot.${hue}`);
 }
 
-/** @param {Arrow['values']} values @returns {string} that of those that arrived, `u` if they differ */
+/** @param {Arrow['values']} values
+ * @returns {string} that of those that arrived, `u` if they differ */
 export function hueOf(values) {
   const [first, ...others] = values.filter((value) => value !== null);
   return first && others.every((value) => value === first) ? first : 'u';
@@ -150,8 +152,8 @@ export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
 }
 
 /**
- * Two generals who send receipts have a list beside each arrow, with a tag for each message. If only
- * the last one is lost, it stands apart, at the end of a way of its own.
+ * Two generals who send receipts have a list beside each arrow, with a tag for each message. If
+ * only the last one is lost, it stands apart, at the end of a way of its own.
  * @param {Arrow[]} arrows @param {number} scale of the camps @param {number} width of the stage
  */
 export function receiptsOf(arrows, scale, width) {

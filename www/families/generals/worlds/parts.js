@@ -72,7 +72,8 @@ function receivedBy({ trace: { header, events, messages }, index }, node) {
   );
 }
 
-/** Whether a node is honest in two runs, and has by now received all that it will: the same in both.
+/** Whether a node is honest in two runs, and has by now received all that it will: the same in
+ * both.
  * @param {Run} here @param {Run} there @param {number} node @param {number} tick */
 export function hasSameInbox(here, there, node, tick) {
   if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;

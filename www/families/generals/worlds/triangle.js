@@ -1,5 +1,6 @@
 // Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
-// three may be a group of generals: their tents begin on a ring, and move together as the run plays.
+// three may be a group of generals: their tents begin on a ring, and move together as the run
+// plays.
 
 import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { banner, rider, tents } from '../camps/figures.js';

@@ -1,5 +1,5 @@
-// The draw above the block tree: a bar with a part for each miner, as wide as its chance to win. The
-// winner of the last draw stands out. Few miners have colours, which their blocks share.
+// The draw above the block tree: a bar with a part for each miner, as wide as its chance to win.
+// The winner of the last draw stands out. Few miners have colours, which their blocks share.
 
 import { glyph, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';

@@ -17,7 +17,8 @@ import { readersOf } from '../readers.js';
 /** @import { Team, Tree } from './tree.js' */
 
 /** @typedef {ReturnType<typeof placeTree>} Placed */
-/** @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of many */
+/** @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of
+ *   many */
 
 /** How long the columns take to move after a new block, in milliseconds at normal speed. */
 const SLIDE_MS = 300;

@@ -108,7 +108,7 @@ function followersText({ purchase, lanes, teams, chain, mined, grid, scene, isAt
   });
 }
 
-/** The blocks that confirm a payment. @param {Placed} tree @param {Purchase} payment */
+/** The blocks that confirm a payment. @param {Placed} tree @param {Purchase} purchase */
 function confirmationsOf({ blocks, chain, grid }, { block, end }) {
   if (block === null) return [];
   return [...blocks]

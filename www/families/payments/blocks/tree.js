@@ -16,7 +16,8 @@ import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
 
 /**
  * Miners that extend the same block. `lane` is where their next block goes; null if none is free.
- * @typedef {{tip: number, nodes: number[], share: number, hides: boolean, lane: number | null}} Team
+ * @typedef {{tip: number, nodes: number[], share: number, hides: boolean, lane: number | null}}
+ *   Team
  */
 /**
  * The payment that is shown, the block that has it, and the end of the branch that confirms it.
@@ -33,8 +34,8 @@ const DEEP = 4;
 export const chainIn = (scene) => /** @type {Chain} */ (readersOf(scene).chain);
 
 /**
- * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues the
- * lane of its parent if it can. Its lane does not depend on later blocks.
+ * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues
+ * the lane of its parent if it can. Its lane does not depend on later blocks.
  */
 const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = /** @type {Chain} */ (readersOf(run).chain);
@@ -216,8 +217,8 @@ function pinnedHeights(scene, teams, purchase, isOpen) {
 }
 
 /**
- * Chooses the heights that fit into some columns: the important ones, then the latest. Where heights
- * are left out, a gap takes half a column. If there is space, no gap hides a single height.
+ * Chooses the heights that fit into some columns: the important ones, then the latest. Where
+ * heights are left out, a gap takes half a column. If there is space, no gap hides a single height.
  * @param {number[]} important the greatest first @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */

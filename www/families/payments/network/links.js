@@ -27,8 +27,8 @@ export function connectionStyle(scene, ends) {
   return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
 }
 
-/** From whom each node got the followed payment. In a small network these are arrows, and the copies
- * that were rejected stay too. @param {Pen} pen @param {Frame} frame */
+/** From whom each node got the followed payment. In a small network these are arrows, and the
+ * copies that were rejected stay too. @param {Pen} pen @param {Frame} frame */
 export function drawSpread(pen, frame) {
   const [{ layout, trace, now }, followed] = [frame, followedIn(frame)];
   if (!followed) return;
@@ -48,7 +48,8 @@ export function drawSpread(pen, frame) {
   }
 }
 
-/** @param {Scene} scene @returns {number[]} messages with the followed payment, in a small network */
+/** @param {Scene} scene
+ * @returns {number[]} messages with the followed payment, in a small network */
 export function rejectedCopies(scene) {
   const [{ header, events, messages }, followed] = [scene.trace, followedIn(scene)];
   if (!followed || followed.order.length > ARROWS_MAX) return [];

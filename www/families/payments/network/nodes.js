@@ -1,5 +1,5 @@
-// What the nodes of gossip and of a lottery show: their version of the followed payment, or how many
-// payments they have, or the height of their chain. The tally counts the same.
+// What the nodes of gossip and of a lottery show: their version of the followed payment, or how
+// many payments they have, or the height of their chain. The tally counts the same.
 
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
@@ -47,8 +47,8 @@ function countVersions(scene, ids) {
 }
 
 /**
- * One version; or the number of payments by version; or the height of the chain, and whether it ends
- * in another block than most.
+ * One version; or the number of payments by version; or the height of the chain, and whether it
+ * ends in another block than most.
  * @param {Scene} scene @param {number} id
  * @returns {{value?: string | null, parts?: [string, number][], height?: number, behind?: boolean}}
  */

@@ -1,5 +1,5 @@
-// The stage of gossip, and of a lottery as a network: the dots, with payments and blocks. A message is
-// a flag with its version, a row of symbols for several payments, or a square for a block.
+// The stage of gossip, and of a lottery as a network: the dots, with payments and blocks. A message
+// is a flag with its version, a row of symbols for several payments, or a square for a block.
 
 import { cross, glyph } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
@@ -33,7 +33,8 @@ export const network = {
   ...dots,
   layOut(scene, size) {
     const shop = readersOf(scene).ledger?.shop;
-    /** The inbox, and the merchant's loss. @param {Point} at @param {number} r @param {number} id */
+    /** The inbox, and the merchant's loss. @param {Point} at @param {number} r
+     * @param {number} id */
     const marks = ({ x, y }, r, id) => [
       boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5),
       ...(id === shop ? [boxAround({ x, y: y + r + 10 }, 30, 6)] : []),

@@ -119,13 +119,15 @@ export const balanceAt = (payments, tick, node, start) =>
     ),
   );
 
-/** A version that was tampered with pays nobody. @param {Payment} payment @param {number} [value] */
+/** A version that was tampered with pays nobody. @param {Payment} payment @param {number}
+ * [value] */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
 /** Counts false and empty cells over the whole table.
- * @param {Payments} payments @param {Payments['held']} held @param {number} tick @param {number} made
+ * @param {Payments} payments @param {Payments['held']} held @param {number} tick
+ * @param {number} made
  * @returns {Sums} */
 function sumsOf(payments, held, tick, made) {
   const [falses, nones] = [
@@ -155,8 +157,10 @@ function truthOf(value, payment) {
   return value === payment.record ? 'true' : 'false';
 }
 
-/** The visible cells of a row. A balance is what is left after the payments that the row has so far.
- * @param {Scene} scene @param {(payment: Payment) => number | undefined} versionOf @returns {Cell[]} */
+/** The visible cells of a row. A balance is what is left after the payments that the row has so
+ * far.
+ * @param {Scene} scene @param {(payment: Payment) => number | undefined} versionOf
+ * @returns {Cell[]} */
 function cellsOf({ list, columns, made, show, balance }, versionOf) {
   let left = balance;
   const cells = list.slice(0, columns.to).map((payment) => {
@@ -182,8 +186,9 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * @property {number} missing
  */
 
-/** @param {Payments} payments @param {number} tick @param {number} node @param {ArrayLike<number>} values
- *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
+/** @param {Payments} payments @param {number} tick @param {number} node
+ * @param {ArrayLike<number>} values of the rows @param {ArrayLike<number>} times
+ * @returns {Entry[]} */
 export function storeOf(payments, tick, node, values, times) {
   return Array.from(payments.arrivals(tick, node), (event, i) => ({
     rank: i + 1,

@@ -14,7 +14,8 @@ import { readersOf } from '../readers.js';
  * @typedef {object} PaymentResult
  * @property {Payment} payment
  * @property {Counts} before  what they received first
- * @property {Counts} after   what they have decided at the tick; `none` counts those without a result
+ * @property {Counts} after   what they have decided at the tick; `none` counts those without a
+ *   result
  * @property {'agreed' | 'split' | 'undecided' | 'open'} state  undecided: some never get a result
  * @property {number | null} value  the version that they agree on
  * @property {'nobody' | 'most' | 'few' | null} held  how many held that version before

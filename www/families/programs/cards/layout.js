@@ -1,5 +1,5 @@
-// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be largest.
-// Ids go clockwise. A route bends round the cards between its ends.
+// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be
+// largest. Ids go clockwise. A route bends round the cards between its ends.
 
 import { boxAround } from '../../../draw/text-layout.js';
 import { legendHeight } from '../../../views/stage/legend.js';
@@ -75,7 +75,8 @@ function stretch(points, area, card) {
 }
 
 /** The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
- * with larger gaps. @param {number} n @param {Box} area @param {number} lines @param {number} foot */
+ * with larger gaps. @param {number} n @param {Box} area @param {number} lines
+ * @param {number} foot */
 function arrange(n, area, lines, foot) {
   const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
   // Between four high cards on an ellipse, labels would have no space.

@@ -44,7 +44,8 @@ const logHistory = memoizeWeak((/** @type {Run} */ run) => {
   return { commits, appended };
 });
 
-/** @param {Run} run @param {number} tick @returns {number} how many entries any node has committed */
+/** @param {Run} run @param {number} tick
+ * @returns {number} how many entries any node has committed */
 export const committedBy = (run, tick) =>
   logHistory(run).commits.filter((one) => one.tick <= tick).length;
 

@@ -222,7 +222,8 @@ function drawValue(pen, { value, hasDecided }) {
 const commandIn = ({ index }, event) =>
   index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
 
-/** @param {Scene} scene @param {number} id @returns the last request to a node of a replicated log */
+/** @param {Scene} scene @param {number} id
+ * @returns the last request to a node of a replicated log */
 const requestTo = ({ trace, index, now }, id) =>
   isReplicatedLog(trace) &&
   index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
@@ -239,7 +240,8 @@ export function lowerTags(scene, { boxes, scale }) {
 }
 
 /** A tag on the lower edge tells what became of the last command that a client sent to the node.
- * @param {Pen} pen @param {CardFrame} frame @param {number} id @param {number} height of the card */
+ * @param {Pen} pen @param {CardFrame} frame @param {number} id @param {number} height of the
+ *   card */
 function drawClient(pen, frame, id, height) {
   const request = requestTo(frame, id);
   if (!request) return;

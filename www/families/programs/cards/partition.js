@@ -1,5 +1,5 @@
-// Draws a partition as a border round each group of cards but the largest, and finds where a message
-// meets such a border.
+// Draws a partition as a border round each group of cards but the largest, and finds where a
+// message meets such a border.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';

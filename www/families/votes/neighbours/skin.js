@@ -1,5 +1,5 @@
-// The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours it
-// also shows what one node hears, and what it makes of it.
+// The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours
+// it also shows what one node hears, and what it makes of it.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -126,8 +126,8 @@ function isVoting(scene, node) {
 }
 
 /**
- * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one that
- * changes in this round, or else the one that hears most other values.
+ * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one
+ * that changes in this round, or else the one that hears most other values.
  * @param {Scene} scene @returns {Focus | null}
  */
 function focusOf(scene) {
@@ -255,7 +255,8 @@ function drawCaption(pen, frame, focus) {
 }
 
 /** Places for a box outside a circle, inside the picture.
- * @param {Point} center @param {number} r @param {Size} box @param {Size} picture @returns {Box[]} */
+ * @param {Point} center @param {number} r @param {Size} box @param {Size} picture
+ * @returns {Box[]} */
 function boxesAround(center, r, { width, height }, picture) {
   /** @param {number} start @param {number} room */
   const inside = (start, room) => Math.max(4, Math.min(start, room - 4));

@@ -1,5 +1,5 @@
-// The buttons over a majority among neighbours. They change the first value of the selected node, or
-// one of its edges. Each change makes a new scenario, so it has an undo and a link.
+// The buttons over a majority among neighbours. They change the first value of the selected node,
+// or one of its edges. Each change makes a new scenario, so it has an undo and a link.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
