@@ -59,9 +59,9 @@ export function barsOf(values) {
     [...values.keys()].filter((i) => fits(values[i]));
   const bars = Array.from({ length: Math.ceil(range / width) }, (_, i) => {
     const [from, to] = [least + i * width, least + (i + 1) * width - 1];
-    const tick = formatNumber(from);
+    const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
     const runs = where((value) => from <= Number(value) && Number(value) <= to);
-    return { value: width > 1 ? `${tick}–${formatNumber(to)}` : tick, tick, runs };
+    return { value: tick, tick, runs };
   });
   const others = [...new Set(values)].filter((value) => SIGNS[value]);
   const other = (/** @type {string} */ value) => {
