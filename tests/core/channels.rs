@@ -75,11 +75,11 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
         let text =
             format!("alg=gossip&n=25&t=5&network={network}&churn={churn}&until=60s&payments=0");
         let run = Run::begin(&text).expect("a valid scenario").finish();
-        let (rows, end) = (run.trace().rows(), run.trace().ticks());
+        let (events, end) = (run.trace().events(), run.trace().ticks());
         let mut offline = 0.0;
-        for (kind, row) in run.trace().rows_of(&[EventKind::OFFLINE, EventKind::ONLINE]) {
-            assert!(rows.node[row] < 20, "the faulty and the client stay online: {text}");
-            let left = (end - rows.time.at(row)) as f64;
+        for (kind, event) in run.trace().events_of(&[EventKind::OFFLINE, EventKind::ONLINE]) {
+            assert!(events.node[event] < 20, "the faulty and the client stay online: {text}");
+            let left = (end - events.time.at(event)) as f64;
             offline += if kind == EventKind::OFFLINE { left } else { -left };
         }
         let share = offline / (20.0 * (end - from) as f64);
@@ -168,7 +168,7 @@ fn groups_of(keys: &str) -> Option<Vec<Vec<NodeId>>> {
 }
 
 #[test]
-fn peers_are_in_a_group_if_there_is_a_path_between_them() {
+fn nodes_are_in_a_group_if_there_is_a_path_between_them() {
     let separate = groups_of("n=6&edges=0-4,4-2,1-5");
     assert_eq!(separate, Some(vec![vec![0, 2, 4], vec![1, 5], vec![3]]));
     assert_eq!(groups_of("n=4&graph=ring"), Some(vec![vec![0, 1, 2, 3]]));

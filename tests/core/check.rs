@@ -35,7 +35,7 @@ fn with_model(model: &str, program: &str) -> String {
 
 /// What a case violates when it is read from its text, without the checker's short cuts.
 fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
-    let run = Run::of(checker.scenario(case).unwrap(), Record::Rows).unwrap().finish();
+    let run = Run::of(checker.scenario(case).unwrap(), Record::Events).unwrap().finish();
     run.judgement().failure().cloned()
 }
 

@@ -3,6 +3,7 @@
 //! The tests of the page compare them under Node and in three browsers. `BLESS=1 cargo test` writes
 //! the file again.
 
+use crate::support::scenarios::buffer;
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;
@@ -83,7 +84,7 @@ fn scenarios_of_the_generals_end_as_the_theory_says() {
 fn the_same_scenario_has_the_same_trace_each_time() {
     for text in scenarios().into_values() {
         if let (Ok(one), Ok(two)) = (Run::begin(&text), Run::begin(&text)) {
-            assert_eq!(one.finish().take(), two.finish().take(), "{text}");
+            assert_eq!(buffer(&one.finish()), buffer(&two.finish()), "{text}");
         }
     }
 }
@@ -142,7 +143,7 @@ fn an_estimate_is_near_what_is_sent() {
             assert!(cost.exact, "{text} is refused for {}", cost.messages);
             continue;
         };
-        let sent = f64::from(run.finish().trace().sent());
+        let sent = f64::from(run.finish().trace().tally().sent);
         let estimate: f64 = cost.messages.parse().expect("a number");
         let fits =
             if cost.exact { sent <= estimate } else { (0.1..=10.0).contains(&(estimate / sent)) };

@@ -2,11 +2,11 @@
 //! the trace. Random schedules check what must hold for all of them.
 
 use bivouac::scenario::Allowed;
-use bivouac::trace::{EVENT_NAMES, EventKind, Missed, OUTCOME_NAMES, Record, Rows, Trace};
+use bivouac::trace::{EVENT_NAMES, EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
 use bivouac::{Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
-use crate::support::scenarios::Pick;
+use crate::support::scenarios::{Pick, buffer};
 
 /// A scenario of each algorithm.
 const SCENARIOS: [&str; 14] = [
@@ -34,29 +34,40 @@ fn report(text: &str) -> Report {
     finish(text).report()
 }
 
-/// All values of a row.
-type Row = (u64, u8, [u32; 4], u8, u16, Option<u32>);
+/// All values of an event.
+type Event = (u64, u8, [u32; 4], u8, u16, Option<u32>);
 
-/// The rows before `until`.
-fn rows(rows: &Rows, until: usize) -> Vec<Row> {
-    let row = |at: usize| {
-        let numbers = [rows.node[at], rows.peer[at], rows.message[at], rows.cause[at]];
-        let subject_id = rows.subject_id.get(at).copied();
-        (rows.time.at(at), rows.kind[at], numbers, rows.value[at], rows.round[at], subject_id)
+/// The events before `until`.
+fn events(events: &Events, until: usize) -> Vec<Event> {
+    let event = |at: usize| {
+        let numbers = [events.node[at], events.peer[at], events.message[at], events.cause[at]];
+        let subject_id = events.subject_id.get(at).copied();
+        (
+            events.time.at(at),
+            events.kind[at],
+            numbers,
+            events.value[at],
+            events.round[at],
+            subject_id,
+        )
     };
-    (0..until.min(rows.time.len())).map(row).collect()
+    (0..until.min(events.time.len())).map(event).collect()
 }
 
-fn kind(trace: &Trace, row: u32) -> &'static str {
-    EVENT_NAMES[usize::from(trace.rows().kind[row as usize])]
+fn length(trace: &Trace) -> u32 {
+    trace.events().kind.len() as u32
+}
+
+fn kind(trace: &Trace, event: u32) -> &'static str {
+    EVENT_NAMES[usize::from(trace.events().kind[event as usize])]
 }
 
 /// The name of a message in a schedule.
 fn name(trace: &Trace, message: usize) -> String {
-    let (messages, rows) = (trace.messages(), trace.rows());
+    let (messages, events) = (trace.messages(), trace.events());
     let extra =
-        (0..trace.length()).filter(|&row| ["duplicate", "inject"].contains(&kind(trace, row)));
-    let extra: Vec<usize> = extra.map(|row| rows.message[row as usize] as usize).collect();
+        (0..length(trace)).filter(|&event| ["duplicate", "inject"].contains(&kind(trace, event)));
+    let extra: Vec<usize> = extra.map(|event| events.message[event as usize] as usize).collect();
     let ends = |id: usize| (messages.from[id], messages.to[id]);
     let count =
         (0..=message).filter(|id| ends(*id) == ends(message) && !extra.contains(id)).count();
@@ -81,19 +92,19 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Adds an entry, and returns its row and the message of that row. If the algorithm cannot have
-    /// such an entry, checks that the run is unchanged.
-    fn add(&mut self, entry: &str, row_kind: &str) -> Result<(u32, usize), Missed> {
+    /// Adds an entry, and returns its event and the message of that event. If the algorithm cannot
+    /// have such an entry, checks that the run is unchanged.
+    fn add(&mut self, entry: &str, event_kind: &str) -> Result<(u32, usize), Missed> {
         let entries = [self.entries.clone(), vec![entry.into()]].concat();
         let run = finish(&format!("{}&schedule={}", self.base, entries.join(",")));
         let done = run.report().schedule.into_iter().find(|one| one.text == entry).unwrap();
-        let Some(row) = done.row else {
+        let Some(event) = done.event else {
             assert_eq!(run.trace().digest(), self.run.trace().digest(), "{entry}");
             return Err(done.missed.unwrap());
         };
-        assert_eq!(kind(run.trace(), row), row_kind, "{entry}");
+        assert_eq!(kind(run.trace(), event), event_kind, "{entry}");
         (self.entries, self.run) = (entries, run);
-        Ok((row, self.run.trace().rows().message[row as usize] as usize))
+        Ok((event, self.run.trace().events().message[event as usize] as usize))
     }
 
     /// How many messages a node handles.
@@ -105,7 +116,7 @@ impl Schedule {
         self.add("crash-2-at-0.001ms", "crash").unwrap();
         assert_eq!(self.handled(2), 0);
         self.add("restart-2-at-0.002ms", "restart").unwrap();
-        assert!(self.handled(2) > 0 && self.run.report().nodes[2].loyal);
+        assert!(self.handled(2) > 0 && self.run.report().nodes[2].correct);
         self.add("isolate-2-at-0.003ms", "partition").unwrap();
         assert_eq!(self.handled(2), 0);
         self.add("heal-at-0.004ms", "heal").unwrap();
@@ -164,7 +175,8 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         assert_eq!(injected, if payments { Err(Missed::NotInjectable) } else { Ok("delivered") });
         let node = if payments { 5 } else { 3 };
         let requested = schedule.add(&format!("request-{node}-at-0.006ms('b')"), "request");
-        let caused = requested.map(|(row, _)| schedule.run.trace().rows().cause.contains(&row));
+        let caused =
+            requested.map(|(event, _)| schedule.run.trace().events().cause.contains(&event));
         assert_eq!(
             caused,
             if payments || alg == "program" { Ok(true) } else { Err(Missed::NoRequests) }
@@ -182,7 +194,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         schedule.change_messages();
         let link = schedule.run.scenario().text();
         assert_eq!(preview(&link, Source::Link).valid.expect("a link").scenario, link);
-        assert_eq!(finish(&link).take(), schedule.run.take());
+        assert_eq!(buffer(&finish(&link)), buffer(&schedule.run));
         links += &(link + "\n");
     }
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/faults.txt");
@@ -221,7 +233,7 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
             for (entry, kind) in entries {
                 schedule.add(&entry, kind).unwrap_or_else(|why| panic!("{alg} {entry}: {why:?}"));
             }
-            assert_eq!(finish(&schedule.run.scenario().text()).take(), schedule.run.take());
+            assert_eq!(buffer(&finish(&schedule.run.scenario().text())), buffer(&schedule.run));
         }
     }
 }
@@ -229,7 +241,7 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
 /// One or two random entries, whether or not they have an effect.
 fn random_entries(pick: &mut Pick, plain: &Run) -> String {
     let (scenario, trace) = (plain.scenario(), plain.trace());
-    let tick = trace.rows().time.at(pick.between(0, trace.length() - 1) as usize);
+    let tick = trace.events().time.at(pick.between(0, length(trace) - 1) as usize);
     let ticks = pick.between(1, trace.ticks() as u32 / 3);
     let later = tick + u64::from(ticks);
     let id = pick.between(0, trace.messages().from.len() as u32 - 1) as usize;
@@ -269,25 +281,25 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
             let text = format!("{base}&schedule={}", entries.join(","));
             println!("{text}");
             let run = finish(&text);
-            let first = run.report().schedule.iter().filter_map(|one| one.row).min();
-            // A crash in a broadcast leaves out messages just before its row.
-            let time = &run.trace().rows().time;
-            let until =
-                first.map_or(usize::MAX, |row| time.partition_point(|t| t < time.at(row as usize)));
+            let first = run.report().schedule.iter().filter_map(|one| one.event).min();
+            // A crash in a broadcast leaves out messages just before its event.
+            let time = &run.trace().events().time;
+            let until = first
+                .map_or(usize::MAX, |event| time.partition_point(|t| t < time.at(event as usize)));
             // Churn goes on while a run waits for an entry.
             let until = if base.contains("churn") {
-                until.min(plain.trace().length() as usize)
+                until.min(plain.trace().events().kind.len())
             } else {
                 until
             };
-            assert_eq!(rows(plain.trace().rows(), until), rows(run.trace().rows(), until));
-            assert!((0..time.len()).map(|row| time.at(row)).is_sorted());
+            assert_eq!(events(plain.trace().events(), until), events(run.trace().events(), until));
+            assert!((0..time.len()).map(|event| time.at(event)).is_sorted());
             assert_crashed_nodes_do_nothing(run.trace());
             let sums = Run::of(run.scenario().clone(), Record::Sums).expect("a run").finish();
             assert_eq!(run.trace().digest(), sums.trace().digest());
             let mut sliced = Run::begin(&run.scenario().text()).expect("a run");
             while !sliced.advance(1).done {}
-            assert!(run.take() == sliced.take());
+            assert!(buffer(&run) == buffer(&sliced));
         }
     }
 }
@@ -295,11 +307,11 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
 fn assert_crashed_nodes_do_nothing(trace: &Trace) {
     let passive = ["miss", "refuse", "lose", "cut", "depart", "partition"];
     let mut crashed = Vec::new();
-    for (node, row) in trace.rows().node.iter().zip(0..) {
-        match kind(trace, row) {
+    for (node, event) in trace.events().node.iter().zip(0..) {
+        match kind(trace, event) {
             "crash" => crashed.push(node),
             "restart" => crashed.retain(|&other| other != node),
-            kind => assert!(!crashed.contains(&node) || passive.contains(&kind), "{row}: {kind}"),
+            kind => assert!(!crashed.contains(&node) || passive.contains(&kind), "{event}: {kind}"),
         }
     }
 }
@@ -316,7 +328,7 @@ fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
         let reaching = if receivers.is_empty() { "" } else { "-reaching" };
         let report = report(&format!("{base}&schedule=crash-0-to-1-msg-1{reaching}{receivers}"));
         assert_eq!([1, 2, 3].map(|id| report.nodes[id].heard["a"]), wanted, "{base}");
-        assert_eq!((report.decisions[0].as_deref(), report.nodes[0].loyal), (None, false));
+        assert_eq!((report.decisions[0].as_deref(), report.nodes[0].correct), (None, false));
     }
 }
 
@@ -330,19 +342,21 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
             let (run, honest) =
                 (finish(&format!("{base}&strategy=crash")), format!("{base}&strategy=honest"));
             let trace = run.trace();
-            let Some(row) = (0..trace.length()).find(|&row| kind(trace, row) == "crash") else {
+            let Some(event) = (0..length(trace)).find(|&event| kind(trace, event) == "crash")
+            else {
                 continue;
             };
             crashes += 1;
             assert_crashed_nodes_do_nothing(trace);
-            let unsent = (0..row).filter(|&row| kind(trace, row) == "send").count();
+            let unsent = (0..event).filter(|&event| kind(trace, event) == "send").count();
             let entry = format!("crash-{}", name(finish(&honest).trace(), unsent));
             assert_eq!(
                 report(&format!("{honest}&schedule={entry}")).digest,
                 trace.digest(),
                 "{base}"
             );
-            let restart = format!("schedule=restart-3-at-{}us", trace.rows().time.at(row as usize));
+            let restart =
+                format!("schedule=restart-3-at-{}us", trace.events().time.at(event as usize));
             let restarted = report(&format!("{base}&strategy=crash&{restart}")).digest;
             assert_eq!(report(&format!("{honest}&{restart},{entry}")).digest, restarted, "{base}");
         }
@@ -355,7 +369,7 @@ fn printed(text: &str, settings: &str) -> Vec<String> {
     let output = report(&format!("{}&{settings}", program(text))).output.expect("output");
     assert_eq!(output.error, None);
     let own = output.printed.iter().filter(|line| line.node == 1);
-    own.map(|line| format!("{} {}", line.t, line.text)).collect()
+    own.map(|line| format!("{} {}", line.tick, line.text)).collect()
 }
 
 const DURABLE: &str = "seen = []
@@ -488,7 +502,7 @@ fn a_delayed_message_arrives_later_by_the_delay() {
 fn a_changed_message_does_not_make_its_sender_a_traitor() {
     let report = report(&format!("{FOUR}&schedule=alter-0-to-1-msg-1-says-r"));
     assert_eq!(report.nodes[1].heard["r"], 1);
-    assert!(report.nodes.iter().all(|node| node.loyal));
+    assert!(report.nodes.iter().all(|node| node.correct));
 }
 
 /// A node lies only while it is a traitor, but the verdict counts it as faulty ever after.
@@ -498,7 +512,7 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     assert_eq!(plain.generals.expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&schedule={list}&strategy=flip"));
-        assert!(!report.nodes[1].loyal);
+        assert!(!report.nodes[1].correct);
         report.nodes[2].heard["a"]
     };
     assert_eq!(
@@ -508,14 +522,14 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     );
     let restored = report(&format!("{FOUR}&faulty=0&schedule=restore-0-at-0ms&strategy=flip"));
     assert_eq!(restored.decisions, plain.decisions);
-    assert!(!restored.nodes[0].loyal, "it was a traitor at the start");
+    assert!(!restored.nodes[0].correct, "it was a traitor at the start");
 }
 
 #[test]
 fn a_lie_replaces_the_strategy_of_a_traitor_and_is_a_forgery_otherwise() {
     let heard = |settings: &str, says: &str| {
         let run = finish(&format!("{FOUR}&{settings}alter-0-to-3-round-1-says-{says}"));
-        let forgeries = run.trace().rows_of(&[EventKind::ALTER]).count();
+        let forgeries = run.trace().events_of(&[EventKind::ALTER]).count();
         (run.report().nodes[1].heard[says], forgeries)
     };
     assert_eq!(heard("faulty=0&strategy=silent&schedule=", "a"), (1, 0), "general 3 relays it");
@@ -698,8 +712,9 @@ fn sweeps_consider_entries() {
     let wrong = (1..=6).filter(|seed| {
         report(&format!("{text}&seed={seed}")).verdict["validity"] == Verdict::Violated
     });
-    let rows: serde_json::Value = serde_json::from_str(swept.out.lines().last().unwrap()).unwrap();
-    let cell = &rows[0];
+    let events: serde_json::Value =
+        serde_json::from_str(swept.out.lines().last().unwrap()).unwrap();
+    let cell = &events[0];
     assert_eq!(cell["measures"]["missed_entries"]["n"], 6, "{cell}");
     assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
     let forecast = |text| preview(text, Source::File).valid.expect("a scenario").forecast;

@@ -66,7 +66,7 @@ fn runs_equal_those_of_the_notebook() {
             assert_eq!(node["heard"]["a"], general["attack"], "{text}");
             assert_eq!(node["heard"]["r"], general["retreat"], "{text}");
             assert_eq!(node["decision"], letter(&general["decision"]), "{text}");
-            assert_eq!(node["loyal"], !general["traitor"].as_bool().unwrap(), "{text}");
+            assert_eq!(node["correct"], !general["traitor"].as_bool().unwrap(), "{text}");
         }
     }
 }
@@ -81,7 +81,7 @@ fn counts_equal_those_that_the_notebook_printed() {
         let text = notebook_text(&case);
         let report = &reports(std::slice::from_ref(&text))[0];
         for node in list(&report["nodes"]).iter().skip(1) {
-            let printed = &case[if node["loyal"] == true { "loyal" } else { "traitor" }];
+            let printed = &case[if node["correct"] == true { "loyal" } else { "traitor" }];
             assert_eq!(node["heard"]["a"], printed[0], "{text}");
             assert_eq!(node["heard"]["r"], printed[1], "{text}");
         }
@@ -112,7 +112,7 @@ fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
             assert!(key.starts_with(error["key"].as_str().unwrap()), "{text}: {error}");
         } else if key != "t=random" {
             let report = &reports(std::slice::from_ref(&text))[0];
-            let traitors = list(&report["nodes"]).iter().filter(|node| node["loyal"] == false);
+            let traitors = list(&report["nodes"]).iter().filter(|node| node["correct"] == false);
             assert_eq!(case["n_traitors"], traitors.count(), "{text}");
         }
     }
@@ -125,7 +125,8 @@ fn a_random_number_of_traitors_is_uniform_below_n() {
         (0..4_500).map(|seed| format!("v=2&alg=om&n=9&m=0&t=random&seed={seed}")).collect();
     let mut counts = [0_u32; 10];
     for report in reports(&texts) {
-        let traitors = list(&report["nodes"]).iter().filter(|node| node["loyal"] == false).count();
+        let traitors =
+            list(&report["nodes"]).iter().filter(|node| node["correct"] == false).count();
         counts[traitors] += 1;
     }
     assert_eq!(counts[9], 0, "n traitors are never drawn: {counts:?}");
@@ -177,7 +178,7 @@ fn runs_equal_those_of_the_reference() {
         assert_eq!(report["messages"]["sent"], case["messages"], "{text}");
         let judged = [("recursive", "ic1", "ic2"), ("flat", "flat_ic1", "flat_ic2")];
         // The reference calls a condition true if there is no loyal lieutenant. Here it is vacuous.
-        let has_loyal = list(&report["nodes"])[1..].iter().any(|node| node["loyal"] == true);
+        let has_loyal = list(&report["nodes"])[1..].iter().any(|node| node["correct"] == true);
         let expected = |key: &str| if has_loyal { verdict(&case[key]) } else { "vacuous" };
         for (rule, agreement, validity) in judged {
             assert_eq!(report[rule]["agreement"], expected(agreement), "{text} {rule}");

@@ -167,7 +167,7 @@ fn a_lottery_without_agreement_ends() {
 /// A block that arrives before its parent is kept and not flooded again. So flooding ends, and all
 /// peers have the same chain again after a partition, however long it was.
 #[test]
-fn peers_recover_from_a_partition() {
+fn nodes_recover_from_a_partition() {
     let base = "alg=lottery&n=10&blocks=60&schedule=isolate-6-7-8-9-at-1s";
     let short = command::reports(&[format!("{base},heal-at-1.5s")]).remove(0);
     assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");

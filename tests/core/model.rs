@@ -46,7 +46,7 @@ fn agreed_and_valid(_: &World<BenOrNode>, state: &State<BenOrNode>) -> bool {
 }
 
 #[test]
-fn ben_or_a_is_safe_in_every_state_of_three_peers_and_a_crash() {
+fn ben_or_a_is_safe_in_every_state_of_three_nodes_and_a_crash() {
     // Two starts take a few seconds. `cargo xtask test --long` checks all.
     let long = std::env::var_os("LONG_TESTS").is_some();
     let starts = if long { &STARTS[..] } else { &STARTS[..2] };

@@ -135,7 +135,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
         Err(errors) => panic!("{program}: {errors:?}"),
     };
     // Most mutants fail without any fault. This one run is quicker than the checker's preparation.
-    if Run::of(scenario, Record::Rows).unwrap().finish().judgement().failure().is_some() {
+    if Run::of(scenario, Record::Events).unwrap().finish().judgement().failure().is_some() {
         return Some(0);
     }
     let checker = Checker::new(&text).unwrap();

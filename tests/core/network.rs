@@ -152,9 +152,9 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
         for (held, run) in decisions(algorithm, t, strategy) {
             let text = &run.scenario;
             assert_eq!(run.nodes.len(), 25, "the client does not vote: {text}");
-            assert_eq!(run.nodes.iter().filter(|node| !node.loyal).count(), t as usize, "{text}");
+            assert_eq!(run.nodes.iter().filter(|node| !node.correct).count(), t as usize, "{text}");
             let deciding = run.nodes.iter().skip(usize::from(algorithm == "om"));
-            let mut honest = deciding.filter(|node| node.loyal).map(|node| &node.decision);
+            let mut honest = deciding.filter(|node| node.correct).map(|node| &node.decision);
             let first = honest.next().expect("an honest node");
             assert!(first.is_some() && honest.all(|other| other == first), "{text}");
             let scenario = Scenario::parse(text).expect("a valid scenario");
@@ -258,11 +258,11 @@ fn the_earliest_half_of_the_links_hears_the_first_version() {
             "v=2&alg=gossip&n=12&network=p2psimpy&client=conflicting&payments=1&seed={seed}"
         );
         let run = Run::begin(&text).expect("a valid scenario").finish();
-        let (rows, messages) = (run.trace().rows(), run.trace().messages());
+        let (events, messages) = (run.trace().events(), run.trace().messages());
         let link = ledger::LINK.0;
-        let made =
-            (0..rows.kind.len()).filter(|&row| rows.kind[row] == link && rows.node[row] == 12);
-        let links: Vec<u32> = made.map(|row| rows.peer[row]).collect();
+        let made = (0..events.kind.len())
+            .filter(|&event| events.kind[event] == link && events.node[event] == 12);
+        let links: Vec<u32> = made.map(|event| events.peer[event]).collect();
         let item = |&index: &usize| {
             messages.from[index] == 12 && run.trace().descriptions().kind(index) == "item"
         };

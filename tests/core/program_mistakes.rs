@@ -76,7 +76,7 @@ def receive(me, message):
 }
 
 #[test]
-fn the_programs_of_the_library_run_with_fifty_peers() {
+fn the_programs_of_the_library_run_with_fifty_nodes() {
     for name in bivouac::describe().library.keys() {
         // EIG sends about n^(f + 2) messages.
         let t = if *name == "eig" { 0 } else { 3 };

@@ -236,7 +236,7 @@ def wake(me, name):
 fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
     let run = Run::begin("v=2&alg=program&n=4&inputs=a,a,b,b").expect("the first program").finish();
     let call = last_call(run.scenario(), 0, Some(2)).expect("a call");
-    assert_eq!((call.node, call.t), (2, 0));
+    assert_eq!((call.node, call.tick), (2, 0));
     let end = last_call(run.scenario(), u64::MAX, Some(2)).expect("a call");
     let value = |name: &str| {
         let variable = end.variables.iter().find(|variable| variable.name == name);
@@ -355,7 +355,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
 }
 
 #[test]
-fn an_observer_ends_a_run_whose_peers_hold_one_value() {
+fn an_observer_ends_a_run_whose_nodes_hold_one_value() {
     let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
     let agreed = report(&scenario(program, "n=3&inputs=b,a,a&stop=agreed"));
     assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
@@ -364,7 +364,7 @@ fn an_observer_ends_a_run_whose_peers_hold_one_value() {
 }
 
 #[test]
-fn at_a_time_out_peers_decide_by_what_has_arrived() {
+fn at_a_time_out_nodes_decide_by_what_has_arrived() {
     let text = "v=2&alg=program&n=3&inputs=b,a,a";
     assert_eq!(report(text).decisions[0], Some("a".into()));
     assert_eq!(report(&format!("{text}&until=0.005ms")).decisions[0], Some("b".into()));
@@ -382,6 +382,6 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
 }
 
 #[test]
-fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
+fn a_faulty_node_with_the_highest_id_gets_the_last_call_of_end_round() {
     assert!(report("v=2&alg=program&n=4&faulty=3").decisions[3].is_some());
 }

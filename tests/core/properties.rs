@@ -7,7 +7,9 @@
 use bivouac::trace::Record;
 use bivouac::{Answer, Generals, Report, Run, Scenario, Source, Verdict, preview};
 
-use crate::support::scenarios::{self, Pick, exhaustive_tables, random_scenario, random_script};
+use crate::support::scenarios::{
+    self, Pick, buffer, exhaustive_tables, random_scenario, random_script,
+};
 
 fn finish(text: &str) -> Run {
     Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
@@ -175,7 +177,7 @@ fn a_run_in_slices_equals_an_uninterrupted_one() {
         let text = random_scenario(&mut Pick::new(seed));
         let mut sliced = Run::begin(&text).expect("a valid text");
         while !sliced.advance(1).done {}
-        assert_eq!(sliced.take(), finish(&text).take(), "{text}");
+        assert_eq!(buffer(&sliced), buffer(&finish(&text)), "{text}");
     }
 }
 
@@ -189,10 +191,11 @@ fn every_trace_is_consistent() {
         let fault = pick.one_of(&["", "&loss=0.15", "&until=20ms", "&until=1us", "&churn=0.5"]);
         let text = random_scenario(&mut pick) + fault;
         let run = finish(&text);
-        let (rows, messages) = (run.trace().rows(), run.trace().messages());
-        assert!(rows.time.iter().is_sorted(), "{text}");
-        let causes = rows.cause.iter().enumerate();
-        let earlier = |(row, &cause): (usize, &u32)| cause == u32::MAX || (cause as usize) < row;
+        let (events, messages) = (run.trace().events(), run.trace().messages());
+        assert!(events.time.iter().is_sorted(), "{text}");
+        let causes = events.cause.iter().enumerate();
+        let earlier =
+            |(event, &cause): (usize, &u32)| cause == u32::MAX || (cause as usize) < event;
         assert!(causes.clone().all(earlier), "{text}");
         let counts = run.report().messages;
         assert_eq!(counts.sent, counts.delivered + counts.dropped, "{text}");
@@ -240,19 +243,20 @@ fn with_a_silent_commander_everybody_retreats() {
 }
 
 #[test]
-fn a_peer_without_neighbours_keeps_its_value() {
+fn a_node_without_neighbours_keeps_its_value() {
     let run = finish("alg=neighbours&n=4&edges=0-1,1-2,0-2&inputs=a,a,a,b&rounds=9");
     let report = run.report();
     assert_eq!(report.measures[&"stuck_period"], 1, "nothing moves any more");
     assert_eq!(report.nodes[3].heard.values().sum::<u32>(), 0);
-    let rows = run.trace().rows();
-    let held = (0..rows.time.len()).filter(|&row| rows.kind[row] == 8 && rows.node[row] == 3);
-    assert_eq!(held.map(|row| rows.value[row]).collect::<Vec<_>>(), [1]);
+    let events = run.trace().events();
+    let held =
+        (0..events.time.len()).filter(|&event| events.kind[event] == 8 && events.node[event] == 3);
+    assert_eq!(held.map(|event| events.value[event]).collect::<Vec<_>>(), [1]);
 }
 
 /// Two peers that swap their values in every round repeat with period 2.
 #[test]
-fn two_peers_that_swap_values_repeat_with_period_two() {
+fn two_nodes_that_swap_values_repeat_with_period_two() {
     let text = "alg=neighbours&n=2&graph=ring&inputs=a,b&update=sync";
     let report = report(text);
     let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
@@ -294,14 +298,15 @@ fn a_vote_out_of_messages_leaves_convergence_open() {
 
 /// With `tie=own`, a peer keeps its value in every tie, also between other values.
 #[test]
-fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
+fn a_node_that_keeps_its_value_in_a_tie_keeps_it() {
     let text = "alg=neighbours&n=3&t=0&values=3&edges=0-1,0-2&update=sync&tie=own\
                 &inputs=a,b,c";
     let holds = |text: &str| {
         let run = finish(text);
-        let rows = run.trace().rows();
-        let held = (0..rows.time.len()).filter(|&row| rows.kind[row] == 8 && rows.node[row] == 0);
-        held.map(|row| rows.value[row]).collect::<Vec<_>>()
+        let events = run.trace().events();
+        let held = (0..events.time.len())
+            .filter(|&event| events.kind[event] == 8 && events.node[event] == 0);
+        held.map(|event| events.value[event]).collect::<Vec<_>>()
     };
     assert_eq!(holds(text)[..1], [0]);
     assert!(!holds(text).contains(&1), "it never takes the value of peer 1");

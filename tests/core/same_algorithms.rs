@@ -132,11 +132,12 @@ def end_round(me, round):
 ";
     let outcome = |text: &str| {
         let run = run(text);
-        let rows = run.trace().rows();
-        let decided = (0..rows.kind.len()).filter(|&at| {
-            rows.kind[at] == EventKind::DECIDE.0 && run.scenario().is_honest(rows.node[at])
+        let events = run.trace().events();
+        let decided = (0..events.kind.len()).filter(|&at| {
+            events.kind[at] == EventKind::DECIDE.0 && run.scenario().is_honest(events.node[at])
         });
-        let decisions: BTreeSet<_> = decided.map(|at| (rows.node[at], rows.value[at])).collect();
+        let decisions: BTreeSet<_> =
+            decided.map(|at| (events.node[at], events.value[at])).collect();
         (decisions, run.report().verdict)
     };
     for seed in 0..long::cases(1_000) {

@@ -2,6 +2,7 @@
 //! the page and a question of a lesson, with and without a fault model. The badges are those of the
 //! page's own code, under Node.
 
+use crate::support::scenarios::buffer;
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
 use bivouac::sweep::{Grid, results};
@@ -45,7 +46,7 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
     let folder = Folder::new(&format!("badges-{name}"));
     let write = |(index, text): (usize, &String)| {
         let (run, file) = (finish(text), folder.file(&index.to_string()));
-        fs::write(&file, run.take()).unwrap();
+        fs::write(&file, buffer(&run)).unwrap();
         fs::write(format!("{file}.json"), json!(run.report()).to_string()).unwrap();
         file
     };

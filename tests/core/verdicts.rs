@@ -25,15 +25,15 @@ fn changes(run: &Run, property: &str) -> Vec<(u64, Verdict, Vec<u32>)> {
     let events = run.judgement().events.into_iter();
     let events = events.filter(|event| event.property == property && event.subject.is_none());
     events
-        .map(|it| (it.t, it.verdict, it.violation.map(|it| it.nodes).unwrap_or_default()))
+        .map(|it| (it.tick, it.verdict, it.violation.map(|it| it.nodes).unwrap_or_default()))
         .collect()
 }
 
-/// The tick, node and value of each row of a kind.
-fn rows(run: &Run, kind: EventKind) -> Vec<(u64, u32, u8)> {
-    let rows = run.trace().rows();
-    let found = (0..rows.kind.len()).filter(|&row| rows.kind[row] == kind.0);
-    found.map(|row| (rows.time.at(row), rows.node[row], rows.value[row])).collect()
+/// The tick, node and value of each event of a kind.
+fn events(run: &Run, kind: EventKind) -> Vec<(u64, u32, u8)> {
+    let events = run.trace().events();
+    let found = (0..events.kind.len()).filter(|&event| events.kind[event] == kind.0);
+    found.map(|event| (events.time.at(event), events.node[event], events.value[event])).collect()
 }
 
 /// Nodes 0 to 3 decide a, a, b, a after 1 to 4 ms.
@@ -131,8 +131,9 @@ fn what_must_happen_eventually_says_by_when() {
 #[test]
 fn gossip_fails_to_converge_at_its_end() {
     let run = finish("alg=gossip&n=9&client=conflicting");
-    let stores: Vec<_> = rows(&run, ledger::STORE).into_iter().filter(|row| row.1 < 9).collect();
-    let version = |node: u32| stores.iter().find(|row| row.1 == node).expect("it has one").2;
+    let stores: Vec<_> =
+        events(&run, ledger::STORE).into_iter().filter(|event| event.1 < 9).collect();
+    let version = |node: u32| stores.iter().find(|event| event.1 == node).expect("it has one").2;
     let [(t, Violated, nodes)] = &changes(&run, "convergence")[..] else { panic!("one change") };
     assert!(*t == run.trace().ticks() && version(nodes[0]) != version(nodes[1]));
     assert_eq!(changes(&run, "delivery"), [(stores[8].0, Held, vec![])]);
@@ -169,7 +170,7 @@ fn a_replaced_block_that_was_confirmed_violates_finality_for_good() {
         "alg=lottery&n=6&block_time=100ms&confirmations=1&blocks=40\
          &schedule=isolate-0-1-2-at-500ms,heal-at-3s&seed=5",
     );
-    let (t, node, _) = rows(&run, ledger::REORGANISE)[0];
+    let (t, node, _) = events(&run, ledger::REORGANISE)[0];
     let expected = [(0, Held, vec![]), (t, Violated, vec![node])];
     assert_eq!(changes(&run, "finality"), expected);
 }
@@ -218,7 +219,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
                 let loyal = report
                     .nodes
                     .iter()
-                    .filter(|it| it.loyal)
+                    .filter(|it| it.correct)
                     .skip_while(|it| it.id == 0 && report.generals.is_some());
                 let all_decided = loyal.clone().all(|it| it.decision.is_some());
                 assert_eq!(

@@ -121,7 +121,7 @@ fn majority_among_all_takes_one_round_if_liars_tell_everybody_the_same() {
 /// and 5 at most.
 /// Seed rows 8, 49.
 #[test]
-fn majority_among_all_takes_about_two_rounds_if_liars_tell_peers_different_values() {
+fn majority_among_all_takes_about_two_rounds_if_liars_tell_nodes_different_values() {
     let ours = rounds(&cell(&format!("{ASSEMBLY}&values=4&strategy=equivocate"), "2000"));
     // Only the mean and the size of the measured sample are known. Its variance is assumed to be
     // that of ours.
@@ -169,7 +169,7 @@ fn textbook_random_agreement_takes_seven_rounds_where_the_cell_takes_eighteen() 
 }
 
 #[test]
-fn peers_that_start_with_the_same_value_decide_in_round_one() {
+fn nodes_that_start_with_the_same_value_decide_in_round_one() {
     let starts = "inputs=a,a,a,a,a,a,a,a,a,a,b";
     for keys in ["variant=byzantine&strategy=equivocate", "variant=crash&strategy=crash&f=2"] {
         let start = if keys.contains("variant=crash") { "shares=1000,0" } else { starts };
@@ -213,7 +213,7 @@ fn ben_or_a_tolerates_crashes_of_almost_half() {
 
 /// Beyond its bound, protocol B can break agreement.
 #[test]
-fn ben_or_b_disagrees_with_five_peers_and_a_traitor_who_splits_them() {
+fn ben_or_b_disagrees_with_five_nodes_and_a_traitor_who_splits_them() {
     let row = cell("v=2&alg=ben-or&n=5&t=1&strategy=split&jitter=0.9&rounds=100", "500");
     assert!(count(&row, "agreement_violated") > 100, "{row}");
 }

@@ -63,7 +63,7 @@ test('a second run gives the same report and the same buffer', () => {
 
 test('a question is answered for the node and the tick that it names', () => {
   const ticks = Math.round(run(SOUND).report.duration_ms * 1000);
-  assert.deepEqual([reportTree(ticks, 1).node, reportTree(ticks + 0.7, 1).t], [1, ticks]);
+  assert.deepEqual([reportTree(ticks, 1).node, reportTree(ticks + 0.7, 1).tick], [1, ticks]);
 });
 
 test('a question that cannot be answered is refused with a code', () => {

@@ -54,7 +54,7 @@ const FORK = {
   },
   hops: [],
   messages: [],
-  rows: [
+  events: [
     row('store', 5, 0, 70, { value: 0 }),
     row('mine', 10, 2, 11, { round: 1 }),
     row('head', 10, 2, 11, { round: 1 }),
@@ -71,16 +71,16 @@ const FORK = {
   carried: {
     contents: [],
     hashes: [],
-    items: [
+    payments: [
       {
         tick: 2,
         id: 70,
         client: 3,
         counter: 1,
         versions: 2,
-        diff_a: 4,
+        amount_a: 4,
         balance_a: 96,
-        diff_b: 9,
+        amount_b: 9,
         balance_b: 91,
       },
     ],
@@ -90,9 +90,9 @@ const FORK = {
       block(30, 13, 12, 2, 0, 0),
       block(48, 14, 13, 3, 0),
     ],
-    payments: [
-      { item: 70, value: 0 },
-      { item: 70, value: 1 },
+    block_payments: [
+      { payment: 70, value: 0 },
+      { payment: 70, value: 1 },
     ],
   },
 };
@@ -139,7 +139,7 @@ test('the merchant loses what it shipped if its chain does not hold the payment'
 for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
-    const { blocks, events, header, payments } = trace;
+    const { blocks, events, header, block_payments: payments } = trace;
     const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /** The ids from a block down to the first one. @param {number} id */

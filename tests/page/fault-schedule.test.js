@@ -75,7 +75,7 @@ test('a general becomes a traitor at the playhead, not earlier', () => {
   const turned = opened(now, toggleFaulty(now, 3));
   const { faulty } = turned.run.index.faults;
   assert.deepEqual([faulty(0, 3), faulty(25000, 3), faulty(25000, 4)], [false, true, false]);
-  assert.equal(turned.run.report.nodes[3].loyal, false);
+  assert.equal(turned.run.report.nodes[3].correct, false);
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
   const back = opened(turned, toggleFaulty(turned, 3));
   assert.equal(back.run.index.faults.faulty(25000, 3), false);

@@ -157,7 +157,7 @@ test('every error and warning of the core has a sentence', () => {
       const sentence = errorText(error);
       assert.match(sentence, /^[A-Za-z].*\.$/, text);
       assert.doesNotMatch(sentence, /undefined|null|[{}]|\[object/, text);
-      if (error.code === 'E_COST' || error.reason === 'fault') continue;
+      if (error.code === 'E_COST' || error.reason === 'program_error') continue;
       assert.ok(sentence.startsWith(`${error.key}: `), sentence);
     }
     for (const notice of notices) assert.doesNotMatch(noticeText(notice), /undefined|[{}]/, text);

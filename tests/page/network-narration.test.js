@@ -12,7 +12,7 @@ import { countPayments, shareHeld } from '../../www/families/payments/counts.js'
 import { has } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
-import { describe, parse } from './support/core.js';
+import { parse } from './support/core.js';
 import { narrationAt } from './support/store.js';
 import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
 
@@ -135,7 +135,7 @@ test('every type and every outcome of a message has a sentence', () => {
   ]) {
     assert.ok(has(`details-type-${type}`) && has(`payments-event-message.${type}`), type);
   }
-  for (const outcome of describe().outcomes) {
+  for (const outcome of trace.header.outcomes) {
     assert.ok(has(`details-outcome.${outcome}`), outcome);
   }
 });

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { carriedBy, isControlMessage, paymentsIn } from '../../www/families/payments/messages.js';
 import { kindOf } from '../../www/trace/fields.js';
-import { describe } from './support/core.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 
 const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0.2';
@@ -83,7 +82,7 @@ test('every type of message belongs to a class, and its contents are known', () 
 test('in a real run the inboxes and the payments of each node agree with the messages', () => {
   const { trace, net } = realIndex(CRASHES);
   const { arrived, handled, to, outcome } = trace.messages;
-  const delivered = describe().outcomes.indexOf('delivered');
+  const delivered = trace.header.outcomes.indexOf('delivered');
   for (let i = 1; i <= 40; i++) {
     const tick = Math.floor((trace.header.ticks * i) / 41);
     const waiting = Array.from(arrived, (_, id) => id).filter(

@@ -71,7 +71,7 @@ def receive(me, message):
   assert.equal(logAt(trace, Infinity, 2).length, 9);
   for (const tick of new Set(trace.changes.time)) {
     for (const node of [0, 1, 2]) {
-      const variables = call({ program_call: { t: tick, node } })?.variables ?? [];
+      const variables = call({ program_call: { tick, node } })?.variables ?? [];
       const { fields } = stateAt(trace, tick, node) ?? assert.fail();
       for (const name of ['role', 'term', 'log', 'committed']) {
         const replayed = variables.find((one) => one.name === name)?.value;

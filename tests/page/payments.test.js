@@ -42,7 +42,7 @@ const store = (
 const SMALL = {
   header: HEADER,
   hops: [],
-  rows: [
+  events: [
     { time: 10, kind: kind('produce'), node: 3, about: 70 },
     store(12, 0, 70, VERSION.a),
     store(14, 1, 70, VERSION.b),
@@ -103,19 +103,19 @@ const SMALL = {
   ],
   carried: {
     contents: [
-      { item: 70, value: 0 },
-      { item: 70, value: 1 },
+      { payment: 70, value: 0 },
+      { payment: 70, value: 1 },
     ],
-    items: [
+    payments: [
       {
         tick: 10,
         id: 70,
         client: 3,
         counter: 1,
         versions: 2,
-        diff_a: 4,
+        amount_a: 4,
         balance_a: 96,
-        diff_b: 9,
+        amount_b: 9,
         balance_b: 91,
       },
       {
@@ -124,15 +124,15 @@ const SMALL = {
         client: 3,
         counter: 2,
         versions: 1,
-        diff_a: 95,
+        amount_a: 95,
         balance_a: -4,
-        diff_b: 0,
+        amount_b: 0,
         balance_b: 0,
       },
     ],
     hashes: Array.from({ length: 80 }, (_, i) => ({ letter: i < 40 ? 65 + (i % 20) : 0 })),
     blocks: [],
-    payments: [],
+    block_payments: [],
   },
 };
 
@@ -151,7 +151,7 @@ test('an item has its versions, its hashes, and the one that the client recorded
   assert.equal(two.record, VERSION.b);
   assert.equal(one.record, VERSION.a);
   assert.deepEqual(
-    two.versions.map(({ diff, balance }) => [diff, balance]),
+    two.versions.map(({ amount, balance }) => [amount, balance]),
     [
       [4, 96],
       [9, 91],
@@ -182,7 +182,7 @@ test('a balance follows from what a node holds', () => {
 });
 
 test('a run without items gives no items', () => {
-  const plain = readersOf({ trace: decode(encode({ rows: [], messages: [], hops: [] })) });
+  const plain = readersOf({ trace: decode(encode({ events: [], messages: [], hops: [] })) });
   assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
 });
 
@@ -213,7 +213,7 @@ for (const text of [
           const event = held[item.position].get(node);
           assert.equal(items.held(tick, node, item.position)?.event, event);
           if (event !== undefined && events.value[event] !== item.record) wrong++;
-          if (event !== undefined) spent += item.versions[events.value[event]]?.diff ?? 0;
+          if (event !== undefined) spent += item.versions[events.value[event]]?.amount ?? 0;
         }
         assert.equal(table.rows[node].falses, wrong);
         assert.equal(balanceAt(items, tick, node, 100), 100 - spent);

@@ -13,7 +13,7 @@ for (const { program, settings, line, problem } of JSON.parse(CASES)) {
   test(`${problem.type} is the error of ${JSON.stringify(program)}`, () => {
     const text = `v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`;
     const error = parse(text).errors[0] ?? run(text).report.output?.error?.error;
-    assert.ok(error?.allowed.type === 'fault');
+    assert.ok(error?.allowed.type === 'program_error');
     assert.deepEqual(error.allowed.problem, { ...error.allowed.problem, ...problem });
     assert.equal(error.allowed.line, line);
     assert.doesNotMatch(errorText(error), /undefined/);
@@ -50,7 +50,7 @@ function resultOf(program) {
   const [refusal] = parse(text).errors;
   const output = refusal ? null : run(text).report.output;
   const allowed = (refusal ?? output?.error?.error)?.allowed;
-  return allowed?.type === 'fault'
+  return allowed?.type === 'program_error'
     ? { Err: allowed.exception }
     : { Ok: output?.printed.map((one) => `${one.text}\n`).join('') };
 }

@@ -59,9 +59,9 @@ test('the commander records nothing of what it hears', () => {
   for (const t of [0, 2, 4]) {
     const { nodes } = reportOf(`v=2&alg=om&n=6&t=${t}&m=3`);
     assert.deepEqual(nodes[0].heard, { a: 0, r: 0 });
-    assert.equal(nodes[0].loyal, true);
+    assert.equal(nodes[0].correct, true);
     assert.deepEqual(
-      nodes.filter(({ loyal }) => !loyal).map(({ id }) => id),
+      nodes.filter(({ correct }) => !correct).map(({ id }) => id),
       [2, 3, 4, 5].slice(4 - t),
       'the last ids are the traitors',
     );
@@ -107,9 +107,9 @@ test('the course’s network: 25 nodes, a client with five or six ties, 21 items
   );
   for (const { counter, versions } of list) {
     assert.equal(list[counter - 1].counter, counter);
-    for (const { hash, diff } of versions) {
+    for (const { hash, amount } of versions) {
       assert.match(hash, /^[A-Z]{20}$/);
-      assert.ok(diff >= 1 && diff <= 9);
+      assert.ok(amount >= 1 && amount <= 9);
     }
   }
   const ties = Array.from({ length: 60 }, (_, seed) => {

@@ -4,13 +4,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { plainText } from '../../www/ui/values.js';
-import { describe } from './support/core.js';
 import { tellEverything } from './support/sentences.js';
 
 test('every event of every shipped run is a sentence', () => {
-  const { kinds } = tellEverything();
+  const { kinds, declared } = tellEverything();
   // A number that is no longer used has no name.
-  assert.deepEqual([...kinds].sort(), describe().kinds.filter(Boolean).sort());
+  assert.deepEqual([...kinds].sort(), declared.filter(Boolean).sort());
 });
 
 test('a name that looks like markup is shown as text', () => {

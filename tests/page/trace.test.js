@@ -63,7 +63,7 @@ const SMALL = {
       outcome: outcome('withheld'),
     },
   ].map((message) => ({ outcome: outcome('delivered'), ...message })),
-  rows: [
+  events: [
     [0, 'send', 0, 1, 0, A],
     [0, 'send', 0, 2, 1, A],
     [0, 'depart', 0, 1, 0, A],
@@ -187,8 +187,8 @@ test('a buffer is refused if it is no trace, has another version or is truncated
   const whole = encode(SMALL);
   assert.throws(() => decode(whole.slice(1)), /not a trace/);
   for (const end of [0, 10, 40, -8]) assert.throws(() => decode(whole.slice(0, end)), RangeError);
-  const newer = encode({ ...SMALL, header: { ...SMALL.header, version: 2 } });
-  assert.throws(() => decode(newer), /version 2/);
+  const newer = encode({ ...SMALL, header: { ...SMALL.header, version: 3 } });
+  assert.throws(() => decode(newer), /version 3/);
 });
 
 /** The same questions, answered by scanning the whole trace. @param {Trace} trace */

@@ -31,12 +31,12 @@
 /**
  * The versions of payments in messages and blocks: those of a message are contents[start..start +
  * count).
- * @typedef {{length: number, item: Column, value: Column}} Versions
+ * @typedef {{length: number, payment: Column, value: Column}} Versions
  */
 /**
  * The payments that clients made. `versions` is 1 or 2; the client itself records the last one.
  * @typedef {{length: number, tick: Column, id: Column, client: Column, counter: Column,
- *   versions: Column, diff_a: Column, balance_a: Column, diff_b: Column, balance_b: Column}} Items
+ *   versions: Column, amount_a: Column, balance_a: Column, amount_b: Column, balance_b: Column}} Payments
  */
 /** @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column,
  *   miner: Column, payments: Column, count: Column}} Blocks */
@@ -58,7 +58,7 @@
  * @typedef {{length: number, byte: Column}} Bytes
  */
 /** @typedef {{header: Header, events: Events, messages: Messages, hops: Hops, contents: Versions,
- *   items: Items, blocks: Blocks, payments: Versions, hashes: Hashes,
+ *   payments: Payments, blocks: Blocks, block_payments: Versions, hashes: Hashes,
  *   fields: Texts, fields_utf8: Bytes, changes: Changes, change_names: Texts,
  *   change_names_utf8: Bytes, change_values: Texts, change_values_utf8: Bytes,
  *   signatures: Signatures}} Trace */
@@ -66,7 +66,7 @@
 const MAGIC = 'BIVOUAC1';
 /** The magic word and the length of the header stand before the header. */
 const HEADER_START = 12;
-const VERSION = 1;
+const VERSION = 2;
 const ARRAYS = {
   u8: Uint8Array,
   u16: Uint16Array,
@@ -108,20 +108,20 @@ const COLUMNS = {
   change_names_utf8: ['byte'],
   change_values: ['start', 'end'],
   change_values_utf8: ['byte'],
-  contents: ['item', 'value'],
-  items: [
+  contents: ['payment', 'value'],
+  payments: [
     'tick',
     'id',
     'client',
     'counter',
     'versions',
-    'diff_a',
+    'amount_a',
     'balance_a',
-    'diff_b',
+    'amount_b',
     'balance_b',
   ],
   blocks: ['tick', 'id', 'parent', 'height', 'miner', 'payments', 'count'],
-  payments: ['item', 'value'],
+  block_payments: ['payment', 'value'],
   hashes: ['letter'],
   signatures: ['message', 'node'],
 };
@@ -169,8 +169,7 @@ export function decode(buffer) {
 /** @param {ArrayBuffer} buffer @param {Header} header @param {number} start of the columns
  * @param {string} name */
 function readTable(buffer, header, start, name) {
-  // The core calls the events rows.
-  const { length = 0, columns = {} } = header.tables?.[name === 'events' ? 'rows' : name] ?? {};
+  const { length = 0, columns = {} } = header.tables?.[name] ?? {};
   /** @param {string} key @returns {Column} */
   function read(key) {
     const column = columns[key];

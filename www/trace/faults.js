@@ -63,7 +63,7 @@ export function faultsOf({ header, events, messages }, kinds) {
     peer: present(events.peer, event),
     message: present(events.message, event),
   }));
-  const details = new Map(header.schedule.map(({ row: event, ...detail }) => [event, detail]));
+  const details = new Map(header.schedule.map(({ event, ...detail }) => [event, detail]));
   const crashes = groupBy(
     all.filter(({ kind }) => kind === 'crash' || kind === 'restart'),
     ({ node }) => node,

@@ -34,6 +34,6 @@ export function timeline({ header, events }) {
     verdict: (tick, property, subject = null) =>
       verdicts
         .get(`${property} ${subject}`)
-        ?.findLast((event) => Math.min(event.t, header.ticks) <= tick) ?? OPEN,
+        ?.findLast((event) => Math.min(event.tick, header.ticks) <= tick) ?? OPEN,
   };
 }

@@ -347,17 +347,19 @@ export function faultList(state, store, run, commands) {
   if (!menu) return nothing;
   /** @param {typeof entries[number]} entry */
   function effectOf(entry) {
-    const { row, ms, missed } = entry;
-    if (row === null || ms === null) {
+    const { event, ms, missed } = entry;
+    if (event === null || ms === null) {
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
     }
-    const event = plainText(eventText(run, row)).replace(/\.$/, '');
+    const text = plainText(eventText(run, event)).replace(/\.$/, '');
     return html`<button class="plain link"
       @click=${() => store.dispatch({ type: 'seek', now: tickOf({ ms }) })}
-      >${t('fault-at', { event, ms })}</button>`;
+      >${t('fault-at', { event: text, ms })}</button>`;
   }
   const end = run.trace.events.length;
-  const byEvent = [...entries.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
+  const byEvent = [...entries.entries()].sort(
+    ([, a], [, b]) => (a.event ?? end) - (b.event ?? end),
+  );
   const items = byEvent.map(
     ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
       <button class="small" data-remove-fault=${index}

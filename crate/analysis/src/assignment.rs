@@ -205,7 +205,7 @@ fn locate_in_properties(
 ) -> AssignmentError {
     let lines = if common.is_empty() { 0 } else { common.split('\n').count() };
     let is_common = match error.allowed {
-        Allowed::Fault { line, .. } => line as usize <= lines,
+        Allowed::ProgramError { line, .. } => line as usize <= lines,
         _ => common.contains(&error.got),
     };
     if is_common {

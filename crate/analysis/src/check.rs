@@ -156,7 +156,7 @@ impl Checker {
             && run.has_failed()
             && run.engine().is_open()
         {
-            settings.put("until", ParamValue::Time(violation.t + 1));
+            settings.put("until", ParamValue::Time(violation.tick + 1));
         }
         if !case.schedule.is_empty() {
             settings.put("schedule", ParamValue::Schedule(self.entries(case).join(",")));

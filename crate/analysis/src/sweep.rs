@@ -11,7 +11,7 @@ mod sums;
 mod table;
 
 pub use bivouac_protocols::protocol::run_result::RunResult;
-pub use columns::{Columns, csv, quoted};
+pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
 pub use grid::{Block, Cell, Grid};
 pub(crate) use sample::{ERROR, fact, sample_by};
 pub use sample::{RunSet, sample};

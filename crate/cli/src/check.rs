@@ -206,7 +206,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     let mut steps: Vec<_> = report.story.iter().collect();
     if verbose {
         steps.extend(&report.folded);
-        steps.sort_by_key(|step| (step.t, step.row));
+        steps.sort_by_key(|step| (step.tick, step.event));
     } else if !report.folded.is_empty() {
         head.push(filled("check", "folded", &Value::Null));
     }

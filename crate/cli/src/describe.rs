@@ -2,6 +2,7 @@
 
 use crate::runs::{Column, ColumnType, identity_columns, result_columns};
 use crate::{list, sentences};
+use bivouac::sweep::{DISTRIBUTION, SHARE};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -40,14 +41,9 @@ struct RunColumn {
 
 const KEY: &str = "A column for each key that varies. It has the name of the key.";
 const ONE: &[&str] = &[""];
-/// The columns of a share: how many runs, how many could be judged, the share, and its Wilson
-/// interval at 95 %.
-const SHARE: &[&str] = &["", "_of", "_share", "_low", "_high"];
-/// The columns of a distribution: how many values, their mean, three quantiles and the greatest.
-const DISTRIBUTION: &[&str] = &["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 const fn counted(name: &'static str, help: &'static str) -> Family {
-    Family { name, ends: SHARE, unit: "runs", help }
+    Family { name, ends: &SHARE, unit: "runs", help }
 }
 
 const VERDICTS: [Family; 3] = [
@@ -84,7 +80,7 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
 
 fn tables() -> Tables {
     let single = |name, help| Family { name, ends: ONE, unit: "runs", help };
-    let distribution = |name, unit, help| Family { name, ends: DISTRIBUTION, unit, help };
+    let distribution = |name, unit, help| Family { name, ends: &DISTRIBUTION, unit, help };
     let mut cell = vec![
         Family { name: "KEY", ends: ONE, unit: "", help: KEY },
         single("runs", "How many runs there were."),

@@ -24,8 +24,8 @@ pub(crate) fn text(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{}", paint(BOLD, heading))?;
-    for Printed { node, t, text } in report.output.iter().flat_map(|output| &output.printed) {
-        writeln!(out, "node {node}, {} ms: {}", milliseconds(*t), visible(text))?;
+    for Printed { node, tick, text } in report.output.iter().flat_map(|output| &output.printed) {
+        writeln!(out, "node {node}, {} ms: {}", milliseconds(*tick), visible(text))?;
     }
     if report.error().is_none() {
         tables(report, run, out)?;
@@ -124,7 +124,7 @@ fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
 
 fn generals(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let row = |node: &NodeReport| {
-        let role = match (node.id, node.loyal) {
+        let role = match (node.id, node.correct) {
             (0, true) => "commander".into(),
             (0, false) => paint(BAD, "commander, faulty"),
             _ => fault(node),
@@ -203,7 +203,7 @@ fn python(value: &Json) -> String {
 /// How many honest nodes end with each version of each payment.
 fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
-        report.nodes.iter().filter(|node| node.loyal).map(|node| node.id as usize).collect();
+        report.nodes.iter().filter(|node| node.correct).map(|node| node.id as usize).collect();
     let row = |payment: &bivouac::PaymentReport| {
         let mut holders = BTreeMap::new();
         for version in honest.iter().filter_map(|&node| *payment.decisions.get(node)?) {
@@ -227,7 +227,7 @@ fn counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
 }
 
 fn fault(node: &NodeReport) -> String {
-    if node.loyal { String::new() } else { paint(BAD, "faulty") }
+    if node.correct { String::new() } else { paint(BAD, "faulty") }
 }
 
 fn answer(rule: &str, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
@@ -266,25 +266,25 @@ fn order_name(value: Option<&str>) -> &'static str {
 pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields")?;
     let (trace, names) = (run.trace(), run.value_names());
-    let rows = trace.rows();
+    let events = trace.events();
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
-    for row in 0..rows.time.len() {
-        let value = rows.value[row];
+    for event in 0..events.time.len() {
+        let value = events.value[event];
         let known =
             (value != NO_VALUE).then(|| cell(&run.scenario().value_name(&names, Value(value))));
         writeln!(
             out,
-            "{row},{},{},{},{},{},{},{},{},{},{}",
-            milliseconds(rows.time.at(row)),
-            EVENT_NAMES[usize::from(rows.kind[row])],
-            number(rows.node[row]),
-            number(rows.peer[row]),
-            number(rows.message[row]),
-            number(rows.cause[row]),
+            "{event},{},{},{},{},{},{},{},{},{},{}",
+            milliseconds(events.time.at(event)),
+            EVENT_NAMES[usize::from(events.kind[event])],
+            number(events.node[event]),
+            number(events.peer[event]),
+            number(events.message[event]),
+            number(events.cause[event]),
             known.unwrap_or_default(),
-            rows.round[row],
-            cell(trace.descriptions().kind(rows.message[row] as usize)),
-            cell(trace.descriptions().fields.at(rows.message[row] as usize)),
+            events.round[event],
+            cell(trace.descriptions().kind(events.message[event] as usize)),
+            cell(trace.descriptions().fields.at(events.message[event] as usize)),
         )?;
     }
     Ok(())

@@ -40,7 +40,7 @@ pub(crate) fn property(name: &str) -> String {
 /// How a property is violated, or which error a run has.
 pub(crate) fn violation(violation: &Violation) -> String {
     let Violation { nodes, values, .. } = violation;
-    let ms = milliseconds(violation.t);
+    let ms = milliseconds(violation.tick);
     let given = json!({
         "reason": violation.reason,
         "ms": ms,

@@ -16,40 +16,25 @@ mod request;
 pub mod types;
 
 pub use bivouac_analysis::{assignment, check, plain_text, sweep};
-pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, Payment, PaymentId};
-pub use bivouac_protocols::preview::{Cost, Nearest, Preview, Valid, preview};
-pub use bivouac_protocols::protocol::conditions::Condition;
-pub use bivouac_protocols::protocol::monitor::{
-    Judgement, Kind as PropertyKind, PropertyInfo, Verdict, VerdictEvent, Verdicts,
-};
+pub use bivouac_protocols::preview::{Preview, preview};
+pub use bivouac_protocols::protocol::monitor::Verdict;
 pub use bivouac_protocols::protocol::report::{
-    Answer, Counts, FaultReport, Generals, Measure, NodeReport, Output, PaymentReport, Printed,
-    Report, RunError,
+    Answer, FaultReport, Generals, Measure, NodeReport, PaymentReport, Printed, Report,
 };
-pub use bivouac_protocols::protocol::run::{Progress, Run};
+pub use bivouac_protocols::protocol::run::Run;
 pub use bivouac_protocols::protocol::violation::{
     End as RunEnd, NodeFields, Reason as ViolationReason, Violation,
 };
-pub use bivouac_protocols::protocol::{Algorithm, AlgorithmStep, Family, Scenario, Speed};
+pub use bivouac_protocols::protocol::{Family, Scenario};
 pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
-pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};
-pub use bivouac_sim::adversary::Adversary;
-pub use bivouac_sim::engine::{
-    AnyNodes, Engine, Faults, Input, Nodes, Observation, Observer, Setup,
-};
-pub use bivouac_sim::fields::{Fields, MessageKind};
-pub use bivouac_sim::message_key::{MessageKey, Path, SequenceKey, Step};
+pub use bivouac_scenario::{ATTACK, InputError, Notice, Source, TEXT_MAX};
+pub use bivouac_sim::fields::MessageKind;
+pub use bivouac_sim::message_key::{MessageKey, Path, Step};
 pub use bivouac_sim::network::{Network, Route, topology};
-pub use bivouac_sim::node::{
-    Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, Randomness, Timer,
-    Validated,
-};
+pub use bivouac_sim::node::{Context, Effect, Message, Node, Randomness};
 pub use bivouac_sim::omissions::Omissions;
-pub use bivouac_sim::rng::{Draws, Purpose, Stream, below, draw};
-pub use bivouac_sim::{
-    MILLISECOND, NO_PROPOSAL, NOTHING, NodeId, Round, SubjectId, TAMPERED, Tick, VALUES_MAX, Value,
-    milliseconds,
-};
+pub use bivouac_sim::rng::{Draws, Purpose, below, draw};
+pub use bivouac_sim::{NodeId, Tick, Value, milliseconds};
 pub use describe::{Description, describe};
 pub use request::Request;
 

@@ -4,7 +4,7 @@ use crate::check::Origin;
 use serde::Deserialize;
 
 /// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
-/// A moment `t` is in ticks; a fraction of a tick is dropped.
+/// A fraction of a `tick` is dropped.
 #[derive(Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -29,9 +29,9 @@ pub enum Request {
     /// Grades a program in the case with this index.
     Grade { source: String, case: usize, program: String },
     /// What reports a general of the last run has at a moment, and their majorities.
-    ReportTree { t: f64, node: u32 },
-    /// What a peer's program did in its last call up to a moment. Null stands for any peer.
-    ProgramCall { t: f64, node: Option<u32> },
+    ReportTree { tick: f64, node: u32 },
+    /// What a node's program did in its last call up to a moment. Null stands for any node.
+    ProgramCall { tick: f64, node: Option<u32> },
     /// The scenarios of the cells of a sweep. An axis is a text such as `n=4,7,10`.
     Cells { text: String, axes: Vec<String> },
     /// The seed and the value of a fact for the runs from `from` up to, not including, `to`.

@@ -1,8 +1,8 @@
 //! Values outside the memory of a program: the content of messages, and the arguments and results
 //! of the host's functions.
 
+use crate::error::Problem;
 use crate::evaluator::{float_repr, str_repr};
-use crate::machine::Arguments;
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -105,6 +105,44 @@ impl Data {
     /// The same for values with names.
     pub fn bytes_of_fields(fields: &[(String, Self)]) -> u64 {
         fields.iter().map(|(name, data)| 32 + name.len() as u64 + data.bytes()).sum()
+    }
+}
+
+/// The arguments of a call to the host.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Arguments {
+    /// Those without a name, in order.
+    pub values: Vec<Data>,
+    /// Those with a name.
+    pub named: Vec<(String, Data)>,
+}
+
+impl Arguments {
+    /// Takes an argument by its name or, without one, the first that is left.
+    ///
+    /// # Errors
+    /// There is none.
+    pub fn take(&mut self, function: &str, name: &str) -> Result<Data, Problem> {
+        if let Some(index) = self.named.iter().position(|(known, _)| known == name) {
+            return Ok(self.named.remove(index).1);
+        }
+        if self.values.is_empty() {
+            return Err(Problem::MissingArgument { function: function.into(), name: name.into() });
+        }
+        Ok(self.values.remove(0))
+    }
+
+    /// Checks that all arguments were taken.
+    ///
+    /// # Errors
+    /// The first argument that is left.
+    pub fn end(&self, function: &str) -> Result<(), Problem> {
+        let extra = (!self.values.is_empty()).then(|| self.values[0].to_string());
+        let left = self.named.first().map(|(name, _)| name.clone()).or(extra);
+        match left {
+            Some(name) => Err(Problem::WrongArgument { function: function.into(), name }),
+            None => Ok(()),
+        }
     }
 }
 

@@ -27,8 +27,8 @@ use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statemen
 use crate::budget::Budget;
 use crate::error::{At, Error, Problem, Result, error};
 use crate::heap::{Handle, Heap, Object};
+use crate::host::Host;
 use crate::library::Module;
-use crate::machine::Host;
 use crate::value::Value;
 
 /// A call of a function, with everything that it may use.

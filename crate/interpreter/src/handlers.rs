@@ -1,5 +1,5 @@
 //! Checks the functions that the host of a program calls: handlers and properties. A program may
-//! leave out each of them, so one with a wrong name or in a wrong location would never run, without
+//! leave out each of them, so one with a wrong name or in a wrong place would never run, without
 //! any error.
 
 use crate::ast::{Definition, Function, ParameterKind, Program, StatementKind};

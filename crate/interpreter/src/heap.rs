@@ -115,7 +115,7 @@ pub(crate) enum Iter {
     Sequence(Handle, u64),
     /// The same from the end: how many are left.
     Reversed(Handle, u64),
-    /// A dictionary, the locations of the entries that are left, and its version at the start.
+    /// A dictionary, the positions of the entries that are left, and its version at the start.
     Dict {
         view: View,
         of: Handle,

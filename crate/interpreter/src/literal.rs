@@ -2,9 +2,9 @@
 //! code runs for them.
 
 use crate::ast::{Call, Constant, Expression, ExpressionKind, Program, StatementKind};
-use crate::data::Data;
+use crate::data::{Arguments, Data};
 use crate::library::Module;
-use crate::machine::Arguments;
+
 use crate::value::{Builtin, Value};
 use std::fmt;
 

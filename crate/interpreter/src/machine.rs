@@ -1,4 +1,4 @@
-//! One node's copy of a program, and the functions that the program can call on the node.
+//! One node's copy of a program.
 
 use crate::ast::{Constant, Program};
 use crate::budget::Budget;
@@ -6,105 +6,9 @@ use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, error, unsupported};
 use crate::evaluator::Evaluator;
 use crate::heap::{Distinctions, Gauge, Handle, Heap, Object, Revealed, same_name};
+use crate::host::Host;
 use crate::value::Value;
 use std::sync::Arc;
-
-/// Provides the functions of `me`, such as `me.send(1, "a")`.
-pub trait Host {
-    /// The names of the methods of `me`.
-    fn methods(&self) -> &'static [&'static str] {
-        &[]
-    }
-
-    /// Calls one of [`Self::methods`].
-    ///
-    /// # Errors
-    /// What is wrong with the arguments.
-    fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
-        Err(Problem::UnknownName { name: method.into() })
-    }
-
-    /// Whether a method only compares its arguments. Then it gets the built-in value inside an
-    /// instance: `'a'` for a member of a `StrEnum`. So does [`Self::set`].
-    fn compares(&self, _method: &str) -> bool {
-        false
-    }
-
-    /// Whether a program may only read this field of `me`.
-    fn is_read_only(&self, _field: &str) -> bool {
-        false
-    }
-
-    /// Whether [`Self::set`] is called when this field of `me` gets a value.
-    fn watches(&self, _field: &str) -> bool {
-        false
-    }
-
-    /// A watched field gets a value.
-    ///
-    /// # Errors
-    /// What is wrong with the value.
-    fn set(&mut self, _field: &str, _value: &Data) -> Result<(), Problem> {
-        Ok(())
-    }
-
-    /// 64 random bits for the module `random`.
-    ///
-    /// # Errors
-    /// The host has no random numbers.
-    fn random(&mut self) -> Result<u64, Problem> {
-        Err(unsupported("random"))
-    }
-
-    /// The program prints a string.
-    ///
-    /// # Errors
-    /// There is no memory for it.
-    fn print(&mut self, _text: &str) -> Result<(), Problem> {
-        Ok(())
-    }
-}
-
-/// A host that offers nothing.
-impl Host for () {}
-
-/// The arguments of a call to the host.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Arguments {
-    /// Those without a name, in order.
-    pub values: Vec<Data>,
-    /// Those with a name.
-    pub named: Vec<(String, Data)>,
-}
-
-impl Arguments {
-    /// Takes an argument by its name or, without one, the first that is left.
-    ///
-    /// # Errors
-    /// There is none.
-    pub fn take(&mut self, function: &str, name: &str) -> Result<Data, Problem> {
-        if let Some(index) = self.named.iter().position(|(known, _)| known == name) {
-            return Ok(self.named.remove(index).1);
-        }
-        if self.values.is_empty() {
-            return Err(Problem::MissingArgument { function: function.into(), name: name.into() });
-        }
-        Ok(self.values.remove(0))
-    }
-
-    /// Checks that all arguments were taken.
-    ///
-    /// # Errors
-    /// The first argument that is left.
-    pub fn end(&self, function: &str) -> Result<(), Problem> {
-        let extra = (!self.values.is_empty()).then(|| self.values[0].to_string());
-        let left = self.named.first().map(|(name, _)| name.clone()).or(extra);
-        match left {
-            Some(name) => Err(Problem::WrongArgument { function: function.into(), name }),
-            None => Ok(()),
-        }
-    }
-}
 
 /// An argument of a function of the program.
 #[derive(Clone, Debug)]
@@ -449,8 +353,7 @@ impl Machine {
     /// The value cannot be copied: it is too large, or contains a function.
     pub fn into_field(mut self, name: &str) -> Result<Option<Data>, Error> {
         self.budget.free(std::mem::take(&mut self.counted));
-        let Object::Record(_, fields) = self.heap.get(self.me) else { return Ok(None) };
-        if fields.iter().all(|(known, _)| **known != *name) {
+        if !self.has_field(name) {
             return Ok(None);
         }
         let problem = Problem::NotStorable { name: name.into() };

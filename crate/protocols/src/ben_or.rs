@@ -59,7 +59,7 @@ static ALGORITHM: Algorithm = Algorithm {
     steps: STEPS,
     title: None,
     event_kinds: &[],
-    measures: &[measure("tosses", "coins")],
+    measures: &[&[measure("tosses", "coins")]],
 };
 
 impl Protocol for BenOr {
@@ -87,7 +87,7 @@ impl Protocol for BenOr {
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let mut engine = Engine::new(scenario.setup(record), nodes(scenario));
         if scenario.config::<BenOrConfig>().variant == Variant::Course {
-            Engine::end_when_all_decided(&mut *engine, scenario.n);
+            engine.end_when_all_decided(scenario.n);
         }
         Box::new(EngineRun { engine, judge, report })
     }

@@ -11,6 +11,7 @@ use crate::EVENT_NAMES;
 use crate::payments::PaymentTerms;
 use crate::program::{self, Handlers};
 use crate::protocol::monitor::{PropertyInfo, VerdictEvent};
+use crate::protocol::run::Run;
 use crate::protocol::{Family, Scenario};
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
@@ -24,7 +25,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// The version of this format.
-pub const VERSION: u32 = 1;
+pub const VERSION: u32 = 2;
 const MAGIC: &[u8; 8] = b"BIVOUAC1";
 
 /// The header of the buffer.
@@ -59,7 +60,7 @@ pub struct Header {
     pub faulty: Vec<NodeId>,
     /// The Byzantine nodes at the start.
     pub byzantine: Vec<NodeId>,
-    /// Details of the rows of the fault schedule.
+    /// Details of the events of the fault schedule.
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
     /// What each node holds at the start, by number; empty among generals.
     pub inputs: Vec<u8>,
@@ -80,7 +81,7 @@ pub struct Header {
     pub values: Vec<ValueName>,
     /// How many of them the scenario has. A program computed the others.
     pub scenario_values: u8,
-    /// The names of the kinds of row, by number.
+    /// The names of the kinds of event, by number.
     pub kinds: &'static [&'static str],
     /// The names of the outcomes of a message, by number.
     pub outcomes: &'static [&'static str],
@@ -99,7 +100,7 @@ pub struct Header {
     pub region_of: Vec<u8>,
     /// The terms of payments, in gossip and in a lottery.
     pub payments: Option<PaymentTerms>,
-    /// Rows, messages, hops of their paths, and noticed silences.
+    /// The tables by name, such as `events` and `messages`.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, Table>"))]
     pub tables: BTreeMap<&'static str, Table>,
 }
@@ -131,28 +132,20 @@ pub struct Column {
 ///
 /// # Panics
 /// Never: a header is plain data.
-pub fn encode(
-    scenario: &Scenario,
-    trace: &Trace,
-    values: Vec<ValueName>,
-    round_spans: Vec<RoundSpan>,
-    verdicts: Vec<VerdictEvent>,
-    out: &mut impl Sink,
-) {
-    let silent_rows: Vec<u32> = trace.silences().iter().map(|(row, _)| *row).collect();
-    let (silent_paths, hops) = hops(trace);
+pub fn encode(run: &Run, out: &mut impl Sink) {
+    let (scenario, trace) = (run.scenario(), run.trace());
     let wide = trace.ticks() >= Tick::from(NONE);
-    let (rows, messages) = (trace.rows(), trace.messages());
+    let (events, messages) = (trace.events(), trace.messages());
     let payments = PaymentColumns::of(scenario, trace);
     let mut columns = vec![
-        ("rows", "time", Data::Ticks(&rows.time, wide)),
-        ("rows", "kind", Data::Bytes(&rows.kind)),
-        ("rows", "node", Data::Nodes(&rows.node)),
-        ("rows", "peer", Data::Nodes(&rows.peer)),
-        ("rows", "message", Data::Numbers(&rows.message)),
-        ("rows", "cause", Data::Numbers(&rows.cause)),
-        ("rows", "value", Data::Bytes(&rows.value)),
-        ("rows", "round", Data::Shorts(&rows.round)),
+        ("events", "time", Data::Ticks(&events.time, wide)),
+        ("events", "kind", Data::Bytes(&events.kind)),
+        ("events", "node", Data::Nodes(&events.node)),
+        ("events", "peer", Data::Nodes(&events.peer)),
+        ("events", "message", Data::Numbers(&events.message)),
+        ("events", "cause", Data::Numbers(&events.cause)),
+        ("events", "value", Data::Bytes(&events.value)),
+        ("events", "round", Data::Shorts(&events.round)),
         ("messages", "from", Data::Nodes(&messages.from)),
         ("messages", "to", Data::Nodes(&messages.to)),
         ("messages", "value", Data::Bytes(&messages.value)),
@@ -166,9 +159,7 @@ pub fn encode(
         ("messages", "cause", Data::Numbers(&messages.cause)),
         ("messages", "path", Data::Numbers(&messages.path)),
         ("messages", "kind", Data::Bytes(&trace.descriptions().kind)),
-        ("silences", "row", Data::Numbers(&silent_rows)),
-        ("silences", "path", Data::Numbers(&silent_paths)),
-        ("hops", "node", Data::Shorts(&hops)),
+        ("hops", "node", Data::Shorts(trace.hops())),
     ];
     columns.extend(texts("fields", "fields_utf8", &trace.descriptions().fields));
     columns.extend(changes(trace.changes()));
@@ -181,12 +172,11 @@ pub fn encode(
         columns.push(("signatures", "node", Data::Nodes(signers)));
     }
     let (tables, size) = layout(&columns);
-    let header =
-        serde_json::to_vec(&header(scenario, trace, values, round_spans, verdicts, tables));
+    let header = serde_json::to_vec(&header(run, tables));
     join(&header.expect("a header is plain data"), &columns, size, out);
 }
 
-/// The columns of the changes. Their ticks are always wide: timers may fire after the last row.
+/// The columns of the changes. Their ticks are always wide: timers may fire after the last event.
 fn changes(changes: &Changes) -> Vec<Named<'_>> {
     let mut columns = vec![
         ("changes", "time", Data::Ticks(&changes.time, true)),
@@ -198,14 +188,8 @@ fn changes(changes: &Changes) -> Vec<Named<'_>> {
     columns
 }
 
-fn header(
-    scenario: &Scenario,
-    trace: &Trace,
-    values: Vec<ValueName>,
-    round_spans: Vec<RoundSpan>,
-    verdicts: Vec<VerdictEvent>,
-    tables: BTreeMap<&'static str, Table>,
-) -> Header {
+fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
+    let (scenario, trace) = (run.scenario(), run.trace());
     let regions = scenario.network.regions.as_ref();
     Header {
         version: VERSION,
@@ -226,10 +210,10 @@ fn header(
         edges: edges(scenario),
         ticks: trace.ticks(),
         rounds: trace.tally().rounds.into(),
-        round_spans,
+        round_spans: run.rounds(),
         properties: scenario.properties(),
-        verdicts,
-        values,
+        verdicts: run.judgement().events,
+        values: run.value_names(),
         scenario_values: scenario.values,
         kinds: &EVENT_NAMES,
         outcomes: &OUTCOME_NAMES,
@@ -251,7 +235,7 @@ fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
         return scenario.faulty.clone();
     }
     let mut more = Vec::new();
-    for (&kind, &node) in trace.rows().kind.iter().zip(&trace.rows().node) {
+    for (&kind, &node) in trace.events().kind.iter().zip(&trace.events().node) {
         if [EventKind::CORRUPT, EventKind::RESTORE, EventKind::CRASH].iter().any(|&it| it.0 == kind)
         {
             more.push(node);
@@ -273,17 +257,6 @@ fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
         list.into_iter().filter(move |&two| two > one).map(move |two| (one, two))
     };
     neighbours.flat_map(upward).collect()
-}
-
-/// Where the path of each silence starts, and the hops of all paths: those of messages come first.
-fn hops(trace: &Trace) -> (Vec<u32>, Vec<u16>) {
-    let mut hops = trace.hops().to_vec();
-    let mut starts = Vec::new();
-    for (_, path) in trace.silences() {
-        starts.push(hops.len() as u32);
-        hops.extend_from_slice(path.hops());
-    }
-    (starts, hops)
 }
 
 /// The most bytes that are written at a time.

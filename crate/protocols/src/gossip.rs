@@ -10,7 +10,7 @@
 mod config;
 mod links;
 mod message;
-mod peer;
+mod node;
 mod store;
 mod wallet;
 
@@ -18,5 +18,5 @@ pub(crate) use config::{
     BALANCE, Client, GossipConfig, PARAMS, PAY_EVERY, PAYMENTS, PING_EVERY, Service, configure,
 };
 pub(crate) use message::{Content, GossipMessage};
-pub(crate) use peer::{BlockProducer, Peer, WIN, peers};
+pub(crate) use node::{BlockProducer, GossipNode, WIN, nodes};
 pub(crate) use store::{Store, StoredPayment};

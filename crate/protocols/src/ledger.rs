@@ -15,10 +15,10 @@ pub const GENESIS: BlockId = SubjectId::MAX - 1;
 /// How many bits of an id are the number.
 const NTH_BITS: u32 = 16;
 
-/// The most items that one client, or blocks that one node, can make.
+/// The most payments that one client, or blocks that one node, can make.
 pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
-/// The id of an item or a block.
+/// The id of a payment or a block.
 pub(crate) fn number(creator: NodeId, sequence: u32) -> SubjectId {
     (creator << NTH_BITS) | sequence.min(NTH_MAX)
 }
@@ -46,7 +46,7 @@ pub struct Payment {
     /// Which version: a, b, or changed by a faulty node.
     pub version: Value,
     /// How much is paid.
-    pub diff: u32,
+    pub amount: u32,
     /// What the client has left after it. It is negative if the client has overdrawn its account.
     pub balance: i32,
 }
@@ -54,13 +54,13 @@ pub struct Payment {
 impl Payment {
     /// Whether it is a payment of a plain client, which costs nothing.
     pub fn is_plain(&self) -> bool {
-        self.diff == 0
+        self.amount == 0
     }
 }
 
 /// A payment with all its versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Item {
+pub struct PaymentVersions {
     /// When the client made it.
     pub tick: Tick,
     /// The first version.
@@ -69,7 +69,7 @@ pub struct Item {
     pub b: Option<Payment>,
 }
 
-impl Item {
+impl PaymentVersions {
     /// The version that the client records: the last one.
     pub fn recorded(&self) -> Payment {
         self.b.unwrap_or(self.a)
@@ -115,8 +115,8 @@ bivouac_sim::event_kinds! {
 }
 
 /// The payments that clients made.
-pub fn items(trace: &Trace) -> Vec<Item> {
-    trace.attachments().map(|(_, item)| *item).collect()
+pub fn payments(trace: &Trace) -> Vec<PaymentVersions> {
+    trace.attachments().map(|(_, payment)| *payment).collect()
 }
 
 /// The blocks that were made, and when.

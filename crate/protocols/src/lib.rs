@@ -85,9 +85,9 @@ const MISSED_ENTRIES: Measure = measure("missed_entries", "entries");
 
 /// Every measure that a report may have.
 pub static MEASURES: LazyLock<Vec<Measure>> = LazyLock::new(|| {
-    let mut rows = declared(|protocol| protocol.algorithm().measures.to_vec());
-    rows.extend(declared(|_| vec![MISSED_ENTRIES]));
-    rows.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
+    let mut all = declared(|protocol| protocol.algorithm().measures.concat());
+    all.extend(declared(|_| vec![MISSED_ENTRIES]));
+    all.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
 });
 
 /// The major version of Bivouac. From 1.0 on, results change only together with it.

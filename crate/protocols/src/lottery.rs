@@ -15,9 +15,6 @@ pub(crate) mod properties;
 mod time;
 
 pub(super) use conditions::{conditions, notice};
-pub(super) use miner::{Miner, SharedLottery};
+pub(super) use miner::{GossipNode, Miner, SharedLottery};
 pub(super) use params::{GIVE_UP, PARAMS, configure};
 pub use params::{Leader, LotteryConfig, Mining};
-
-/// A node of gossip that may take part in a lottery.
-pub(crate) type Peer = crate::gossip::Peer<Miner>;

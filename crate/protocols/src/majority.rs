@@ -1,5 +1,5 @@
 //! Majority among all: every node sends its value to all others and takes the majority of what it
-//! received and its own value (the first exercise of the course notebook, 2020; Thomas 1979 for the
+//! received and its own value (the first exercise of the course, 2020; Thomas 1979 for the
 //! idea).
 //!
 //! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
@@ -25,7 +25,7 @@ pub static MAJORITY: MajorityVote = MajorityVote {
         steps: STEPS,
         title: None,
         event_kinds: &[],
-        measures: MEASURES,
+        measures: &[MEASURES],
     },
     params: &[PARAMS, COMPLETE_GRAPH],
     among_all: true,

@@ -74,7 +74,7 @@ static ALGORITHM: Algorithm = Algorithm {
     steps: STEPS,
     title: None,
     event_kinds: &[],
-    measures: &[measure("heard_attack", "messages"), measure("heard_retreat", "messages")],
+    measures: &[&[measure("heard_attack", "messages"), measure("heard_retreat", "messages")]],
 };
 
 /// The parameters of a scenario, if its algorithm is OM(m).
@@ -104,9 +104,9 @@ impl Protocol for OralMessages {
         Cost::exact(messages(scenario.n.into(), om.m.into()))
     }
 
-    /// Every row is recorded, whatever was asked for: the answers by both rules are read from them.
+    /// Every event is recorded in any case: the answers by both rules are read from them.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let record = if record == Record::Everything { record } else { Record::Rows };
+        let record = if record == Record::Everything { record } else { Record::Events };
         let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
         let engine = Engine::new(setup, generals(scenario));
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report })

@@ -26,8 +26,6 @@ use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Record};
 pub(crate) use config::PaymentsConfig;
 use cost::messages;
-use measures::MEASURES;
-use run::PaymentsRun;
 use serde::Serialize;
 
 /// Gossip among nodes.
@@ -62,7 +60,7 @@ static ALGORITHM: Algorithm = Algorithm {
     steps: STEPS,
     title: None,
     event_kinds: ledger::EVENT_KINDS,
-    measures: MEASURES.split_at(MEASURES.len() - 8).0,
+    measures: &[measures::OF_PAYMENTS],
 };
 
 impl Protocol for Gossip {
@@ -87,7 +85,7 @@ impl Protocol for Gossip {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        Box::new(PaymentsRun::new(scenario, record))
+        run::start(scenario, record)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -156,7 +154,7 @@ static LOTTERY_ALGORITHM: Algorithm = Algorithm {
     steps: LOTTERY_STEPS,
     title: None,
     event_kinds: ledger::EVENT_KINDS,
-    measures: MEASURES,
+    measures: &[measures::OF_PAYMENTS, measures::OF_CHAINS],
 };
 
 impl Protocol for Lottery {
@@ -182,7 +180,7 @@ impl Protocol for Lottery {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        Box::new(PaymentsRun::new(scenario, record))
+        run::start(scenario, record)
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

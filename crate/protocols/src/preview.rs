@@ -5,13 +5,13 @@ use crate::om::{self, Forecast, LoyalDecisions};
 use crate::protocol::conditions::{Condition, conditions};
 use crate::protocol::cost::{self, Band, MESSAGES_MAX, count_text};
 use crate::protocol::monitor::PropertyInfo;
-use crate::protocol::report::Named;
+
 use crate::protocol::run::refusal;
 use crate::protocol::{Family, Scenario};
-use bivouac_scenario::{InputError, Notice, Source, ValueName};
+use bivouac_scenario::{InputError, Notice, Source};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
-use bivouac_sim::{NodeId, Tick, Value};
+use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -59,9 +59,7 @@ pub struct Valid {
     /// The ids of the faulty, ascending.
     pub faulty: Vec<NodeId>,
     /// The commander's order before any lie, among generals.
-    pub order: Named,
-    /// What each node and client holds at the start; empty if the protocol has no inputs.
-    pub inputs: Vec<ValueName>,
+    pub order: Option<&'static str>,
     /// The seed, as text, because JavaScript has no such large numbers.
     pub seed: String,
     /// The tick at which to open the run.
@@ -115,7 +113,7 @@ pub struct Nearest {
 /// The notice that the honest nodes are in several groups without connections to each other.
 fn separate(scenario: &Scenario) -> Option<Notice> {
     let mut groups = scenario.groups()?;
-    groups.retain(|group| group.iter().any(|&peer| scenario.is_honest(peer)));
+    groups.retain(|group| group.iter().any(|&node| scenario.is_honest(node)));
     let key = if scenario.settings.has("edges") { "edges" } else { "graph" };
     (groups.len() > 1).then_some(Notice::Groups { key, groups: groups.len() as u32 })
 }
@@ -140,14 +138,11 @@ pub fn preview(text: &str, source: Source) -> Preview {
 }
 
 fn valid(scenario: &Scenario) -> Valid {
-    let name = |value: Value| scenario.alphabet().name(value);
-    let value_names = scenario.value_names();
-    let generals = om::config(scenario);
     let too_large = refusal(scenario, Record::Everything).is_some();
     Valid {
         scenario: scenario.text(),
         values: scenario.values_by_key(),
-        given: scenario.given(),
+        given: scenario.settings.keys(),
         algorithm: scenario.algorithm_name(),
         family: scenario.family(),
         has_program: scenario.has_program(),
@@ -155,18 +150,15 @@ fn valid(scenario: &Scenario) -> Valid {
         properties: scenario.properties(),
         n: scenario.n,
         clients: scenario.clients(),
-        m: generals.map(|om| om.m),
+        m: om::config(scenario).map(|om| om.m),
         faulty: scenario.faulty.clone(),
-        order: generals.map(|om| name(om.order)),
-        inputs: scenario
-            .inputs
-            .iter()
-            .map(|&value| scenario.value_name(&value_names, value))
-            .collect(),
+        order: om::config(scenario).map(|om| scenario.alphabet().name(om.order)),
+
         seed: scenario.seed.to_string(),
         at: scenario.at,
         title: scenario.title.clone(),
         names: scenario.names.clone(),
+
         digest: scenario.expected_digest.clone(),
         cost: cost(scenario),
         conditions: conditions(scenario),

@@ -132,14 +132,14 @@ impl Protocol for InPython {
 
     /// With another program, an algorithm of the library becomes the reader's own.
     fn normalize(&self, reader: &mut ParamReader) {
-        match self.algorithm.title.and_then(|_| reader.text(params::KEY)) {
-            Some(text) if text == self.text => reader.remove(params::KEY),
+        match self.algorithm.title.and_then(|_| reader.settings.string(params::KEY)) {
+            Some(text) if text == self.text => reader.settings.forget(params::KEY),
             Some(_) => {
                 // A deadline takes the place of a default time limit.
-                let has_deadline = reader.has("deadline") && !reader.has("until");
-                reader.change_algorithm(ALGORITHM.name);
+                let has_deadline = reader.settings.has("deadline") && !reader.settings.has("until");
+                reader.settings.change_algorithm(ALGORITHM.name);
                 if has_deadline {
-                    reader.remove("until");
+                    reader.settings.forget("until");
                 }
             }
             None => {}

@@ -21,7 +21,7 @@ _CELL = 64
 def _node(node, decision):
     row, column = divmod(node["id"], _COLUMNS)
     colour = _COLOURS.get(decision, "#5d566e")
-    fill, ink, role = (colour, "white", "") if node["loyal"] else ("none", colour, ": faulty")
+    fill, ink, role = (colour, "white", "") if node["correct"] else ("none", colour, ": faulty")
     return (
         f'<g transform="translate({42 + column * _CELL} {84 + row * _CELL})" text-anchor="middle">'
         f'<circle r="18" fill="{fill}" stroke="{colour}" stroke-width="2"/>'

@@ -136,8 +136,8 @@ pub enum Allowed {
     WholeLink,
     /// The packed part beside the few keys that must be read before it, which are not in it.
     UnpackedKeys,
-    /// A program without this fault.
-    Fault {
+    /// A program without this error.
+    ProgramError {
         /// Its line, from 1.
         line: u32,
         /// Its column, from 1.

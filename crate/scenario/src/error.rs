@@ -41,8 +41,8 @@ pub enum Reason {
     Newer,
     /// The packed part of the link cannot be unpacked.
     Damaged,
-    /// The program has a fault.
-    Fault,
+    /// The program has an error.
+    ProgramError,
     /// The scenario is valid, but its run would send too many messages.
     TooManyMessages,
     /// The same by an estimate, because the number of messages is random.
@@ -58,7 +58,7 @@ impl Reason {
             Self::TooLong => "E_LONG",
             Self::Newer => "E_NEWER",
             Self::Damaged => "E_ZIP",
-            Self::Fault => "E_PROGRAM",
+            Self::ProgramError => "E_PROGRAM",
             Self::TooManyMessages | Self::ProbablyTooManyMessages => "E_COST",
         }
     }
@@ -92,19 +92,19 @@ impl InputError {
         Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
 
-    /// A fault of the program in a key, with the line in which it is.
-    pub fn of_program(key: &str, text: &str, fault: bivouac_interpreter::Error) -> Self {
-        let bivouac_interpreter::Error { location, problem, traceback, .. } = fault;
+    /// An error of the program in a key, with the line in which it is.
+    pub fn of_program(key: &str, text: &str, error: bivouac_interpreter::Error) -> Self {
+        let bivouac_interpreter::Error { location, problem, traceback, .. } = error;
         let exception = problem.exception_name().map(String::from);
         let line = text.lines().nth(location.line.saturating_sub(1) as usize).unwrap_or_default();
-        let allowed = Allowed::Fault {
+        let allowed = Allowed::ProgramError {
             line: location.line,
             column: location.column,
             problem,
             exception,
             traceback,
         };
-        Self::new(Reason::Fault, key, line.trim(), allowed)
+        Self::new(Reason::ProgramError, key, line.trim(), allowed)
     }
 
     /// A text that has too many bytes.

@@ -124,11 +124,11 @@ impl Model {
 impl ParamReader<'_> {
     /// Refuses a model that does not fit `n` nodes.
     pub fn check_model(&mut self, n: u32) {
-        if self.has("t_max") {
+        if self.settings.has("t_max") {
             self.at_most("t_max", (0, n), "n");
         }
-        if self.has("trusted")
-            && self.ids("trusted").is_some_and(|ids| ids.iter().any(|&id| id >= n))
+        if self.settings.has("trusted")
+            && self.settings.ids("trusted").is_some_and(|ids| ids.iter().any(|&id| id >= n))
         {
             self.refuse("trusted", Allowed::IdsUpTo { max: n - 1 });
         }

@@ -75,8 +75,8 @@ impl ParamReader<'_> {
             delay,
             jitter_pm: share("jitter") / 1_000,
             loss: share("loss"),
-            miss: self.optional_int("miss").unwrap_or(0) as u32,
-            messengers: match self.optional_word("messengers") {
+            miss: self.settings.int("miss").unwrap_or(0) as u32,
+            messengers: match self.settings.word("messengers") {
                 Some("own") => Some(Messengers::Own),
                 Some("each") => Some(Messengers::Each),
                 _ => None,
@@ -99,7 +99,7 @@ impl ParamReader<'_> {
             self.latencies().or_else(|| (self.word("network") == P2PSIMPY).then(course))
         else {
             if self.errors.iter().any(|error| error.key == "latency") {
-                self.remove("regions");
+                self.settings.forget("regions");
             }
             self.only_with("regions", &["latency".into(), format!("network={P2PSIMPY}")]);
             return None;
@@ -135,13 +135,13 @@ impl ParamReader<'_> {
             if edges.iter().any(|&(_, two)| two >= n) {
                 self.refuse("edges", Allowed::IdsUpTo { max: n - 1 });
             } else {
-                if self.has("graph") {
+                if self.settings.has("graph") {
                     self.refuse("graph", Allowed::Either { one: "graph", other: "edges" });
                 }
                 return Graph::Listed(edges);
             }
         }
-        match self.optional_word("graph").map_or(GraphKind::Complete, GraphKind::named) {
+        match self.settings.word("graph").map_or(GraphKind::Complete, GraphKind::named) {
             GraphKind::Complete => Graph::Complete,
             GraphKind::Ring => Graph::Ring,
             GraphKind::Grid => Graph::Grid,

@@ -35,40 +35,10 @@ impl ParamReader<'_> {
         self.settings.word(key).expect("the table has a default")
     }
 
-    /// A choice, given or by default, if the protocol has the key.
-    pub fn optional_word(&self, key: &str) -> Option<&'static str> {
-        self.settings.word(key)
-    }
-
-    /// A number, given or by default, if there is one.
-    pub fn optional_int(&self, key: &str) -> Option<u64> {
-        self.settings.int(key)
-    }
-
-    /// A text, if there is one.
-    pub fn text(&self, key: &str) -> Option<String> {
-        self.settings.string(key)
-    }
-
-    /// Removes a key that changes nothing.
-    pub fn remove(&mut self, key: &'static str) {
-        self.settings.forget(key);
-    }
-
-    /// Changes to an algorithm with the same keys. Every key keeps its value.
-    pub fn change_algorithm(&mut self, algorithm: &'static str) {
-        self.settings.change_algorithm(algorithm);
-    }
-
     /// Refuses a key with this error.
     pub fn refuse_with(&mut self, key: &'static str, error: InputError) {
         self.errors.push(error);
         self.settings.forget(key);
-    }
-
-    /// Whether a key was given.
-    pub fn has(&self, key: &str) -> bool {
-        self.settings.has(key)
     }
 
     /// Refuses a key's value.
@@ -92,7 +62,7 @@ impl ParamReader<'_> {
 
     /// Refuses a key that has a meaning only with one of `needs`, such as `problem=generals`.
     pub fn only_with(&mut self, key: &'static str, needs: &[String]) {
-        if self.has(key) {
+        if self.settings.has(key) {
             self.refuse(key, Allowed::OnlyWith { needs: needs.to_vec() });
         }
     }
@@ -109,11 +79,6 @@ impl ParamReader<'_> {
         let divides = |power: &u64| weights.iter().all(|weight| weight.is_multiple_of(*power));
         let unit = (0..=MILLION.ilog10()).map(|it| 10_u64.pow(it)).rfind(divides).unwrap_or(1);
         weights.iter().map(|weight| weight / unit).collect()
-    }
-
-    /// The ids given.
-    pub(super) fn ids(&self, key: &str) -> Option<Vec<NodeId>> {
-        self.settings.ids(key)
     }
 }
 
@@ -146,7 +111,7 @@ impl ParamReader<'_> {
     /// How many nodes. If the number is missing or wrong, the rest of the scenario is read
     /// with four, the fewest that can tolerate a Byzantine node.
     pub fn node_count(&mut self) -> u32 {
-        if let Some(n) = self.optional_int("n") {
+        if let Some(n) = self.settings.int("n") {
             return n as u32;
         }
         if self.errors.iter().all(|error| error.key != "n") {
@@ -158,19 +123,19 @@ impl ParamReader<'_> {
 
     /// The ids of the faulty: as listed, or as many as were asked for.
     pub fn faulty(&mut self, n: u32, seed: u64) -> Vec<NodeId> {
-        if self.ids("faulty").is_some_and(|ids| ids.iter().any(|&id| id >= n)) {
+        if self.settings.ids("faulty").is_some_and(|ids| ids.iter().any(|&id| id >= n)) {
             self.refuse("faulty", Allowed::IdsUpTo { max: n - 1 });
         }
-        if self.optional_int("t").is_some_and(|t| t > u64::from(n)) {
+        if self.settings.int("t").is_some_and(|t| t > u64::from(n)) {
             self.refuse("t", Allowed::Type(ParamType::Count { max: n }));
         }
-        if let Some(ids) = self.ids("faulty") {
-            if self.has("t") {
+        if let Some(ids) = self.settings.ids("faulty") {
+            if self.settings.has("t") {
                 self.refuse("t", Allowed::Either { one: "t", other: "faulty" });
             }
             return ids;
         }
-        chosen_ids(n, self.settings.get("t").as_ref(), self.has("faulty"), seed)
+        chosen_ids(n, self.settings.get("t").as_ref(), self.settings.has("faulty"), seed)
     }
 
     /// The names of the nodes.

@@ -244,8 +244,8 @@ impl ParamTable {
 
     /// The suggested algorithms that have a key; `None` if none has it.
     pub(crate) fn algorithms_for(&self, key: &str) -> Option<Vec<&'static str>> {
-        let rows = self.params.iter().filter(|param| param.key == key);
-        let mut algorithms: Vec<&str> = rows.flat_map(|param| param.algorithms).copied().collect();
+        let same = self.params.iter().filter(|param| param.key == key);
+        let mut algorithms: Vec<&str> = same.flat_map(|param| param.algorithms).copied().collect();
         algorithms.retain(|name| self.suggested.contains(name));
         (!algorithms.is_empty()).then_some(algorithms)
     }

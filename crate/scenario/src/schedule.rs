@@ -58,7 +58,7 @@ pub struct Limits<'a> {
 impl ParamReader<'_> {
     /// The fault schedule, sorted. Its first bad entry becomes an error.
     pub fn schedule(&mut self, limits: &Limits) -> Vec<ScheduleEntry> {
-        let Some(whole) = self.text(KEY) else { return Vec::new() };
+        let Some(whole) = self.settings.string(KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
         let mut all = Vec::new();
         for entry in entries(&whole, ',').map(str::trim) {

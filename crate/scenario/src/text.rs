@@ -38,14 +38,12 @@ pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair
             errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: PAIRS_MAX }));
             break;
         }
-        let checked = if is_key(key) {
-            check(key, value, &pairs)
+        if !is_key(key) {
+            errors.push(InputError::escaped(SCENARIO, piece, Allowed::Pair));
+        } else if pairs.iter().any(|(other, _)| *other == key) {
+            errors.push(InputError::escaped(key, value, Allowed::Once));
         } else {
-            Err(InputError::escaped(SCENARIO, piece, Allowed::Pair))
-        };
-        match checked {
-            Ok(()) => pairs.push((key, value)),
-            Err(error) => errors.push(error),
+            pairs.push((key, value));
         }
     }
     pairs
@@ -56,13 +54,6 @@ fn is_key(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_lowercase())
         && text.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'))
         && text.len() <= KEY_LENGTH_MAX
-}
-
-fn check(key: &str, value: &str, before: &[Pair]) -> Result<(), InputError> {
-    if before.iter().any(|(other, _)| *other == key) {
-        return Err(InputError::escaped(key, value, Allowed::Once));
-    }
-    Ok(())
 }
 
 /// Undoes percent-encoding; `None` if a `%` escapes nothing or the bytes are not UTF-8.

@@ -309,7 +309,7 @@ impl ParamReader<'_> {
         let domain = self.literals("values", n, seed);
         let inputs = self.literals("inputs", n, seed);
         if domain.is_empty() && letters_of(&inputs).is_some() {
-            let letters = self.optional_int("values").filter(|_| !inputs.is_empty())?;
+            let letters = self.settings.int("values").filter(|_| !inputs.is_empty())?;
             // If the letters are refused, a default may take their place.
             let is_refused = self.listed_inputs(n, letters as u8).is_none();
             return is_refused.then(|| self.program_values(n, seed))?;
@@ -319,7 +319,7 @@ impl ParamReader<'_> {
             return self.program_values(n, seed);
         }
         let Some((table, mut inputs)) = table_of(domain, &inputs) else {
-            let key = if self.text("values").is_some() { "values" } else { "inputs" };
+            let key = if self.settings.string("values").is_some() { "values" } else { "inputs" };
             self.refuse(key, Allowed::Type(ParamType::Literals));
             return self.program_values(n, seed);
         };
@@ -330,7 +330,7 @@ impl ParamReader<'_> {
     }
 
     fn literals(&self, key: &str, n: u32, seed: u64) -> Vec<Data> {
-        let Some(text) = self.text(key) else { return Vec::new() };
+        let Some(text) = self.settings.string(key) else { return Vec::new() };
         if text != SHUFFLED {
             return parse_list(&text).expect("the table of parameters has checked it");
         }

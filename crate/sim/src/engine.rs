@@ -8,19 +8,20 @@
 
 mod changes;
 mod delivery;
-mod event;
 mod faults;
 mod hooks;
 mod nodes;
 mod observer;
+mod queued;
 
-use event::{Event, Step};
 use faults::Deferred;
 pub use faults::Faults;
 use hooks::Hooks;
 pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
-pub use nodes::{AnyNodes, Input, Nodes};
+use nodes::Nodes;
+pub use nodes::{AnyNodes, Input};
 pub use observer::{Look, Observation, Observer};
+use queued::{Queued, Step};
 
 use crate::adversary::Adversary;
 use crate::network::Network;
@@ -75,7 +76,7 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     now: Tick,
     /// Otherwise the rounds that are left end at the time limit, so that nodes stop waiting.
     until_ends_rounds: bool,
-    queue: Queue<Event>,
+    queue: Queue<Queued>,
     /// What a node asks for. It is kept between events so that its memory can be used again.
     effects: Vec<Effect>,
     /// Whether anything may still be sent.
@@ -92,11 +93,11 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     nodes: T,
 }
 
-impl<N: Node + 'static> Engine<Nodes<N>> {
+impl Engine {
     /// A run whose first messages are in the queue.
-    pub fn new(setup: Setup, nodes: Vec<N>) -> Box<Self> {
+    pub fn new<N: Node + 'static>(setup: Setup, nodes: Vec<N>) -> Box<Self> {
         let Setup { network, trace, faults, adversary, seed, limit, until, rounds, .. } = setup;
-        let mut engine = Box::new(Self {
+        let mut engine: Box<Self> = Box::new(Engine {
             trace: if network.has_inboxes() { trace.with_network_columns() } else { trace },
             network,
             faults,
@@ -120,17 +121,10 @@ impl<N: Node + 'static> Engine<Nodes<N>> {
             size: nodes.len() as u32,
             nodes: Nodes::new(nodes),
         });
-        Engine::start(&mut *engine);
+        engine.start();
         engine
     }
 
-    /// The nodes, by id.
-    pub fn nodes(&self) -> &[N] {
-        &self.nodes.nodes
-    }
-}
-
-impl Engine {
     /// Ends the run when all correct ones of the first `n` nodes have decided. For protocols whose
     /// nodes never stop.
     pub fn end_when_all_decided(&mut self, n: u32) {
@@ -140,8 +134,8 @@ impl Engine {
     fn start(&mut self) {
         self.add_twins();
         self.apply_before_start();
-        if let Some(first) = self.observer.as_ref().map(Observer::first) {
-            self.queue.push(first, Event::Observe);
+        if let Some(first) = self.observer.as_ref().map(|observer| observer.first) {
+            self.queue.push(first, Queued::Observe);
         }
         for node in 0..self.size {
             self.run_node(node, NONE, Input::Start);
@@ -189,9 +183,13 @@ impl Engine {
         &self.trace
     }
 
-    /// The first node, if there is one of this type.
-    pub fn first_node<N: Node + 'static>(&self) -> Option<&N> {
-        (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>()?.nodes.first()
+    /// The nodes, by id.
+    ///
+    /// # Panics
+    /// If they have another type.
+    pub fn nodes<N: Node + 'static>(&self) -> &[N] {
+        let nodes = (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>();
+        &nodes.expect("a protocol asks only for its own nodes").nodes
     }
 
     /// What every node holds.
@@ -201,7 +199,7 @@ impl Engine {
 
     /// What the observer has seen, if there is one.
     pub fn observation(&self) -> Option<&Observation> {
-        self.observer.as_ref().map(Observer::observation)
+        self.observer.as_ref().map(|observer| &observer.observation)
     }
 
     /// Whether a node is neither offline nor crashed.
@@ -209,13 +207,13 @@ impl Engine {
         self.faults.omissions.online(node) && !self.faults.crashed(node)
     }
 
-    fn handle(&mut self, tick: Tick, event: Event) {
+    fn handle(&mut self, tick: Tick, event: Queued) {
         self.now = tick;
         match event {
-            Event::Message(delivery) => self.step(delivery),
-            Event::Own(id, slot, row) => self.run_node(id, row, Input::Receive(slot)),
-            Event::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
-            Event::Observe => self.observe(),
+            Queued::Message(delivery) => self.step(delivery),
+            Queued::Own(id, slot, cause) => self.run_node(id, cause, Input::Receive(slot)),
+            Queued::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
+            Queued::Observe => self.observe(),
         }
         self.end_what_is_over();
     }
@@ -264,7 +262,7 @@ impl Engine {
             self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value_and_round, NONE);
         }
         match again {
-            Some(ticks) => self.queue.push(self.now + ticks, Event::Observe),
+            Some(ticks) => self.queue.push(self.now + ticks, Queued::Observe),
             None => self.cut(),
         }
     }
@@ -291,7 +289,7 @@ impl Engine {
         // Messages are cut off in the order in which they were sent.
         left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
         for (_, event) in left {
-            let Event::Message(delivery) = event else { continue };
+            let Queued::Message(delivery) = event else { continue };
             let (trace, now) = (&mut self.trace, self.now);
             let number = delivery.number(trace);
             match delivery.step {

@@ -322,7 +322,7 @@ impl<M> Context<M> {
         self.effects.push(Effect::Cancel(timer));
     }
 
-    /// Attaches data to the trace, such as a new subject. It is kept even if no rows are.
+    /// Attaches data to the trace, such as a new subject. It is kept even if no events are.
     pub fn attach(&mut self, data: Rc<dyn Any>) {
         self.effects.push(Effect::Attach(data));
     }

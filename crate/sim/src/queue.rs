@@ -27,12 +27,6 @@ pub(crate) struct Queue<E> {
     filled: [u64; DIGITS],
 }
 
-impl<E> Default for Queue<E> {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 impl<E> Queue<E> {
     /// A queue without events.
     pub(crate) fn new() -> Self {
@@ -114,22 +108,15 @@ impl<E> Queue<E> {
         self.due.iter().map(|event| (self.now, event)).chain(later)
     }
 
-    /// Removes the events for which `unwanted` is true, and says how many.
-    pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
-        let mut removed = 0;
-        let mut keep = |tick, event: &E| {
-            let goes = unwanted(tick, event);
-            removed += u32::from(goes);
-            !goes
-        };
-        self.due.retain(|event| keep(self.now, event));
+    /// Removes the events for which `unwanted` is true.
+    pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) {
+        self.due.retain(|event| !unwanted(self.now, event));
         for (index, list) in self.later.iter_mut().enumerate().filter(|(_, it)| !it.is_empty()) {
-            list.retain(|(tick, event)| keep(*tick, event));
+            list.retain(|(tick, event)| !unwanted(*tick, event));
             if list.is_empty() {
                 self.filled[index >> BITS] &= !(1 << (index % (1 << BITS)));
             }
         }
-        removed
     }
 
     /// Takes all events, in order.

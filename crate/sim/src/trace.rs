@@ -1,4 +1,4 @@
-//! The trace: one row for each event of a run, with the row that caused it.
+//! The trace: the events of a run, each with the one that caused it.
 //!
 //! It is the only record of a run. Verdicts, answers and all pictures are read from it. If only
 //! sums are asked for, it keeps the digest, the sums, and the messages that are on their way.
@@ -16,7 +16,7 @@ mod write;
 
 pub(crate) use changes::Change;
 pub use changes::{CHANGE_NAMES, Changes};
-pub use columns::{MessageDetails, Messages, Rows, Texts};
+pub use columns::{Events, MessageDetails, Messages, Texts};
 pub use descriptions::Descriptions;
 pub use event_kinds::{EventKind, Missed, OUTCOME_NAMES, Outcome};
 pub use rounds::RoundSpan;
@@ -42,11 +42,11 @@ pub const NO_VALUE: u8 = u8::MAX;
 /// How much of a run is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
-    /// Every row and every message, and all that only describes the run to a reader.
+    /// Every event and every message, and all that only describes the run to a reader.
     Everything,
-    /// Every row and every message.
-    Rows,
-    /// The digest, the sums, and the rows that are about no message: properties read those.
+    /// Every event and every message.
+    Events,
+    /// The digest, the sums, and the events that are about no message: properties read those.
     Sums,
     /// The same without the digest. This is the fastest, for sweeps.
     SumsOnly,
@@ -56,7 +56,7 @@ pub enum Record {
 #[derive(Debug)]
 pub struct Trace {
     record: Record,
-    /// How many rows there are, and the tick of the last one.
+    /// How many events there are, and the tick of the last one.
     length: u32,
     ticks: Tick,
     faults: Vec<FaultDetail>,
@@ -69,9 +69,9 @@ pub struct Trace {
     /// written again.
     hops: Vec<u16>,
     last_path: usize,
-    rows: Rows,
+    events: Events,
     messages: Messages,
-    /// The rows in which a node noticed silence, and the path whose report is missing.
+    /// The events in which a node noticed silence, and the path whose report is missing.
     silences: Vec<(u32, Path)>,
     /// The subjects in messages that can contain several, one message after another.
     contents: Vec<(SubjectId, Value)>,
@@ -98,7 +98,7 @@ impl Trace {
             network_columns: false,
             hops: Vec::new(),
             last_path: 0,
-            rows: Rows::default(),
+            events: Events::default(),
             messages: Messages::default(),
             silences: Vec::new(),
             contents: Vec::new(),
@@ -122,21 +122,25 @@ impl Trace {
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all() {
-            self.rows.reserve(3 * messages + self.tally.decided.len());
+            self.events.reserve(3 * messages + self.tally.decided.len());
             self.messages.reserve(messages);
         }
         self
     }
 
-    /// The rows so far.
-    pub fn rows(&self) -> &Rows {
-        &self.rows
+    /// The events so far.
+    pub fn events(&self) -> &Events {
+        &self.events
     }
 
-    /// The kind and the index of each row that has one of these kinds.
-    pub fn rows_of(&self, kinds: &[EventKind]) -> impl Iterator<Item = (EventKind, usize)> {
+    /// The kind and the index of each event that has one of these kinds.
+    pub fn events_of(&self, kinds: &[EventKind]) -> impl Iterator<Item = (EventKind, usize)> {
         let wanted = |number: u8| kinds.iter().copied().find(|&kind| kind.0 == number);
-        self.rows.kind.iter().enumerate().filter_map(move |(row, &kind)| Some((wanted(kind)?, row)))
+        self.events
+            .kind
+            .iter()
+            .enumerate()
+            .filter_map(move |(event, &kind)| Some((wanted(kind)?, event)))
     }
 
     /// The messages so far.
@@ -144,7 +148,7 @@ impl Trace {
         &self.messages
     }
 
-    /// The rows in which a node noticed silence, and the path whose report is missing.
+    /// The events in which a node noticed silence, and the path whose report is missing.
     pub fn silences(&self) -> &[(u32, Path)] {
         &self.silences
     }
@@ -166,11 +170,6 @@ impl Trace {
         &self.tally
     }
 
-    /// How many messages were sent.
-    pub fn sent(&self) -> u32 {
-        self.tally.sent
-    }
-
     /// The subjects in messages that can contain several, one message after another.
     pub fn contents(&self) -> &[(SubjectId, Value)] {
         &self.contents
@@ -190,7 +189,7 @@ impl Trace {
         self.attachments.push((now, data));
     }
 
-    /// Details of the rows of the fault schedule.
+    /// Details of the events of the fault schedule.
     pub fn details(&self) -> &[FaultDetail] {
         &self.faults
     }
@@ -200,9 +199,9 @@ impl Trace {
         self.numbered
     }
 
-    /// Whether every row and message is kept.
+    /// Whether every event and message is kept.
     pub fn keeps_all(&self) -> bool {
-        matches!(self.record, Record::Everything | Record::Rows)
+        matches!(self.record, Record::Everything | Record::Events)
     }
 
     /// Whether it also keeps what only describes the run to a reader.
@@ -215,17 +214,12 @@ impl Trace {
         self.network_columns
     }
 
-    /// How many rows there are.
-    pub fn length(&self) -> u32 {
-        self.length
-    }
-
     /// The tick of the last event.
     pub fn ticks(&self) -> Tick {
         self.ticks
     }
 
-    /// The digest of all rows so far, as sixteen hexadecimal digits.
+    /// The digest of all events so far, as sixteen hexadecimal digits.
     pub fn digest(&self) -> String {
         self.digest.text()
     }

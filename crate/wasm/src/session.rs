@@ -9,7 +9,7 @@ use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Origin, Series, Shrinker};
 use bivouac::protocols::{om, program};
 use bivouac::questions;
-use bivouac::trace::Record;
+use bivouac::trace::{Record, encode::encode};
 use bivouac::{Run, Scenario, Source, sweep};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -91,13 +91,13 @@ impl Session {
                 let source = if file { Source::File } else { Source::Link };
                 to_js(&bivouac::preview(&text, source))
             }
-            Request::ReportTree { t, node } => {
+            Request::ReportTree { tick, node } => {
                 let run = self.run()?;
-                let tree = om::report_tree(run.scenario(), run.trace(), t as u64, node);
+                let tree = om::report_tree(run.scenario(), run.trace(), tick as u64, node);
                 to_js(&tree.ok_or_else(no_general)?)
             }
-            Request::ProgramCall { t, node } => {
-                to_js(&program::last_call(self.run()?.scenario(), t as u64, node))
+            Request::ProgramCall { tick, node } => {
+                to_js(&program::last_call(self.run()?.scenario(), tick as u64, node))
             }
             Request::Cells { text, axes } => {
                 let grid = sweep::Grid::new(&text, &axes, 1)?;
@@ -226,7 +226,7 @@ impl Session {
 
 fn run_answer(run: &Run) -> JsValue {
     let mut trace = TraceBuffer::default();
-    run.take_into(&mut trace);
+    encode(run, &mut trace);
     to_js(&RunAnswer { buffer: trace.bytes.buffer(), report: run.report() })
 }
 

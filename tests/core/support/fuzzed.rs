@@ -1,6 +1,7 @@
 //! The bodies of the fuzz targets. Ordinary tests run them over the inputs that fuzzing kept. For
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
 
+use crate::support::scenarios::buffer;
 use bivouac::protocols::om;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
@@ -89,7 +90,7 @@ pub(crate) fn run(bytes: &[u8]) {
     let mut sliced = Run::of(scenario, Record::Sums).expect("what ran with its trace");
     while !sliced.advance(7).done {}
     assert_eq!(sliced.report().digest, report.digest, "{text:?}");
-    assert!(whole.take().starts_with(b"BIVOUAC1"), "{text:?}");
+    assert!(buffer(&whole).starts_with(b"BIVOUAC1"), "{text:?}");
 }
 
 /// Runs a program that a reader wrote. It may fail, but not panic.

@@ -1,6 +1,7 @@
 //! Scenarios for the property tests, drawn from a seed or written out exhaustively.
 
-use bivouac::{Purpose, below, draw};
+use bivouac::trace::encode::encode;
+use bivouac::{Purpose, Run, below, draw};
 
 /// Picks random values, always the same ones for the same seed.
 pub(crate) struct Pick {
@@ -118,4 +119,11 @@ pub(crate) fn exhaustive_tables(n: u32) -> Vec<String> {
 /// Every table of one traitor who always says something.
 pub(crate) fn tables_without_silence(n: u32) -> Vec<String> {
     tables(n, &["a", "r"])
+}
+
+/// The trace of a run as the page gets it.
+pub(crate) fn buffer(run: &Run) -> Vec<u8> {
+    let mut buffer = Vec::new();
+    encode(run, &mut buffer);
+    buffer
 }

@@ -20,7 +20,7 @@ export const parse = (text) => call({ parse: { text, file: false } });
 export const run = (text) => call({ run: { text } });
 
 /** @param {number} tick @param {number} node */
-export const reportTree = (tick, node) => call({ report_tree: { t: tick, node } });
+export const reportTree = (tick, node) => call({ report_tree: { tick, node } });
 
 /** @param {string} question as lessons ask it @param {string} text */
 export const ask = (question, text) => call({ question: { question, text } });

@@ -38,7 +38,8 @@ const FAULTS = [
     ',timeout-2-at-0.02ms,request-5-at-0.03ms,heal-at-0.04ms&until=1.5s',
 ];
 
-/** @returns {{ kinds: Set<string>, count: number }} the kinds of events that were told */
+/** @returns {{ kinds: Set<string>, declared: string[], count: number }} the kinds of events that
+ * were told, and all that the core has */
 export function tellEverything() {
   const texts = goldens()
     .filter(({ digest }) => digest !== REFUSED)
@@ -61,5 +62,5 @@ export function tellEverything() {
       count += 1;
     }
   }
-  return { kinds, count };
+  return { kinds, declared: load(texts[0]).trace.header.kinds, count };
 }

@@ -1,5 +1,5 @@
 /**
- * Writes a trace buffer from plain rows and messages, for tests that want a run small enough to
+ * Writes a trace buffer from plain events and messages, for tests that want a run small enough to
  * check by hand. Numbers left out are absent.
  */
 
@@ -48,7 +48,7 @@ const MESSAGE_KINDS = [
 ];
 /** @type {Record<string, Record<string, Width>>} */
 const TABLES = {
-  rows: {
+  events: {
     time: 'u32',
     kind: 'u8',
     node: 'u16',
@@ -76,7 +76,7 @@ const TABLES = {
 };
 /** Tables that are written only if the run has them. @type {typeof TABLES} */
 const CARRIED = {
-  rows: { about: 'u32' },
+  events: { about: 'u32' },
   messages: {
     kind: 'u8',
     about: 'u32',
@@ -85,16 +85,16 @@ const CARRIED = {
     contents: 'u32',
     count: 'u16',
   },
-  contents: { item: 'u32', value: 'u8' },
-  items: {
+  contents: { payment: 'u32', value: 'u8' },
+  payments: {
     tick: 'u32',
     id: 'u32',
     client: 'u16',
     counter: 'u32',
     versions: 'u8',
-    diff_a: 'u32',
+    amount_a: 'u32',
     balance_a: 'i32',
-    diff_b: 'u32',
+    amount_b: 'u32',
     balance_b: 'i32',
   },
   blocks: {
@@ -106,7 +106,7 @@ const CARRIED = {
     payments: 'u32',
     count: 'u16',
   },
-  payments: { item: 'u32', value: 'u8' },
+  block_payments: { payment: 'u32', value: 'u8' },
   hashes: { letter: 'u8' },
 };
 
@@ -118,18 +118,18 @@ export const outcome = (name) => OUTCOMES.indexOf(name);
 export const messageType = (name) => MESSAGE_KINDS.findIndex((one) => one.name === name);
 
 /**
- * The additional columns of a network that relays items.
- * @typedef {Partial<Record<'contents' | 'items' | 'blocks' | 'payments' | 'hashes', Entry[]>>
+ * The additional columns of a network that relays payments.
+ * @typedef {Partial<Record<'contents' | 'payments' | 'blocks' | 'block_payments' | 'hashes', Entry[]>>
  *   } Restart
  */
 
 /**
- * @param {{header?: object, rows: Entry[], messages: Entry[], hops: number[],
+ * @param {{header?: object, events: Entry[], messages: Entry[], hops: number[],
  *   carried?: Restart}} run
  * @returns {ArrayBuffer}
  */
-export function encode({ header = {}, rows, messages, hops, carried }) {
-  const entries = { rows, messages, hops: hops.map((node) => ({ node })), ...carried };
+export function encode({ header = {}, events, messages, hops, carried }) {
+  const entries = { events, messages, hops: hops.map((node) => ({ node })), ...carried };
   let end = 0;
   /** @type {Record<string, {length: number, columns: Record<string, object>}>} */
   const tables = {};
@@ -146,7 +146,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
   }
   const text = new TextEncoder().encode(
     JSON.stringify({
-      version: 1,
+      version: 2,
       scenario: 'v=2',
       settings: {},
       names: [],

@@ -61,7 +61,7 @@ export const mount = defineView((host, { commands }) => {
       const [scene, node] = [sceneOf(run, state), shownNode(state, run)];
       if (!isOral(run) || node === COMMANDER) return nothing;
       const isDeep = Number(run.trace.header.settings.m) > 1;
-      const tree = isDeep ? ask({ report_tree: { t: state.now, node } }) : null;
+      const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>

@@ -105,7 +105,7 @@ export function chainOf(trace, kinds) {
  * @param {Trace} trace
  * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
  */
-function growTree({ blocks: table, payments }) {
+function growTree({ blocks: table, block_payments: payments }) {
   const order = Array.from({ length: table.length }, (_, i) => i).sort(
     (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
   );
@@ -122,7 +122,7 @@ function growTree({ blocks: table, payments }) {
       miner: table.miner[entry],
       tick: table.tick[entry],
       payments: Array.from({ length: table.count[entry] }, (_, i) => ({
-        payment: payments.item[from + i],
+        payment: payments.payment[from + i],
         value: payments.value[from + i],
       })),
     };

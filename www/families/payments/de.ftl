@@ -203,7 +203,7 @@ table-earlier = Vorige
 table-later = Nächste
 table-payment = Zahlung { $name }, gemacht bei { $time }
 table-version =
-    Version { $version } zahlt { $diff }, neues Guthaben { $balance }{ $hasHash ->
+    Version { $version } zahlt { $amount }, neues Guthaben { $balance }{ $hasHash ->
         [true] , Hash { $hash }
        *[false] { "" }
     }{ $recorded ->

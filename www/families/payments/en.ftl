@@ -204,7 +204,7 @@ table-earlier = Previous
 table-later = Next
 table-payment = Payment { $name }, made at { $time }
 table-version =
-    Version { $version } pays { $diff }, new balance { $balance }{ $hasHash ->
+    Version { $version } pays { $amount }, new balance { $balance }{ $hasHash ->
         [true] , hash { $hash }
        *[false] { "" }
     }{ $recorded ->

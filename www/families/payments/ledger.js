@@ -58,7 +58,7 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
       shipped: sent,
       reversed: reversed(tick, payment).at(-1) ?? (sent && gone(tick, payment.id, sent)),
       unpaid: sent !== null && !paid,
-      lost: sent && !paid ? (payment.versions[sent.value]?.diff ?? 0) : 0,
+      lost: sent && !paid ? (payment.versions[sent.value]?.amount ?? 0) : 0,
     };
   };
   const entries = (/** @type {number} */ tick) =>

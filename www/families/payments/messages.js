@@ -34,7 +34,7 @@ export function carriedBy(trace, id) {
   const count = messages.count[id] ?? 0;
   return Array.from({ length: count }, (_, i) => {
     const at = messages.contents[id] + i;
-    return { payment: contents.item[at], value: contents.value[at] };
+    return { payment: contents.payment[at], value: contents.value[at] };
   });
 }
 
@@ -48,7 +48,10 @@ export function paymentsIn(trace, id) {
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const count = messages.count[id] ?? 0;
-  const listed = Array.from({ length: count }, (_, i) => contents.item[messages.contents[id] + i]);
+  const listed = Array.from(
+    { length: count },
+    (_, i) => contents.payment[messages.contents[id] + i],
+  );
   const about = present(messages.about, id);
   return listed.length > 0 || about === null ? listed : [about];
 }

@@ -151,8 +151,8 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
       a: markedValue(header, 'a'),
       b: markedValue(header, 'b'),
-      amountA: payment?.versions[0].diff,
-      amountB: payment?.versions[1]?.diff,
+      amountA: payment?.versions[0].amount,
+      amountB: payment?.versions[1]?.amount,
     },
     hasFields: true,
   };

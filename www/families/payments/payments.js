@@ -36,7 +36,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {Version[]} versions  one or two
  */
 /**
- * @typedef {{value: number, diff: number, balance: number, hash: string}} Version  the amount of
+ * @typedef {{value: number, amount: number, balance: number, hash: string}} Version  the amount of
  *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
  */
 /** @typedef {{value: number, since: number, from: number | null, event: number}} Holding */
@@ -81,7 +81,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 export function paymentsOf(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
-  const list = Array.from({ length: trace.items.length }, (_, position) =>
+  const list = Array.from({ length: trace.payments.length }, (_, position) =>
     paymentAt(trace, position),
   );
   const positions = new Map(list.map(({ id, position }) => [id, position]));
@@ -123,15 +123,15 @@ export function paymentsOf(trace, kinds) {
 }
 
 /** @param {Trace} trace @param {number} position @returns {Payment} */
-function paymentAt({ items: table, hashes }, position) {
+function paymentAt({ payments: table, hashes }, position) {
   const letters = (/** @type {number} */ value) => {
     const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);
     return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
   };
   const versions = [
-    { value: VERSION.a, diff: table.diff_a[position], balance: table.balance_a[position] },
-    { value: VERSION.b, diff: table.diff_b[position], balance: table.balance_b[position] },
+    { value: VERSION.a, amount: table.amount_a[position], balance: table.balance_a[position] },
+    { value: VERSION.b, amount: table.amount_b[position], balance: table.balance_b[position] },
   ]
     .slice(0, table.versions[position])
     .map((version) => ({ ...version, hash: letters(version.value) }));

@@ -15,7 +15,7 @@ core-errors =
     .too_many_messages = Dieser Lauf würde { $got } Nachrichten senden. Erlaubt: { $allowed }.
     .probably_too_many_messages = Dieser Lauf würde meist etwa { $got } Nachrichten senden. Erlaubt:
         { $allowed }.
-    .fault = { $key ->
+    .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
         }, { $allowed }.
@@ -130,7 +130,7 @@ core-allowed =
     .axis = n=4..16, n=4,7,10, Listen in Klammern wie in faulty=[0,1],[5,6], oder n-t=9-3,4-2
         für Schlüssel, die sich zusammen ändern
     .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
-    .fault = Zeile { $line }, Spalte { $column }: { $problem }
+    .program_error = Zeile { $line }, Spalte { $column }: { $problem }
     .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
     .needs_name = SyntaxError: Hier muss ein Name stehen, nicht „{ $found }“
     .needs_value = SyntaxError: Hier muss ein Wert stehen, nicht „{ $found }“

@@ -14,7 +14,7 @@ core-errors =
     .too_many_messages = This run would send { $got } messages. Allowed: { $allowed }.
     .probably_too_many_messages = This run would usually send about { $got } messages. Allowed:
         { $allowed }.
-    .fault = { $key ->
+    .program_error = { $key ->
             [properties] Properties
            *[py] Program
         }, { $allowed }.
@@ -123,7 +123,7 @@ core-allowed =
     .axis = n=4..16, n=4,7,10, lists in brackets as in faulty=[0,1],[5,6], or n-t=9-3,4-2 for
         keys that change together
     .program = a program of at most { $max } characters, without control characters
-    .fault = line { $line }, column { $column }: { $problem }
+    .program_error = line { $line }, column { $column }: { $problem }
     .expected = SyntaxError: “{ $wanted }” belongs here, not “{ $found }”
     .needs_name = SyntaxError: a name belongs here, not “{ $found }”
     .needs_value = SyntaxError: a value belongs here, not “{ $found }”

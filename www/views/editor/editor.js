@@ -90,7 +90,7 @@ function positionOf({ doc }, line, column) {
 
 /** @param {EditorState} state @param {InputError | null} error @returns {Diagnostic[]} */
 function diagnosticsOf(state, error) {
-  if (error?.allowed.type !== 'fault') return [];
+  if (error?.allowed.type !== 'program_error') return [];
   const from = positionOf(state, error.allowed.line, error.allowed.column);
   const to = Math.min(Math.max(state.wordAt(from)?.to ?? 0, from + 1), state.doc.lineAt(from).to);
   return [{ from, to, severity: 'error', message: errorText(error) }];

@@ -16,7 +16,8 @@ import { tickOf } from '../../trace/time.js';
 /** @import { Editor } from './editor.js' */
 
 /** @param {InputError | null | undefined} error @returns its line, column and traceback */
-export const locationOf = (error) => (error?.allowed.type === 'fault' ? error.allowed : null);
+export const locationOf = (error) =>
+  error?.allowed.type === 'program_error' ? error.allowed : null;
 
 /** Why a text cannot run. @param {InputError} error @param {Editor | null} editor */
 export function refusal(error, editor) {

@@ -131,7 +131,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
     const node = selection?.kind === 'node' ? selection.id : null;
     // The timeline ends with the last event, and a timer may fail after that.
     const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
-    call = ask({ program_call: { t: Math.max(now, failed), node } });
+    call = ask({ program_call: { tick: Math.max(now, failed), node } });
   }
 
   return {

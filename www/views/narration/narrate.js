@@ -66,7 +66,7 @@ function recentChange({ history, now, playing, speed }, run) {
     return `${editText(made, run)}.`;
   }
   const since = now - READING_MS * playbackSpeedAt(run.trace, now) * (playing ? speed : 1);
-  const scheduled = new Set(schedule.map(({ row }) => row));
+  const scheduled = new Set(schedule.map(({ event }) => event));
   const last = run.index.faults.all.findLast(
     (one) => since < one.tick && one.tick <= now && scheduled.has(one.event),
   );

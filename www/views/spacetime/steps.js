@@ -45,8 +45,8 @@ export function stepsOf(state, run) {
       text: step ? storyText(step) : titleOf(violation),
       tick,
       node: step && !['inputs', 'byzantines', 'no_faults'].includes(step.code) ? step.node : null,
-      event: step?.row ?? null,
-      message: step?.message && step.row !== null ? run.trace.events.message[step.row] : null,
+      event: step?.event ?? null,
+      message: step?.message && step.event !== null ? run.trace.events.message[step.event] : null,
       isCurrent: index === current,
     };
   });

@@ -69,7 +69,9 @@ impl<'a> Entry<'a> {
     /// An error in Python, whose text begins so many lines before this string.
     pub(super) fn refuse_code(&self, mut error: InputError, before: usize) -> AssignmentError {
         let first = line_at(self.source, self.span.start);
-        let Allowed::Fault { line, .. } = &mut error.allowed else { return self.refuse(error) };
+        let Allowed::ProgramError { line, .. } = &mut error.allowed else {
+            return self.refuse(error);
+        };
         *line = line.saturating_sub(before as u32).max(1);
         // TOML leaves out a line break directly after the quotes.
         let skipped = usize::from(self.source[self.span.clone()].find('\n') == Some(3));

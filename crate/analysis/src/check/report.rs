@@ -116,7 +116,7 @@ impl Checker {
         let violation = run.judgement().failure().cloned();
         let violation = violation.expect("a counterexample replays from its text");
         if let Some(error) = &violation.error
-            && let Allowed::Fault { problem: Problem::NeedsModel { .. }, .. } = error.allowed
+            && let Allowed::ProgramError { problem: Problem::NeedsModel { .. }, .. } = error.allowed
         {
             return Err(vec![error.clone()]);
         }

@@ -3,7 +3,6 @@
 use super::{Case, Checker, swarm};
 use bivouac_protocols::program::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocols::protocol::run::refusal;
-use bivouac_protocols::protocol::scenario::scenario;
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
@@ -52,12 +51,6 @@ pub fn complete(text: &str) -> String {
         None => pair.into(),
     };
     text.split('&').map(renamed).collect::<Vec<_>>().join("&")
-}
-
-fn valid(settings: Settings) -> Result<Scenario, Errors> {
-    let mut errors = Vec::new();
-    let scenario = scenario(settings, &mut errors);
-    if errors.is_empty() { Ok(scenario) } else { Err(errors) }
 }
 
 fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
@@ -145,7 +138,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     settings.put("t", ParamValue::Int(t.unwrap_or(0)));
     // By default the tolerance follows from the number of faulty nodes.
     if let Some(key) = tolerance
-        && let Some(text) = valid(settings.clone())?.values_by_key().get(key)
+        && let Some(text) = Scenario::of(settings.clone())?.values_by_key().get(key)
     {
         settings.put(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
     }
@@ -153,7 +146,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
         settings.forget(key);
     }
     settings.put("strategy", ParamValue::Word("honest"));
-    valid(settings)
+    Scenario::of(settings)
 }
 
 impl Checker {
@@ -194,7 +187,7 @@ impl Checker {
         let mut settings = self.base.settings.clone();
         settings
             .put("deadline", ParamValue::Time(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
-        self.base = valid(settings)?;
+        self.base = Scenario::of(settings)?;
         Ok(())
     }
 

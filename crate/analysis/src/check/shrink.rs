@@ -93,7 +93,7 @@ impl Shrinker {
                 let link = |it: Selector| (it.from, it.to);
                 let is_on_link = |it: &mut ScheduleEntry| it.order().0.map(link) == Some(link(own));
                 (schedule.extract_if(.., is_on_link).count() >= JOINED_MIN).then_some(())?;
-                let which = Which::Period(0, TICKS_MAX.min(self.violation.t + 1));
+                let which = Which::Period(0, TICKS_MAX.min(self.violation.tick + 1));
                 schedule.push(ScheduleEntry::On(Selector { which, ..own }, fault));
                 schedule.sort_by_key(ScheduleEntry::order);
             }

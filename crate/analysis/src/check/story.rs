@@ -42,12 +42,12 @@ const FAULTS: [(EventKind, &str); 5] = [
 pub struct StoryStep {
     /// The code of the sentence.
     pub code: &'static str,
-    /// Its row in the trace, if it has one.
-    pub row: Option<u32>,
+    /// Its event in the trace, if it has one.
+    pub event: Option<u32>,
     /// Its time.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// The node that acts or sends.
     pub node: NodeId,
     /// The receiver of its message, or the sender of the message that it receives.
@@ -68,30 +68,33 @@ pub struct StoryStep {
 
 /// The steps that are told, and those that are folded. Both are in the order of time.
 pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
-    let code = |row: usize| FAULTS.iter().find(|it| it.0.0 == run.trace().rows().kind[row]);
-    let messages = run.trace().rows().message.iter().enumerate();
+    let code = |event: usize| FAULTS.iter().find(|it| it.0.0 == run.trace().events().kind[event]);
+    let messages = run.trace().events().message.iter().enumerate();
     let mut faults: BTreeMap<_, _> =
-        messages.filter_map(|(row, &it)| Some((it, (code(row)?.1, row)))).collect();
-    // Each step has its distance, and its place among the rows.
+        messages.filter_map(|(event, &it)| Some((it, (code(event)?.1, event)))).collect();
+    // Each step has its distance, and its place among the events.
     let mut all: Vec<(u32, u32, StoryStep)> = Vec::new();
     for step in causes::steps(run, violation) {
         if let Some(distance) = step.distance.filter(|&it| it == 0 || !step.is_idle()) {
-            let message = step.trigger.map(|row| run.trace().rows().message[row]);
+            let message = step.trigger.map(|event| run.trace().events().message[event]);
             let fault = message.and_then(|it| faults.remove(&it)).map_or("", |it| it.0);
-            let place = step.trigger.map_or(step.handler.rows.unwrap_or(0), |row| row as u32 + 1);
+            let place =
+                step.trigger.map_or(step.handler.events.unwrap_or(0), |event| event as u32 + 1);
             all.push((distance, place, StoryStep { fault, ..of_handler(run, step) }));
         }
     }
     let distance = if violation.is_liveness() || all.is_empty() { NEAR } else { FAR };
-    let others = faults.into_values().filter_map(|(code, row)| of_fault(run, code, row));
+    let others = faults.into_values().filter_map(|(code, event)| of_fault(run, code, event));
     let others = others.map(|it| (distance, it)).chain(outline(run, violation).map(|it| (0, it)));
-    all.extend(others.map(|(distance, it)| (distance, it.row.map_or(u32::MAX, |row| row + 1), it)));
+    all.extend(
+        others.map(|(distance, it)| (distance, it.event.map_or(u32::MAX, |event| event + 1), it)),
+    );
     all.sort_by_key(|(distance, ..)| *distance);
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
     let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
     [(opening, all), (Vec::new(), folded)].map(|(first, mut steps)| {
-        steps.sort_by_key(|(_, place, step)| (step.t, *place));
+        steps.sort_by_key(|(_, place, step)| (step.tick, *place));
         first.into_iter().chain(steps.into_iter().map(|(.., step)| step)).collect()
     })
 }
@@ -123,56 +126,59 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
 /// What is always told: the crashes from which no node recovers, and a node that waits. A built-in
 /// algorithm has no handlers to tell, so its decisions stand alone.
 fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
-    let (trace, rows) = (run.trace(), run.trace().rows());
+    let (trace, events) = (run.trace(), run.trace().events());
     let crashes = run.faults().outcomes().filter_map(|(entry, outcome)| {
-        let row = outcome.ok()?.0 as usize;
+        let event = outcome.ok()?.0 as usize;
         let ScheduleEntry::On(id, MessageFault::Crash(reached)) = entry else {
             let is_final =
-                entry.makes_faulty().is_some() && !run.faults().is_correct(rows.node[row]);
-            return is_final.then(|| of_row(run, "crash", row));
+                entry.makes_faulty().is_some() && !run.faults().is_correct(events.node[event]);
+            return is_final.then(|| of_event(run, "crash", event));
         };
         let code = if reached.is_empty() { "crash_before" } else { "crash_within" };
         Some(StoryStep {
             peer: Some(id.to),
             value: joined(reached.iter()),
-            ..of_row(run, code, row)
+            ..of_event(run, code, event)
         })
     });
-    let decisions = trace.rows_of(&[EventKind::DECIDE]).map(|(_, row)| row);
-    let shows_it =
-        |&row: &usize| rows.value[row] != NO_VALUE && violation.nodes.contains(&rows.node[row]);
+    let decisions = trace.events_of(&[EventKind::DECIDE]).map(|(_, event)| event);
+    let shows_it = |&event: &usize| {
+        events.value[event] != NO_VALUE && violation.nodes.contains(&events.node[event])
+    };
     let decisions = decisions.filter(|_| !run.scenario().has_program()).filter(shows_it);
-    let decide =
-        |row| StoryStep { value: name(run, Value(rows.value[row])), ..of_row(run, "decide", row) };
+    let decide = |event| StoryStep {
+        value: name(run, Value(events.value[event])),
+        ..of_event(run, "decide", event)
+    };
     let waiting = violation.nodes.first().filter(|_| violation.is_liveness()).map(|&node| {
         let arrivals =
-            trace.rows_of(&[EventKind::ARRIVE]).filter(|&(_, row)| rows.node[row] == node);
-        let last = arrivals.last().and_then(|(_, row)| message_in(run, row));
+            trace.events_of(&[EventKind::ARRIVE]).filter(|&(_, event)| events.node[event] == node);
+        let last = arrivals.last().and_then(|(_, event)| message_in(run, event));
         let code = if last.is_some() { "waits" } else { "waits_unheard" };
         let (peer, message) = last.map(|(from, _, message)| (from, message)).unzip();
-        let (t, message) = (violation.t, message.unwrap_or_default());
-        StoryStep { code, t, node, peer, message, ..StoryStep::default() }
+        let (tick, message) = (violation.tick, message.unwrap_or_default());
+        StoryStep { code, tick, node, peer, message, ..StoryStep::default() }
     });
     crashes.chain(decisions.take(2).map(decide)).chain(waiting)
 }
 
-fn of_row(run: &Run, code: &'static str, row: usize) -> StoryStep {
-    let rows = run.trace().rows();
-    let (t, node) = (rows.time.at(row), rows.node[row]);
-    StoryStep { code, row: Some(row as u32), t, node, ..StoryStep::default() }
+fn of_event(run: &Run, code: &'static str, event: usize) -> StoryStep {
+    let events = run.trace().events();
+    let (tick, node) = (events.time.at(event), events.node[event]);
+    StoryStep { code, event: Some(event as u32), tick, node, ..StoryStep::default() }
 }
 
 /// A fault on a message that no step receives. In a program it matters only if that is missing.
-fn of_fault(run: &Run, code: &'static str, row: usize) -> Option<StoryStep> {
-    let (node, to, message) = message_in(run, row)?;
-    let outcome = run.trace().messages().outcome[run.trace().rows().message[row] as usize];
+fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
+    let (node, to, message) = message_in(run, event)?;
+    let outcome = run.trace().messages().outcome[run.trace().events().message[event] as usize];
     let is_missing = outcome != Outcome::Delivered as u8 && matches!(code, "drop" | "delay");
     let code = if code == "drop" && !run.scenario().is_honest(node) { "withhold" } else { code };
     (is_missing || !run.scenario().has_program()).then(|| StoryStep {
         node,
         peer: Some(to),
         message,
-        ..of_row(run, code, row)
+        ..of_event(run, code, event)
     })
 }
 
@@ -194,16 +200,16 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
     changes.retain(|change| !(has_others && change.starts_with("disk ")));
     // Two values that are both cut off seldom show how they differ.
     changes.retain(|change| !(change.ends_with('…') && change.contains("… → ")));
-    let decision = decision.map(|row| name(run, Value(run.trace().rows().value[row])));
+    let decision = decision.map(|event| name(run, Value(run.trace().events().value[event])));
     changes.extend(decision.map(|value| format!("decision → {value}")));
     let ending =
         if changes.is_empty() { "" } else { ["changes", "line", "lines"][lines.len().min(2)] };
     let argument = handler.argument.filter(|_| code != "receive");
-    let received = trigger.and_then(|row| message_in(run, row));
+    let received = trigger.and_then(|event| message_in(run, event));
     StoryStep {
         code,
-        row: trigger.map(|row| row as u32),
-        t: handler.t,
+        event: trigger.map(|event| event as u32),
+        tick: handler.tick,
         node: handler.node,
         peer: received.as_ref().map(|it| it.0),
         message: received.map(|it| it.2).unwrap_or_default(),

@@ -20,10 +20,12 @@ pub struct Columns<'a> {
 /// How long a run took.
 const LENGTHS: [&str; 2] = ["rounds", "messages"];
 
-/// The columns of a share, by the ends of their names.
-const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
-/// The columns of a distribution, by the ends of their names.
-const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
+/// The columns of a share, by the ends of their names: how many runs, how many could be judged, the
+/// share, and its Wilson interval at 95 %.
+pub const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
+/// The columns of a distribution, by the ends of their names: how many values, their mean, three
+/// quantiles and the greatest.
+pub const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
     /// Whether [`only`](Self::only) can choose columns of this grid by this name: that of a share

@@ -111,11 +111,6 @@ impl Grid {
         &self.cells
     }
 
-    /// How many seeds each cell runs.
-    pub fn seeds(&self) -> u64 {
-        self.seeds
-    }
-
     /// The keys that vary, in the order of the axes, each with its values.
     pub fn keys(&self) -> Vec<(&str, Vec<&str>)> {
         let mut keys = Vec::new();

@@ -2,10 +2,10 @@
 
 use super::{Evaluator, Flow};
 use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind};
+use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object, same_name};
 use crate::library::{self, Module};
-use crate::machine::Arguments;
 use crate::value::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -285,16 +285,10 @@ impl Evaluator<'_> {
         };
         Self::no_keywords(name, keywords)?;
         Self::check_arity(name, args, most)?;
-        let view = match name {
-            "keys" => Some(View::Keys),
-            "values" => Some(View::Values),
-            "items" => Some(View::Items),
-            _ => None,
-        };
-        if let Some(view) = view {
-            return Ok(self.add(Object::View(view, dict)));
-        }
         match name {
+            "keys" => return Ok(self.add(Object::View(View::Keys, dict))),
+            "values" => return Ok(self.add(Object::View(View::Values, dict))),
+            "items" => return Ok(self.add(Object::View(View::Items, dict))),
             "copy" => return self.copy(dict).map(Value::Object),
             "clear" => self.dict(dict).clear(),
             "popitem" => {

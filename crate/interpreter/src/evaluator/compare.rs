@@ -330,11 +330,10 @@ impl Evaluator<'_> {
 
     /// The values with their keys.
     fn keyed(&mut self, values: Value, key: Value) -> Result<Vec<Keyed>> {
+        let items = self.items(values)?;
         if key == Value::None {
-            let items = self.items(values)?;
             return Ok(items.into_iter().map(|item| (item, item)).collect());
         }
-        let items = self.items(values)?;
         items.into_iter().map(|item| Ok((self.call(key, vec![item], Vec::new())?, item))).collect()
     }
 

@@ -4,7 +4,7 @@ use super::Evaluator;
 use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
 };
-use crate::error::{At, Problem, Result, error, raise};
+use crate::error::{At, Problem, Result, raise};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
 use crate::library::Module;
 use crate::value::Value;
@@ -299,9 +299,6 @@ impl Evaluator<'_> {
         if args.len() <= most {
             return Ok(());
         }
-        error(
-            crate::error::Location::default(),
-            Problem::ManyArguments { function: function.into(), most },
-        )
+        Err(Problem::ManyArguments { function: function.into(), most }.into())
     }
 }

@@ -104,7 +104,7 @@ impl Evaluator<'_> {
             ("+", Some(Number::Float(_))) => Ok(value),
             ("~", Some(Number::Float(_))) | (_, None) => self.type_error(sign, value),
             (_, Some(number)) => {
-                let int = number.big().expect("a int number");
+                let int = number.big().expect("it is an integer");
                 self.new_int(match sign {
                     "-" => -int,
                     "+" => int,

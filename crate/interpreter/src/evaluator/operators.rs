@@ -131,8 +131,7 @@ impl Evaluator<'_> {
                 let text: Arc<str> = text.repeat(if length > 0 { times } else { 0 }).into();
                 return self.new_str(text);
             }
-            Object::List(items) if length == 0 => Object::List(items[..0].to_vec()),
-            Object::Tuple(items) if length == 0 => Object::Tuple(items[..0].to_vec()),
+
             Object::List(items) => Object::List(items.repeat(times)),
             Object::Tuple(items) => Object::Tuple(items.repeat(times)),
             _ => return self.operand_error(Operator::Multiply, left, right),

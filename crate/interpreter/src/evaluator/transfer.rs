@@ -3,11 +3,11 @@
 
 use super::Evaluator;
 use super::attributes::{ATTRIBUTES_MAX, OWNER};
-use crate::data::Data;
+use crate::data::{Arguments, Data};
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Attributes, Dict, Object};
 use crate::library::{self, Module};
-use crate::machine::Arguments;
+
 use crate::value::{Builtin, Value};
 use num_traits::ToPrimitive;
 use std::sync::Arc;

@@ -1,6 +1,6 @@
 //! Parses expressions. Each function reads the operators of one precedence, the lowest first.
 
-use super::{KEYWORDS, Parser, assignable, operator, variable};
+use super::{KEYWORDS, Parser, operator, variable};
 use crate::ast::{
     Binding, Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
     ExpressionKind, Function, Operator, Statement, StatementKind,
@@ -15,14 +15,6 @@ use std::sync::Arc;
 /// The signs of operators with two operands by precedence, the lowest first.
 const LEVELS: [&[&str]; 6] =
     [&["|"], &["^"], &["&"], &["<<", ">>"], &["+", "-"], &["*", "//", "/", "%"]];
-
-/// A literal of bytes is a call of `_bytes` in `builtins.py`.
-fn bytes_call(text: Expression) -> Result<ExpressionKind> {
-    let name = "_bytes";
-    let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
-    let function = Expression::new(text.location, ExpressionKind::Name(name.into(), binding))?;
-    Ok(ExpressionKind::Call(Box::new(Call { function, arguments: vec![text], named: Vec::new() })))
-}
 
 impl Parser {
     /// What may stand in parentheses, or on the right side of an assignment.
@@ -319,9 +311,13 @@ impl Parser {
         Expression::new(location, kind)
     }
 
-    /// A literal such as `b'a'` is a call, because `bytes` is a class of the library.
+    /// A literal such as `b'a'` is a call of `_bytes`, because `bytes` is a class of the library.
     fn bytes(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
-        bytes_call(Expression::new(location, self.constant(Constant::Str(text)))?)
+        let name = "_bytes";
+        let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
+        let function = Expression::new(location, ExpressionKind::Name(name.into(), binding))?;
+        let arguments = vec![Expression::new(location, self.constant(Constant::Str(text)))?];
+        Ok(ExpressionKind::Call(Box::new(Call { function, arguments, named: Vec::new() })))
     }
 
     pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {
@@ -408,7 +404,6 @@ impl Parser {
         let mut clauses = Vec::new();
         while self.eat("for") {
             let target = self.targets()?;
-            assignable(&target)?;
             self.expect("in")?;
             let source = self.disjunction()?;
             let mut conditions = Vec::new();

@@ -57,7 +57,7 @@ impl Parser {
                 continue;
             }
             let location = moved(start, &inside[..=at]);
-            let end = end_of_value(&rest[1..]).filter(|_| rest.starts_with('{'));
+            let end = top_level(&rest[1..], '}').filter(|_| rest.starts_with('{'));
             let Some(end) = end else {
                 let found = rest[..1].into();
                 return error(location, Problem::Unexpected { found });
@@ -123,11 +123,6 @@ fn moved(start: Location, text: &str) -> Location {
         },
         None => Location { column: start.column + text.chars().count() as u32, ..start },
     }
-}
-
-/// Where a value in braces ends.
-fn end_of_value(text: &str) -> Option<usize> {
-    top_level(text, '}')
 }
 
 /// Where a sign is outside all brackets and quotes. `!=` does not count as `!`.

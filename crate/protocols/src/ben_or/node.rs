@@ -23,9 +23,9 @@ struct Received {
     senders: Vec<bool>,
 }
 
-/// The thresholds of the notebook's cell in phase 2: more proposals than that.
-const CELL_ADOPT: u32 = 5;
-const CELL_DECIDE: u32 = 15;
+/// The thresholds of the course's variant in phase 2: more proposals than that.
+const COURSE_ADOPT: u32 = 5;
+const COURSE_DECIDE: u32 = 15;
 
 /// A node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -52,7 +52,7 @@ pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
         Variant::Course => scenario.network.miss,
         Variant::Crash | Variant::Byzantine => config.f,
     };
-    let peer = |me: NodeId| BenOrNode {
+    let node = |me: NodeId| BenOrNode {
         me,
         n: scenario.n,
         config: config.clone(),
@@ -64,7 +64,7 @@ pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
         decided: None,
         silent: false,
     };
-    (0..scenario.n).map(peer).collect()
+    (0..scenario.n).map(node).collect()
 }
 
 impl Node for BenOrNode {
@@ -170,7 +170,7 @@ impl BenOrNode {
             Variant::Byzantine => (votes > f, 2 * votes > self.n + f),
             Variant::Crash => (votes > 0, votes > f),
             Variant::Course if no_proposal_leads(heard, unsure, votes, leader) => (false, false),
-            Variant::Course => (votes > CELL_ADOPT, votes > CELL_DECIDE),
+            Variant::Course => (votes > COURSE_ADOPT, votes > COURSE_DECIDE),
         };
         let before = self.value;
         self.value = if adopts { leader } else { self.toss(cx) };
@@ -197,7 +197,7 @@ fn votes(heard: &[Value]) -> VoteCounts {
     VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
 }
 
-/// Whether "no proposal" is the most common message, as the notebook's cell counts it. Of equally
+/// Whether "no proposal" is the most common message, as the course's variant counts it. Of equally
 /// common ones, the first that arrived counts.
 fn no_proposal_leads(heard: &[Value], unsure: u32, votes: u32, leader: Value) -> bool {
     let first = heard.iter().find(|&&value| value == NO_PROPOSAL || value == leader);

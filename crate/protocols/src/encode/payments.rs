@@ -1,7 +1,7 @@
 //! The columns that only gossip and lotteries have: details of messages, payments and blocks.
 
 use super::{Data, Named};
-use crate::ledger::{self, Item, Payment, creator, sequence_of};
+use crate::ledger::{self, Payment, PaymentVersions, creator, sequence_of};
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::NodeId;
 use bivouac_sim::rng::{below, draw};
@@ -16,7 +16,7 @@ pub(super) struct PaymentColumns {
     clients: Vec<NodeId>,
     counters: Vec<u32>,
     versions: Vec<u8>,
-    diffs: [Vec<u32>; 2],
+    amounts: [Vec<u32>; 2],
     balances: [Vec<i32>; 2],
     hashes: Vec<u8>,
     blocks: Blocks,
@@ -39,11 +39,11 @@ impl PaymentColumns {
     /// The columns of a run; empty if it has no payments and no blocks.
     pub(super) fn of(scenario: &Scenario, trace: &Trace) -> Self {
         let mut payments = Self {
-            contents: trace.contents().iter().map(|&(item, value)| (item, value.0)).unzip(),
+            contents: trace.contents().iter().map(|&(id, value)| (id, value.0)).unzip(),
             ..Self::default()
         };
-        for item in ledger::items(trace) {
-            payments.item(&item, scenario.seed);
+        for payment in ledger::payments(trace) {
+            payments.add(&payment, scenario.seed);
         }
         for (tick, block) in ledger::blocks(trace) {
             let blocks = &mut payments.blocks;
@@ -62,43 +62,43 @@ impl PaymentColumns {
         payments
     }
 
-    fn item(&mut self, item: &Item, seed: u64) {
-        let id = item.a.id;
-        self.ticks.push(item.tick);
+    fn add(&mut self, payment: &PaymentVersions, seed: u64) {
+        let id = payment.a.id;
+        self.ticks.push(payment.tick);
         self.ids.push(id);
         self.clients.push(creator(id));
         self.counters.push(sequence_of(id));
-        self.versions.push(1 + u8::from(item.b.is_some()));
-        let nothing = Payment { diff: 0, balance: 0, ..item.a };
-        for (index, version) in [item.a, item.b.unwrap_or(nothing)].iter().enumerate() {
-            self.diffs[index].push(version.diff);
+        self.versions.push(1 + u8::from(payment.b.is_some()));
+        let nothing = Payment { amount: 0, balance: 0, ..payment.a };
+        for (index, version) in [payment.a, payment.b.unwrap_or(nothing)].iter().enumerate() {
+            self.amounts[index].push(version.amount);
             self.balances[index].push(version.balance);
         }
-        self.hashes.extend(hash(seed, &item.a));
-        self.hashes.extend(item.b.map_or([0; 20], |b| hash(seed, &b)));
+        self.hashes.extend(hash(seed, &payment.a));
+        self.hashes.extend(payment.b.map_or([0; 20], |b| hash(seed, &b)));
     }
 
     /// The columns by table and name.
     pub(super) fn columns<'a>(&'a self, trace: &'a Trace, wide: bool) -> Vec<Named<'a>> {
         let (details, blocks) = (&trace.messages().details, &self.blocks);
         vec![
-            ("rows", "about", Data::Numbers(&trace.rows().subject_id)),
+            ("events", "about", Data::Numbers(&trace.events().subject_id)),
             ("messages", "about", Data::Numbers(&details.subject_id)),
             ("messages", "bytes", Data::Numbers(&details.bytes)),
             ("messages", "handled", Data::Ticks(&details.handled, wide)),
             ("messages", "contents", Data::Numbers(&details.contents)),
             ("messages", "count", Data::Shorts(&details.count)),
-            ("contents", "item", Data::Numbers(&self.contents.0)),
+            ("contents", "payment", Data::Numbers(&self.contents.0)),
             ("contents", "value", Data::Bytes(&self.contents.1)),
-            ("items", "tick", Data::Ticks(&self.ticks, wide)),
-            ("items", "id", Data::Numbers(&self.ids)),
-            ("items", "client", Data::Nodes(&self.clients)),
-            ("items", "counter", Data::Numbers(&self.counters)),
-            ("items", "versions", Data::Bytes(&self.versions)),
-            ("items", "diff_a", Data::Numbers(&self.diffs[0])),
-            ("items", "balance_a", Data::Signed(&self.balances[0])),
-            ("items", "diff_b", Data::Numbers(&self.diffs[1])),
-            ("items", "balance_b", Data::Signed(&self.balances[1])),
+            ("payments", "tick", Data::Ticks(&self.ticks, wide)),
+            ("payments", "id", Data::Numbers(&self.ids)),
+            ("payments", "client", Data::Nodes(&self.clients)),
+            ("payments", "counter", Data::Numbers(&self.counters)),
+            ("payments", "versions", Data::Bytes(&self.versions)),
+            ("payments", "amount_a", Data::Numbers(&self.amounts[0])),
+            ("payments", "balance_a", Data::Signed(&self.balances[0])),
+            ("payments", "amount_b", Data::Numbers(&self.amounts[1])),
+            ("payments", "balance_b", Data::Signed(&self.balances[1])),
             ("hashes", "letter", Data::Bytes(&self.hashes)),
             ("blocks", "tick", Data::Ticks(&blocks.ticks, wide)),
             ("blocks", "id", Data::Numbers(&blocks.ids)),
@@ -107,8 +107,8 @@ impl PaymentColumns {
             ("blocks", "miner", Data::Nodes(&blocks.miners)),
             ("blocks", "payments", Data::Numbers(&blocks.starts)),
             ("blocks", "count", Data::Shorts(&blocks.counts)),
-            ("payments", "item", Data::Numbers(&blocks.payments.0)),
-            ("payments", "value", Data::Bytes(&blocks.payments.1)),
+            ("block_payments", "payment", Data::Numbers(&blocks.payments.0)),
+            ("block_payments", "value", Data::Bytes(&blocks.payments.1)),
         ]
     }
 }

@@ -118,7 +118,7 @@ choice! {
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
     let is_course = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));
-    let rejects = reader.optional_word("signatures") != Some("off");
+    let rejects = reader.settings.word("signatures") != Some("off");
     GossipConfig {
         service: Service::named(reader.word("gossip")),
         fanout: reader.int("fanout") as u32,

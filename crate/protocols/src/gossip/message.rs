@@ -29,7 +29,7 @@ pub(crate) enum Content {
     /// "I have removed the link to you."
     Bye,
     /// A payment, and how many more times it is sent on.
-    Item(Payment, u32),
+    Payment(Payment, u32),
     /// The payments that the sender has; with ranges, the last one of each client.
     KnownIds(KnownIds),
     /// Payments that the sender has and the receiver does not.
@@ -65,7 +65,7 @@ impl KnownIds {
 
 /// The sizes of a message, a payment and a block without their data, in bytes.
 const BASE: u32 = 20;
-const ITEM: u32 = 250;
+const PAYMENT: u32 = 250;
 const BLOCK: u32 = 100;
 /// The size of a payment's data as text, without the digits of its balance: a hash of twenty
 /// letters, the names of the fields, and one digit of the amount.
@@ -91,7 +91,7 @@ impl GossipMessage {
             Content::Ping => ("ping", "control"),
             Content::Pong => ("pong", "control"),
             Content::Bye => ("bye", "control"),
-            Content::Item(..) => ("item", "data"),
+            Content::Payment(..) => ("item", "data"),
             Content::KnownIds(_) => ("known", "control"),
             Content::News(_) => ("news", "control"),
             Content::Request(_) => ("request", "control"),
@@ -114,13 +114,13 @@ impl Message for GossipMessage {
     }
 
     fn value(&self) -> Value {
-        if let Content::Item(payment, _) = &self.content { payment.version } else { NOTHING }
+        if let Content::Payment(payment, _) = &self.content { payment.version } else { NOTHING }
     }
 
     fn with_value(&self, value: Value) -> Self {
         match &self.content {
-            Content::Item(payment, ttl) => {
-                let content = Content::Item(Payment { version: value, ..*payment }, *ttl);
+            Content::Payment(payment, ttl) => {
+                let content = Content::Payment(Payment { version: value, ..*payment }, *ttl);
                 Self { content, ..*self }
             }
             _ => self.clone(),
@@ -129,7 +129,7 @@ impl Message for GossipMessage {
 
     fn meta(&self) -> MessageMeta {
         let subject_id = match &self.content {
-            Content::Item(payment, _) => Some(payment.id),
+            Content::Payment(payment, _) => Some(payment.id),
             Content::Block(block, _) => Some(block.id),
             Content::BlockRequest(id) => Some(*id),
             _ => None,
@@ -142,11 +142,11 @@ impl Message for GossipMessage {
                 _ => self.bytes,
             },
             validated: match &self.content {
-                Content::Item(payment, _) if payment.is_plain() => Validated::Signature,
-                Content::Item(..) | Content::Block(..) => Validated::Data,
+                Content::Payment(payment, _) if payment.is_plain() => Validated::Signature,
+                Content::Payment(..) | Content::Block(..) => Validated::Data,
                 _ => Validated::Nothing,
             },
-            invalid: matches!(&self.content, Content::Item(payment, _) if payment.balance < 0),
+            invalid: matches!(&self.content, Content::Payment(payment, _) if payment.balance < 0),
             forged: false,
             skips_links: matches!(self.content, Content::Hello),
             ..MessageMeta::default()
@@ -158,8 +158,8 @@ impl Message for GossipMessage {
         let ids = |all: &[PaymentId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
         match &self.content {
             Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
-            Content::Item(payment, ttl) => Fields::of("payment", name_of(payment.id))
-                .with("amount", payment.diff)
+            Content::Payment(payment, ttl) => Fields::of("payment", name_of(payment.id))
+                .with("amount", payment.amount)
                 .with("balance", payment.balance)
                 .with("ttl", ttl),
             Content::KnownIds(known) => Fields::of("payments", ids(&known.ids())),
@@ -194,15 +194,15 @@ impl Content {
         let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
         match self {
             Self::Hello | Self::Ping | Self::Pong | Self::Bye => BASE + 4,
-            Self::Item(payment, _) => item_bytes(payment),
+            Self::Payment(payment, _) => payment_bytes(payment),
             Self::KnownIds(known) => BASE + ids(&known.ids()),
             Self::News(list) | Self::Request(list) => BASE + ids(list),
             Self::Response(payments) => {
-                let each = |one: &Payment| id_bytes(one.id) + item_bytes(one);
+                let each = |one: &Payment| id_bytes(one.id) + payment_bytes(one);
                 BASE + payments.iter().map(each).sum::<u32>()
             }
             Self::Block(block, _) => {
-                ITEM + BLOCK + block.payments.iter().map(item_bytes).sum::<u32>()
+                PAYMENT + BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
             }
             Self::BlockRequest(_) => BASE + 8,
         }
@@ -218,10 +218,10 @@ fn id_bytes(id: PaymentId) -> u32 {
     digits(creator(id)) + digits(sequence_of(id)) + 3
 }
 
-fn item_bytes(payment: &Payment) -> u32 {
+fn payment_bytes(payment: &Payment) -> u32 {
     if payment.is_plain() {
-        return ITEM + PLAIN_DATA;
+        return PAYMENT + PLAIN_DATA;
     }
     let sign = u32::from(payment.balance < 0);
-    ITEM + DATA + sign + digits(payment.balance.unsigned_abs())
+    PAYMENT + DATA + sign + digits(payment.balance.unsigned_abs())
 }

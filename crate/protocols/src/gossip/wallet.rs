@@ -1,8 +1,8 @@
 //! The account of a client and the payments that it makes. A cheating client makes two versions of
-//! each payment (the exercise of the course notebook, 2020).
+//! each payment (the exercise of the course, 2020).
 
 use super::config::{BALANCE, Client, ClientConfig};
-use crate::ledger::{Item, NTH_MAX, Payment, number};
+use crate::ledger::{NTH_MAX, Payment, PaymentVersions, number};
 use crate::protocol::purposes;
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
@@ -12,7 +12,7 @@ const A: Value = Value(0);
 /// The version for the others, which the client records.
 const B: Value = Value(1);
 /// The most that a payment can be.
-const DIFF_MAX: u64 = 9;
+const AMOUNT_MAX: u64 = 9;
 
 /// The account of a client.
 #[derive(Clone, Debug)]
@@ -50,18 +50,22 @@ impl Wallet {
     /// Makes the next payment, unless the account does not cover it. The payments of an honest
     /// client cost nothing. The two versions of a cheating client start from the same balance; the
     /// second one is recorded and paid.
-    pub(crate) fn pay(&mut self, now: Tick, draw: impl Fn(Purpose, &[u64]) -> u64) -> Option<Item> {
+    pub(crate) fn pay(
+        &mut self,
+        now: Tick,
+        draw: impl Fn(Purpose, &[u64]) -> u64,
+    ) -> Option<PaymentVersions> {
         self.tries += 1;
         let id = number(self.me, self.paid + 1);
         if self.config.kind == Client::Honest {
             self.paid += 1;
-            let a = Payment { id, version: A, diff: 0, balance: self.balance };
-            return Some(Item { tick: now, a, b: None });
+            let a = Payment { id, version: A, amount: 0, balance: self.balance };
+            return Some(PaymentVersions { tick: now, a, b: None });
         }
         let version = |version: Value| {
             let counters = [u64::from(self.me), u64::from(self.tries), u64::from(version.0)];
-            let diff = 1 + below(DIFF_MAX, draw(purposes::PAYMENT, &counters)) as u32;
-            Payment { id, version, diff, balance: self.balance - diff.cast_signed() }
+            let amount = 1 + below(AMOUNT_MAX, draw(purposes::PAYMENT, &counters)) as u32;
+            Payment { id, version, amount, balance: self.balance - amount.cast_signed() }
         };
         let a = version(A);
         let b = version(B);
@@ -71,7 +75,7 @@ impl Wallet {
         }
         self.paid += 1;
         self.balance = b.balance;
-        Some(Item { tick: now, a, b: Some(b) })
+        Some(PaymentVersions { tick: now, a, b: Some(b) })
     }
 }
 
@@ -89,7 +93,7 @@ mod tests {
         Wallet::new(9, &crate::gossip::configure(&reader).client)
     }
 
-    fn payments(mut wallet: Wallet, times: u64) -> Vec<Option<Item>> {
+    fn payments(mut wallet: Wallet, times: u64) -> Vec<Option<PaymentVersions>> {
         (0..times)
             .map(|now| wallet.pay(now, |purpose, counters| draw(3, purpose, counters)))
             .collect()
@@ -100,18 +104,18 @@ mod tests {
     fn both_versions_start_from_the_balance_after_the_last_recorded_payment() {
         let mut balance = 100;
         let mut number = 0;
-        for item in
+        for payment in
             payments(wallet("&client=conflicting&network=p2psimpy"), 40).into_iter().flatten()
         {
-            let b = item.b.expect("a second version");
+            let b = payment.b.expect("a second version");
             number += 1;
-            assert_eq!((item.a.id, b.id), (9 << 16 | number, 9 << 16 | number));
-            for version in [item.a, b] {
-                assert!((1..=9).contains(&version.diff));
-                assert_eq!(version.balance, balance - version.diff.cast_signed());
+            assert_eq!((payment.a.id, b.id), (9 << 16 | number, 9 << 16 | number));
+            for version in [payment.a, b] {
+                assert!((1..=9).contains(&version.amount));
+                assert_eq!(version.balance, balance - version.amount.cast_signed());
             }
-            assert_eq!(item.recorded(), b);
-            assert!(item.a.balance >= 0, "the first version is always covered");
+            assert_eq!(payment.recorded(), b);
+            assert!(payment.a.balance >= 0, "the first version is always covered");
             balance = b.balance;
         }
         assert!(number >= 11, "a hundred coins last for at least eleven payments");
@@ -123,16 +127,16 @@ mod tests {
         let all = payments(wallet("&client=conflicting"), 60);
         let skipped = all.iter().position(Option::is_none).expect("no money is left");
         assert!((11..60).contains(&skipped));
-        let covered = |item: &Item| item.recorded().balance >= 0;
+        let covered = |payment: &PaymentVersions| payment.recorded().balance >= 0;
         assert!(all.iter().flatten().all(covered), "refused overdrafts never happen");
         let later = all[skipped..].iter().flatten().next();
         let earlier = all[..skipped].iter().flatten().last().expect("some");
-        assert!(later.is_none_or(|item| item.a.id == earlier.a.id + 1));
+        assert!(later.is_none_or(|payment| payment.a.id == earlier.a.id + 1));
     }
 
     #[test]
     fn an_honest_client_makes_one_version_and_can_always_pay() {
         let all = payments(wallet(""), 200);
-        assert!(all.iter().all(|item| item.is_some_and(|item| item.b.is_none())));
+        assert!(all.iter().all(|payment| payment.is_some_and(|payment| payment.b.is_none())));
     }
 }

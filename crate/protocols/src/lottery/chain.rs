@@ -217,7 +217,7 @@ mod tests {
 
     fn block(id: BlockId, parent: BlockId, height: u32, versions: &[u8]) -> Rc<Block> {
         let payment =
-            |&version: &u8| Payment { id: 7, version: Value(version), diff: 1, balance: 9 };
+            |&version: &u8| Payment { id: 7, version: Value(version), amount: 1, balance: 9 };
         let payments = versions.iter().map(payment).collect();
         Rc::new(Block { id, parent, height, payments })
     }

@@ -46,10 +46,10 @@ pub(crate) fn notice(scenario: &Scenario, lottery: &LotteryConfig) -> Option<Not
     if let Some(node) = stuck.find_map(|group| honest(group)) {
         return Some(Notice::NoBlocks { key, node });
     }
-    let with_loyal = || groups.iter().filter(|group| honest(group).is_some());
-    let largest = with_loyal().map(Vec::len).max()?;
-    let main = with_loyal().position(|group| group.len() == largest)?;
-    let (_, apart) = with_loyal().enumerate().find(|(index, _)| *index != main)?;
+    let with_honest = || groups.iter().filter(|group| honest(group).is_some());
+    let largest = with_honest().map(Vec::len).max()?;
+    let main = with_honest().position(|group| group.len() == largest)?;
+    let (_, apart) = with_honest().enumerate().find(|(index, _)| *index != main)?;
     Some(Notice::Apart { key, node: honest(apart)? })
 }
 
@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_that_cannot_reach_the_height_is_named() {
+    fn a_node_that_cannot_reach_the_height_is_named() {
         let key = "blocks";
         let chain = "edges=0-1,1-2,2-3,3-4";
         assert_eq!(notice_for(&format!("{chain}&blocks=3")), Some(Notice::Apart { key, node: 5 }));
@@ -77,7 +77,7 @@ mod tests {
 
     /// All nodes are linked, or the run ends at a time, or the only node without links is faulty.
     #[test]
-    fn there_is_no_notice_if_all_loyal_peers_can_reach_the_height() {
+    fn there_is_no_notice_if_all_honest_nodes_can_reach_the_height() {
         for keys in [
             "edges=0-1,1-2,2-3,3-4,4-5&blocks=3",
             "edges=0-1,1-2,2-3,3-4&until=9s",

@@ -9,7 +9,7 @@ mod selfish;
 use super::chain::{Added, Chain};
 use super::merchant::Merchant;
 use super::params::{BLOCK_MAX, GIVE_UP, Mining};
-use super::{Peer, time};
+use super::time;
 use crate::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
 use crate::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
 use crate::lottery::params::{Leader, LotteryConfig};
@@ -230,7 +230,10 @@ impl Miner {
     }
 }
 
-impl Peer {
+/// A node of gossip that may take part in a lottery.
+pub(crate) type GossipNode = crate::gossip::GossipNode<Miner>;
+
+impl GossipNode {
     /// The time that a node had to wait is over. If it wins, it makes a block.
     pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
         let Some(mut miner) = self.miner.take() else { return };
@@ -374,17 +377,17 @@ impl BlockProducer for Miner {
         self.chain.height()
     }
 
-    fn wake(peer: &mut Peer, cx: &mut Context<GossipMessage>) {
-        peer.finish_mining(cx);
+    fn wake(node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        node.finish_mining(cx);
     }
 
     fn receive(
-        peer: &mut Peer,
+        node: &mut GossipNode,
         from: NodeId,
         block: &Rc<Block>,
         hops: (Round, u32),
         cx: &mut Context<GossipMessage>,
     ) {
-        peer.receive_block(from, block, hops, cx);
+        node.receive_block(from, block, hops, cx);
     }
 }

@@ -105,9 +105,9 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         reader.refuse("payments", Allowed::Either { one: "payments=0", other: "strategy=private" });
     }
     let confirmations = reader.int("confirmations");
-    let blocks = match reader.optional_int("blocks") {
+    let blocks = match reader.settings.int("blocks") {
         Some(blocks) => blocks,
-        None if reader.has("until") => BLOCKS_MAX,
+        None if reader.settings.has("until") => BLOCKS_MAX,
         // The attacks need longer runs for the formulas of their papers to hold.
         None if reader.word("strategy") == "selfish" => 100,
         None => confirmations + if is_private { 34 } else { 14 },

@@ -97,18 +97,18 @@ pub(crate) fn judge(
     let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
     let tree =
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
-    let rows = trace.rows();
+    let events = trace.events();
     let mut heads: Vec<Change<Head>> = Vec::new();
     // What the merchant has shipped for, and the height of its chain.
     let (mut shipped, mut height) = (BTreeMap::<PaymentId, Value>::new(), 0_u32);
-    for (kind, row) in trace.rows_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
-        let (node, subject) = (rows.node[row], rows.subject_id[row]);
+    for (kind, event) in trace.events_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
+        let (node, subject) = (events.node[event], events.subject_id[event]);
         if kind == ledger::SHIP {
-            shipped.insert(subject, Value(rows.value[row]));
+            shipped.insert(subject, Value(events.value[event]));
             continue;
         }
         let block = indices[&subject];
-        let replaced = if kind == ledger::REORGANISE { rows.round[row].into() } else { 0 };
+        let replaced = if kind == ledger::REORGANISE { events.round[event].into() } else { 0 };
         let mut double_spend = false;
         if node == lottery.merchant {
             let kept =
@@ -119,7 +119,7 @@ pub(crate) fn judge(
                 payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
         }
         let reverses = replaced >= lottery.confirmations;
-        heads.push((row, node, Some(Head { block, reverses, double_spend })));
+        heads.push((event, node, Some(Head { block, reverses, double_spend })));
     }
     replay.judge(properties(tree, lottery.confirmations), Nodes::of(scenario), heads)
 }

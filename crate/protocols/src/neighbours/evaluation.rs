@@ -130,12 +130,12 @@ impl<'a> Vote<'a> {
     /// The value that a node holds after its next vote.
     fn winner(&self, node: usize) -> Option<Value> {
         let own = self.held[node]?;
-        let vote = |(&peer, lie): (&NodeId, &Option<Value>)| {
-            if self.adversary.is_honest(peer) { self.held[peer as usize] } else { *lie }
+        let vote = |(&neighbour, lie): (&NodeId, &Option<Value>)| {
+            if self.adversary.is_honest(neighbour) { self.held[neighbour as usize] } else { *lie }
         };
-        let peers = self.neighbours[node].iter().zip(&self.lies[node]);
+        let neighbours = self.neighbours[node].iter().zip(&self.lies[node]);
         let counts =
-            VoteCounts::of(peers.filter_map(vote).chain(self.voting.own_vote.then_some(own)));
+            VoteCounts::of(neighbours.filter_map(vote).chain(self.voting.own_vote.then_some(own)));
         let counters = [node as u64, u64::from(self.rounds[node] + 1)];
         let random = self.voting.tie == NeighbourTie::Random;
         let chance =

@@ -16,7 +16,7 @@ use serde::Serialize;
 pub struct ReportTree {
     /// The moment.
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// The lieutenant.
     pub node: NodeId,
     /// The levels; the first is the commander's order. None for the commander.
@@ -54,12 +54,12 @@ pub(super) struct Answers {
     pub(super) recursive: Votes,
 }
 
-/// The decisions of all generals at tick `t`.
-pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answers> {
+/// The decisions of all generals at `tick`.
+pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Answers> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
-    for_each_report(trace, t, |node, path, report| {
+    for_each_report(trace, tick, |node, path, report| {
         trees[node as usize].record(path, report);
     });
     let answers =
@@ -67,11 +67,11 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answer
     answers.collect()
 }
 
-/// The reports that one general has at tick `t`.
-fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree {
+/// The reports that one general has at `tick`.
+fn tree_at(scenario: &Scenario, trace: &Trace, tick: Tick, node: NodeId) -> EigTree {
     let om: &OmConfig = scenario.config();
     let mut tree = EigTree::new(scenario.n, om.m, node);
-    for_each_report(trace, t, |other, path, report| {
+    for_each_report(trace, tick, |other, path, report| {
         if other == node {
             tree.record(path, report);
         }
@@ -79,31 +79,31 @@ fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree
     tree
 }
 
-/// Calls `record` for each report that reached a general up to tick `t`, and for each silence that
+/// Calls `record` for each report that reached a general up to `tick`, and for each silence that
 /// one noticed.
-fn for_each_report(trace: &Trace, t: Tick, mut record: impl FnMut(NodeId, &[u16], Received)) {
-    let rows = trace.rows();
-    let until = rows.time.partition_point(|time| time <= t);
-    for row in (0..until).filter(|&row| rows.kind[row] == EventKind::ARRIVE.0) {
-        let report = Received::Value(Value(rows.value[row]));
-        record(rows.node[row], trace.path(rows.message[row]), report);
+fn for_each_report(trace: &Trace, tick: Tick, mut record: impl FnMut(NodeId, &[u16], Received)) {
+    let events = trace.events();
+    let until = events.time.partition_point(|time| time <= tick);
+    for event in (0..until).filter(|&event| events.kind[event] == EventKind::ARRIVE.0) {
+        let report = Received::Value(Value(events.value[event]));
+        record(events.node[event], trace.path(events.message[event]), report);
     }
-    for (row, path) in trace.silences().iter().filter(|(row, _)| (*row as usize) < until) {
-        record(rows.node[*row as usize], path.hops(), Received::Silence);
+    for (event, path) in trace.silences().iter().filter(|(event, _)| (*event as usize) < until) {
+        record(events.node[*event as usize], path.hops(), Received::Silence);
     }
 }
 
-/// The tree of one general at tick `t`. `None` if the run has no such general.
+/// The tree of one general at `tick`. `None` if the run has no such general.
 pub fn report_tree(
     scenario: &Scenario,
     trace: &Trace,
-    t: Tick,
+    tick: Tick,
     node: NodeId,
 ) -> Option<ReportTree> {
     super::config(scenario).filter(|_| node < scenario.n)?;
-    let tree = tree_at(scenario, trace, t, node);
+    let tree = tree_at(scenario, trace, tick, node);
     let votes = tree.resolved_levels();
-    let messages = messages(&tree, trace, (t, node));
+    let messages = messages(&tree, trace, (tick, node));
     let complete = complete(&tree);
     let levels = (0..votes.len()).map(|depth| {
         let heard = &tree.levels()[depth];
@@ -120,7 +120,7 @@ pub fn report_tree(
             complete: flags(complete[depth].iter().copied()),
         }
     });
-    Some(ReportTree { t, node, levels: levels.collect() })
+    Some(ReportTree { tick, node, levels: levels.collect() })
 }
 
 fn letter(value: Option<Value>) -> char {
@@ -139,16 +139,16 @@ fn flags(flags: impl Iterator<Item = bool>) -> String {
     flags.map(|flag| if flag { '1' } else { '0' }).collect()
 }
 
-/// The message that came along each path up to tick `t`.
-fn messages(tree: &EigTree, trace: &Trace, (t, node): (Tick, NodeId)) -> Vec<Vec<Option<u32>>> {
+/// The message that came along each path up to `tick`.
+fn messages(tree: &EigTree, trace: &Trace, (tick, node): (Tick, NodeId)) -> Vec<Vec<Option<u32>>> {
     let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
-    let rows = trace.rows();
-    let until = rows.time.partition_point(|time| time <= t);
-    for row in 0..until {
-        let arrives = rows.kind[row] == EventKind::ARRIVE.0 && rows.node[row] == node;
+    let events = trace.events();
+    let until = events.time.partition_point(|time| time <= tick);
+    for event in 0..until {
+        let arrives = events.kind[event] == EventKind::ARRIVE.0 && events.node[event] == node;
         if arrives {
-            let path = trace.path(rows.message[row]);
-            found[path.len() - 1][tree.index(path)].get_or_insert(rows.message[row]);
+            let path = trace.path(events.message[event]);
+            found[path.len() - 1][tree.index(path)].get_or_insert(events.message[event]);
         }
     }
     found
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn a_path_is_complete_when_no_report_that_continues_it_is_missing() {
         let run = finished("v=2&alg=om&n=5&m=2&t=1");
-        let at = |t| report_tree(run.scenario(), run.trace(), t, 2).unwrap();
+        let at = |tick| report_tree(run.scenario(), run.trace(), tick, 2).unwrap();
         assert!(at(0).levels.iter().all(|level| !level.complete.contains('1')));
         let end = at(run.trace().ticks());
         assert!(end.levels.iter().all(|level| !level.complete.contains('0')));

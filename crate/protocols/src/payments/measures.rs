@@ -2,16 +2,16 @@
 
 use super::config::PaymentsConfig;
 use crate::gossip::StoredPayment;
-use crate::ledger::{self, Block, BlockId, GENESIS, Item, PaymentId, creator};
-use crate::lottery::{Miner, Peer};
+use crate::ledger::{self, Block, BlockId, GENESIS, PaymentId, PaymentVersions, creator};
+use crate::lottery::{GossipNode, Miner};
 use crate::protocol::report::{Measure, Measures, measure};
 use crate::protocol::{Scenario, rounding};
 use bivouac_sim::trace::Trace;
 use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Those of the lottery. The last eight are about its chains, so gossip does not have them.
-pub(crate) const MEASURES: &[Measure] = &[
+/// Those of gossip, which a lottery has, too.
+pub(super) const OF_PAYMENTS: &[Measure] = &[
     measure("received", "messages"),
     measure("bytes", "bytes"),
     measure("payments", "payments"),
@@ -30,6 +30,10 @@ pub(crate) const MEASURES: &[Measure] = &[
     measure("last_heard_ms", "milliseconds"),
     measure("contested", "payments"),
     measure("settled", "payments"),
+];
+
+/// Those that only a lottery has.
+pub(super) const OF_CHAINS: &[Measure] = &[
     measure("blocks", "blocks"),
     measure("height", "blocks"),
     measure("forks", "heights"),
@@ -45,20 +49,20 @@ pub(crate) const MEASURES: &[Measure] = &[
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, peers: &[Peer], trace: &Trace) -> Measures {
+pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) -> Measures {
     let mut measures = Measures::new();
     let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
-    if !ledger::items(trace).is_empty() {
-        let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
-        let honest: Vec<&Peer> = honest.map(|(peer, _)| peer).collect();
-        shares(&mut measures, &honest, &ledger::items(trace));
-        spreading(&mut measures, config.until, &honest, &ledger::items(trace));
-        money(&mut measures, &ledger::items(trace));
+    if !ledger::payments(trace).is_empty() {
+        let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+        let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
+        shares(&mut measures, &honest, &ledger::payments(trace));
+        spreading(&mut measures, config.until, &honest, &ledger::payments(trace));
+        money(&mut measures, &ledger::payments(trace));
     }
     if let Some(lottery) = &config.lottery {
-        chains(&mut measures, scenario, peers, trace);
-        let merchant = peers.get(lottery.merchant as usize).and_then(Peer::miner);
+        chains(&mut measures, scenario, nodes, trace);
+        let merchant = nodes.get(lottery.merchant as usize).and_then(GossipNode::miner);
         if let Some(merchant) = merchant {
             let lost = merchant.merchant().shipped().iter();
             let lost =
@@ -88,55 +92,64 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
 }
 
 /// The shares of honest nodes that hold the version that the client recorded, another one, or none.
-fn shares(measures: &mut Measures, peers: &[&Peer], items: &[Item]) {
-    let cells = peers.len() * items.len();
-    let held = |item: &Item| {
-        let version =
-            |peer: &&Peer| peer.store().get(item.a.id).map(|stored| stored.payment.version);
-        let recorded = item.recorded().version;
-        let all = peers.iter().filter_map(version);
+fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
+    let cells = nodes.len() * payments.len();
+    let held = |payment: &PaymentVersions| {
+        let version = |node: &&GossipNode| {
+            node.store().get(payment.a.id).map(|stored| stored.payment.version)
+        };
+        let recorded = payment.recorded().version;
+        let all = nodes.iter().filter_map(version);
         (all.clone().filter(|&one| one == recorded).count(), all.count())
     };
     let (same, any) =
-        items.iter().map(held).fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+        payments.iter().map(held).fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
     measures.insert("true_pm", per_mille(same, cells));
     measures.insert("false_pm", per_mille(any - same, cells));
     measures.insert("none_pm", per_mille(cells - any, cells));
 }
 
 /// How many nodes payments reached, and how fast.
-fn spreading(measures: &mut Measures, until: Tick, peers: &[&Peer], items: &[Item]) {
-    let holders = |id: PaymentId| peers.iter().filter_map(move |peer| peer.store().get(id));
-    let old = |item: &&Item| item.tick + TIME_TO_SPREAD <= until;
-    let old: Vec<&Item> = items.iter().filter(old).collect();
-    let reached_all = items.iter().filter(|item| holders(item.a.id).count() == peers.len());
-    let delays =
-        reached_all.flat_map(|item| holders(item.a.id).map(|stored| stored.tick - item.tick));
+fn spreading(
+    measures: &mut Measures,
+    until: Tick,
+    nodes: &[&GossipNode],
+    payments: &[PaymentVersions],
+) {
+    let holders = |id: PaymentId| nodes.iter().filter_map(move |node| node.store().get(id));
+    let old = |payment: &&PaymentVersions| payment.tick + TIME_TO_SPREAD <= until;
+    let old: Vec<&PaymentVersions> = payments.iter().filter(old).collect();
+    let reached_all =
+        payments.iter().filter(|payment| holders(payment.a.id).count() == nodes.len());
+    let delays = reached_all
+        .flat_map(|payment| holders(payment.a.id).map(|stored| stored.tick - payment.tick));
     if let Some(last) = delays.max() {
         measures.insert("last_heard_ms", whole_milliseconds(last));
     }
     let (mut same, mut any, mut full, mut unanimous) = (0, 0, 0, 0);
-    for item in &old {
-        let recorded = item.recorded().version;
-        let versions: Vec<_> = holders(item.a.id).map(|stored| stored.payment.version).collect();
+    for payment in &old {
+        let recorded = payment.recorded().version;
+        let versions: Vec<_> = holders(payment.a.id).map(|stored| stored.payment.version).collect();
         same += versions.iter().filter(|&&version| version == recorded).count();
         any += versions.len();
-        full += usize::from(versions.len() == peers.len());
+        full += usize::from(versions.len() == nodes.len());
         unanimous += usize::from(versions.windows(2).all(|two| two[0] == two[1]));
     }
-    measures.insert("coverage_pm", per_mille(any, peers.len() * old.len()));
+    measures.insert("coverage_pm", per_mille(any, nodes.len() * old.len()));
     measures.insert("full_pm", per_mille(full, old.len()));
     measures.insert("unanimous_pm", per_mille(unanimous, old.len()));
     measures.insert("holders_true_pm", per_mille(same, any));
-    let stored = peers
+    let stored = nodes
         .iter()
-        .flat_map(|peer| items.iter().filter_map(move |item| peer.store().get(item.a.id)));
+        .flat_map(|node| payments.iter().filter_map(move |payment| node.store().get(payment.a.id)));
     let versions: Vec<_> = stored.map(|stored| stored.payment.version).collect();
     let tampered = versions.iter().filter(|&&version| version == TAMPERED).count();
     measures.insert("tampered_pm", per_mille(tampered, versions.len()));
     times(
         measures,
-        items.iter().flat_map(|item| holders(item.a.id).map(|stored| (item.tick, stored))),
+        payments
+            .iter()
+            .flat_map(|payment| holders(payment.a.id).map(|stored| (payment.tick, stored))),
     );
 }
 
@@ -158,16 +171,16 @@ fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a St
 }
 
 /// How many payments there were, and how much clients spent that they did not have.
-fn money(measures: &mut Measures, items: &[Item]) {
-    let lowest = items.iter().map(|item| item.recorded().balance).min().unwrap_or(0);
-    measures.insert("payments", items.len() as u64);
+fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
+    let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
+    measures.insert("payments", payments.len() as u64);
     measures.insert("overdraft", u64::from((-lowest).max(0).unsigned_abs()));
 }
 
 /// Counts blocks and forks. The longest chain of an honest node is the main chain.
-fn chains(measures: &mut Measures, scenario: &Scenario, peers: &[Peer], trace: &Trace) {
-    let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
-    let chains: Vec<_> = honest.filter_map(|(peer, _)| peer.miner()).map(Miner::chain).collect();
+fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) {
+    let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+    let chains: Vec<_> = honest.filter_map(|(node, _)| node.miner()).map(Miner::chain).collect();
     let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
     let all = ledger::blocks(trace).into_iter();
     let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();

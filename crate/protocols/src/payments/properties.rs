@@ -46,7 +46,7 @@ fn of_confirmations() -> Vec<Property<Versions>> {
 }
 
 pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
-    if scenario.algorithm_name() == "lottery" {
+    if scenario.config::<PaymentsConfig>().lottery.is_some() {
         lottery::properties::list()
     } else {
         listed(of_gossip())
@@ -56,8 +56,8 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
 /// The judgement on a finished run.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
-    let is_cut_short =
-        u128::from(trace.sent()) >= limit(scenario) || engine.faults().omissions.is_exhausted();
+    let is_cut_short = u128::from(trace.tally().sent) >= limit(scenario)
+        || engine.faults().omissions.is_exhausted();
     let end = (!is_cut_short).then_some(End::Stop);
     let replay = Replay::new(scenario, trace, end);
     let Some(lottery) = &scenario.config::<PaymentsConfig>().lottery else {
@@ -70,14 +70,14 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     lottery::properties::judge(scenario, lottery, trace, &replay).with_subjects(each)
 }
 
-/// The changes that the rows of some kinds make, for each payment that was made.
+/// The changes that the events of some kinds make, for each payment that was made.
 fn changes(trace: &Trace, kinds: &[EventKind]) -> BTreeMap<PaymentId, Vec<Change<Value>>> {
-    let made = ledger::items(trace).into_iter().map(|item| (item.a.id, Vec::new()));
-    let (rows, mut found) = (trace.rows(), made.collect::<BTreeMap<_, _>>());
-    for (kind, row) in trace.rows_of(kinds) {
-        if let Some(changes) = found.get_mut(&rows.subject_id[row]) {
-            let version = (kind != ledger::REVERSE).then_some(Value(rows.value[row]));
-            changes.push((row, rows.node[row], version));
+    let made = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
+    let (events, mut found) = (trace.events(), made.collect::<BTreeMap<_, _>>());
+    for (kind, event) in trace.events_of(kinds) {
+        if let Some(changes) = found.get_mut(&events.subject_id[event]) {
+            let version = (kind != ledger::REVERSE).then_some(Value(events.value[event]));
+            changes.push((event, events.node[event], version));
         }
     }
     found

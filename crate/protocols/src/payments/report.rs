@@ -4,16 +4,17 @@ use super::config::PaymentsConfig;
 use super::decide;
 use super::measures::measures;
 use crate::ledger::{self, PaymentId, creator, sequence_of};
-use crate::lottery::{Miner, Peer};
+use crate::lottery::{GossipNode, Miner};
 use crate::protocol::monitor::Verdicts;
 use crate::protocol::report::{Measures, PaymentReport, names};
 use crate::protocol::{ProtocolReport, Scenario};
-use bivouac_sim::trace::Trace;
+use bivouac_sim::engine::Engine;
 use bivouac_sim::{NodeId, Round, Value};
 
-/// The report on a finished run of these nodes.
-pub(super) fn report(scenario: &Scenario, nodes: &[Peer], trace: &Trace) -> ProtocolReport {
-    let ids = ledger::items(trace).into_iter().map(|item| item.a.id);
+/// The report on a finished run.
+pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+    let (nodes, trace) = (&engine.nodes()[..scenario.n as usize], engine.trace());
+    let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
     let versions: Vec<Versions> = ids.map(|id| Versions::of(scenario, nodes, id)).collect();
     let mut measures = measures(scenario, nodes, trace);
     add_counts(&mut measures, scenario, &versions);
@@ -35,12 +36,12 @@ struct Versions {
 }
 
 impl Versions {
-    fn of(scenario: &Scenario, nodes: &[Peer], id: PaymentId) -> Self {
+    fn of(scenario: &Scenario, nodes: &[GossipNode], id: PaymentId) -> Self {
         let PaymentsConfig { gossip, lottery, .. } = scenario.config();
         let stored = || nodes.iter().map(|node| node.store().get(id));
         let held: Vec<_> = stored().map(|stored| Some(stored?.payment.version)).collect();
         if let Some(lottery) = lottery {
-            let chains = || nodes.iter().filter_map(Peer::miner).map(Miner::chain);
+            let chains = || nodes.iter().filter_map(GossipNode::miner).map(Miner::chain);
             let decided = chains().map(|chain| chain.version(id, lottery.confirmations));
             let with_it = chains().filter(|it| it.version(id, lottery.confirmations).is_some());
             let rounds = with_it.map(|chain| chain.height() as Round).max().unwrap_or(0);
@@ -55,7 +56,7 @@ impl Versions {
     }
 
     fn report(&self, scenario: &Scenario, is_for_readers: bool) -> PaymentReport {
-        let offers = is_for_readers && scenario.algorithm_name() == "gossip";
+        let offers = is_for_readers && scenario.config::<PaymentsConfig>().lottery.is_none();
         let inputs = offers.then(|| decide::inputs(scenario, &self.held)).flatten();
         PaymentReport {
             id: format!("{}_{}", name(scenario, creator(self.id)), sequence_of(self.id)),

@@ -27,7 +27,7 @@ const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neigh
 /// About how much memory the trace takes for a message, and for another event. It also counts where
 /// no trace is kept, so a sweep has the same runs as the page.
 const MESSAGE_BYTES: u64 = 160;
-const ROW_BYTES: u64 = 64;
+const EVENT_BYTES: u64 = 64;
 /// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
 const OWN_EVENT_STEPS: u64 = 100;
 /// It is a step to search this many events of the queue.
@@ -249,7 +249,7 @@ impl Host for NodeHost<'_> {
             }
             "toss" => {
                 arguments.end(method)?;
-                self.budget().allocate(ROW_BYTES)?;
+                self.budget().allocate(EVENT_BYTES)?;
                 return Ok(self.toss());
             }
             "sign" => {
@@ -390,7 +390,7 @@ impl NodeHost<'_> {
         let (data, before) = self.outbox.signed(data)?;
         let value = self.outbox.value(&data)?;
         let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
-        self.budget().allocate(ROW_BYTES + 4 * signers.len() as u64)?;
+        self.budget().allocate(EVENT_BYTES + 4 * signers.len() as u64)?;
         let fields = [("value", data), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
@@ -398,7 +398,7 @@ impl NodeHost<'_> {
 
     fn hold(&mut self, value: Value) -> Result<(), Problem> {
         if self.outbox.held != value {
-            self.budget().allocate(ROW_BYTES)?;
+            self.budget().allocate(EVENT_BYTES)?;
             self.outbox.held = value;
             self.cx.hold(value, self.outbox.round_of_value());
         }

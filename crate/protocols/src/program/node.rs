@@ -192,7 +192,7 @@ impl Message for ProgramMessage {
 /// A node: its copy of the program, and what the program cannot change.
 #[derive(Debug)]
 pub(super) struct ProgramNode {
-    /// Nothing before the start, after a fault, and while it is crashed.
+    /// Nothing before the start, after an error, and while it is crashed.
     pub(super) machine: Option<Machine>,
     crashed: bool,
     has_started: bool,
@@ -295,8 +295,8 @@ impl Node for ProgramNode {
         self.outbox.crash(unfinished);
         match self.machine.take().map(|machine| machine.into_field("disk")) {
             Some(Ok(disk)) => self.disk = disk.or(Some(Data::None)),
-            Some(Err(fault)) if !self.shared.borrow().has_failed() => {
-                self.shared.borrow_mut().fail(self.outbox.me, now, fault);
+            Some(Err(error)) if !self.shared.borrow().has_failed() => {
+                self.shared.borrow_mut().fail(self.outbox.me, now, error);
             }
             _ => {}
         }
@@ -466,7 +466,7 @@ impl ProgramNode {
             Ok(machine) => {
                 self.shared.borrow_mut().publish(self.outbox.me, self.machine.insert(machine));
             }
-            Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
+            Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
         }
         self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
     }
@@ -517,7 +517,7 @@ impl ProgramNode {
         fields.into()
     }
 
-    /// Calls a function of the program, if it has it. After a fault no node does anything.
+    /// Calls a function of the program, if it has it. After an error no node does anything.
     fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
         if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
             return;
@@ -545,7 +545,7 @@ impl ProgramNode {
             Ok(_) => shared.publish(self.outbox.me, machine),
             // A Byzantine node may as well stop.
             Err(_) if self.is_byzantine => self.machine = None,
-            Err(fault) => shared.fail(self.outbox.me, cx.now, fault),
+            Err(error) => shared.fail(self.outbox.me, cx.now, error),
         }
     }
 }

@@ -142,11 +142,11 @@ pub(super) fn params() -> Vec<Param> {
 pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str) -> Config {
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", (0, n - 1), "n - 1");
-    let text = reader.text(KEY).unwrap_or_else(|| text.into());
+    let text = reader.settings.string(KEY).unwrap_or_else(|| text.into());
     let (text, program) = program(reader, text);
     let problem = problem(reader, &text);
     let stop = if problem == ProblemKind::Generals {
-        if reader.has("stop") {
+        if reader.settings.has("stop") {
             reader.refuse("stop", Allowed::Either { one: "stop", other: "problem=generals" });
         }
         Stop::Quiet
@@ -154,7 +154,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         reader.only_with("messengers", &["problem=generals".into()]);
         Stop::named(reader.word("stop"))
     };
-    let (key, properties) = match reader.text(GIVEN) {
+    let (key, properties) = match reader.settings.string(GIVEN) {
         Some(text) => (GIVEN, Module::given(&text)),
         None => (KEY, Module::own(&text, &program)),
     };
@@ -163,7 +163,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         let reads = text.contains("committed").then(|| Reads::of(&text));
         reads.is_some_and(|reads| reads.field("committed") && reads.field("log"))
     };
-    let switch = |key| reader.optional_word(key).map(|word| word == "on");
+    let switch = |key| reader.settings.word(key).map(|word| word == "on");
     Config::new(ProgramConfig {
         problem,
         has_log: problem == ProblemKind::Log || (problem != ProblemKind::Custom && commits()),
@@ -173,8 +173,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         stop,
         disks: disks(reader, n),
         properties: properties.map(Arc::new),
-        steps_max: reader.optional_int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
-        f: reader.optional_int("f").map_or((faulty.len() as u32).min(n - 1), |f| f as u32),
+        steps_max: reader.settings.int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
+        f: reader.settings.int("f").map_or((faulty.len() as u32).min(n - 1), |f| f as u32),
         rounds: reader.int("rounds") as Round,
         watched: None,
         program,
@@ -186,7 +186,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
 /// given properties, somebody else has stated what the program must do.
 fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
     let stated = model::first_line(program).find_map(|word| word.strip_prefix("problem="));
-    match reader.optional_word("problem").or(stated.filter(|_| !reader.has(GIVEN))) {
+    match reader.settings.word("problem").or(stated.filter(|_| !reader.settings.has(GIVEN))) {
         Some(word) if ProblemKind::NAMES.contains(&word) => return ProblemKind::named(word),
         Some(word) if reader.errors.iter().all(|error| error.key != "problem") => {
             reader.refuse_value("problem", word, Allowed::one_of(ProblemKind::NAMES, word));
@@ -198,7 +198,7 @@ fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
 
 /// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
 fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
-    let Some(text) = reader.text("disk") else { return BTreeMap::new() };
+    let Some(text) = reader.settings.string("disk") else { return BTreeMap::new() };
     let disk = |(id, data): &(Data, Data)| {
         let Data::Int(id) = id else { return None };
         Some((u32::try_from(*id).ok().filter(|&id| id < n)?, data.clone()))
@@ -218,8 +218,8 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
 fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
     match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
         Ok(program) => (text, program.into()),
-        Err(fault) => {
-            reader.refuse_with(KEY, InputError::of_program(KEY, &text, fault));
+        Err(error) => {
+            reader.refuse_with(KEY, InputError::of_program(KEY, &text, error));
             let first = Program::parse(FIRST).expect("the first program is valid");
             (FIRST.into(), first.into())
         }

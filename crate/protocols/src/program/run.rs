@@ -13,7 +13,7 @@ use crate::protocol::{ProtocolReport, ProtocolRun, Scenario};
 use bivouac_interpreter::{Budget, Error, Gauge, Machine, Problem};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
-use bivouac_sim::engine::{Engine, Nodes, Setup};
+use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
@@ -103,11 +103,11 @@ impl Shared {
         }
     }
 
-    pub(super) fn fault(&self) -> Option<&RunError> {
+    pub(super) fn error(&self) -> Option<&RunError> {
         self.output.error.as_ref()
     }
 
-    pub(super) fn take_fault(&mut self) -> Option<RunError> {
+    pub(super) fn take_error(&mut self) -> Option<RunError> {
         self.output.error.take()
     }
 
@@ -116,34 +116,27 @@ impl Shared {
     }
 
     /// Ends the run: no node does anything after that.
-    pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Error) {
-        let error = InputError::of_program(KEY, &self.config.text, fault);
-        self.output.error = Some(RunError { node, t, error });
+    pub(super) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
+        let error = InputError::of_program(KEY, &self.config.text, error);
+        self.output.error = Some(RunError { node, tick, error });
     }
 
-    pub(super) fn print(&mut self, node: NodeId, t: Tick, text: &str) -> Result<(), Problem> {
+    pub(super) fn print(&mut self, node: NodeId, tick: Tick, text: &str) -> Result<(), Problem> {
         let text = match self.output.printed.len() {
             ..PRINTED_MAX => text,
             PRINTED_MAX => "…",
             _ => return Ok(()),
         };
         self.budget.allocate(PRINTED_BYTES * text.len() as u64)?;
-        self.output.printed.push(Printed { node, t, text: text.into() });
+        self.output.printed.push(Printed { node, tick, text: text.into() });
         Ok(())
     }
 }
 
-/// What the program has printed, and the error that ended it, if any.
-fn output(engine: &Engine) -> Output {
-    let output = engine.first_node::<ProgramNode>().map(|node| node.shared.borrow().output.clone());
-    let fields = &engine.trace().descriptions().fields;
-    let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
-    Output { fields, ..output.unwrap_or_default() }
-}
-
 /// A run of a program.
 pub(super) struct ProgramRun {
-    engine: Box<Engine<Nodes<ProgramNode>>>,
+    engine: Box<Engine>,
+    shared: Rc<RefCell<Shared>>,
     judge: Rc<RefCell<Judge>>,
     is_over: bool,
 }
@@ -162,29 +155,27 @@ impl ProgramRun {
         };
         let mut engine = Engine::new(setup, nodes(scenario, &shared));
         if config.stop == Stop::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
-            Engine::end_when_all_decided(&mut *engine, scenario.n);
+            engine.end_when_all_decided(scenario.n);
         }
-        Self { engine, judge, is_over: false }
+        Self { engine, shared, judge, is_over: false }
     }
 }
 
 impl ProtocolRun for ProgramRun {
     fn engine(&self) -> &Engine {
-        &*self.engine
+        &self.engine
     }
 
     fn advance(&mut self, budget: u32) -> bool {
-        let engine: &mut Engine = &mut *self.engine;
-        if !self.is_over && engine.advance(budget) {
+        if !self.is_over && self.engine.advance(budget) {
             self.is_over = true;
-            self.judge.borrow_mut().finish(engine);
+            self.judge.borrow_mut().finish(&self.engine);
         }
         self.is_over
     }
 
     fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
-        let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
-        node.shared.borrow().values.borrow().names()
+        self.shared.borrow().values.borrow().names()
     }
 
     fn judge(&self, _scenario: &Scenario) -> Judgement {
@@ -200,24 +191,24 @@ impl ProtocolRun for ProgramRun {
     }
 
     fn uses_chance(&self) -> bool {
-        self.engine().first_node::<ProgramNode>().is_some_and(|it| it.shared.borrow().uses_chance)
+        self.shared.borrow().uses_chance
     }
 
     fn steps(&self) -> u64 {
-        let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
-        node.shared.borrow().budget.total_steps()
+        self.shared.borrow().budget.total_steps()
     }
 
     fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
-        let nodes = self.engine.nodes();
-        let node = nodes[0].shared.borrow_mut().last.take()?;
-        nodes[node as usize].machine.as_ref()?.gauges(out);
+        let node = self.shared.borrow_mut().last.take()?;
+        self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.gauges(out);
         Some(node)
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
         let engine = self.engine();
-        let output = output(engine);
+        let fields = &engine.trace().descriptions().fields;
+        let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
+        let output = Output { fields, ..self.shared.borrow().output.clone() };
         let agreed = engine.observation().and_then(|seen| seen.reached);
         let report = match agreed.filter(|_| output.error.is_none()) {
             // The value that a node holds counts as its decision, unless it has decided.

@@ -33,8 +33,8 @@ pub(super) fn state(machine: &Machine, config: &ProgramConfig) -> Fields {
             Ok(data) => state.with(name, data),
             Err(text) => state.with(name, BTreeMap::from([("repr", text)])),
         }),
-        Err(fault) => {
-            let error = InputError::of_program(KEY, &config.text, fault);
+        Err(error) => {
+            let error = InputError::of_program(KEY, &config.text, error);
             state.with("show", BTreeMap::from([("error", error)]))
         }
     }

@@ -522,7 +522,7 @@ impl Steps {
             self.read_effects(id, rest, &mut fall, acts)?;
             self.check_revealed(id)?;
             let is_endless = rest.own.len() > HANDLERS_MAX;
-            if self.shared.borrow_mut().take_fault().is_some() || is_endless {
+            if self.shared.borrow_mut().take_error().is_some() || is_endless {
                 acts.push(Act::Fail);
                 break;
             }

@@ -99,8 +99,8 @@ impl Judge {
 
     pub(super) fn judgement(&self) -> Judgement {
         let mut judgement = self.monitor.judgement.clone();
-        if let Some(fault) = self.state.shared.borrow().fault() {
-            judgement.abandon(fault.clone().into());
+        if let Some(error) = self.state.shared.borrow().error() {
+            judgement.abandon(error.clone().into());
         }
         judgement
     }
@@ -151,7 +151,7 @@ impl Judge {
         if self.monitor.judgement.error.is_none()
             && let Some(mut error) = self.state.property_error()
         {
-            error.t = engine.now();
+            error.tick = engine.now();
             self.monitor.judgement.error = Some(error);
             self.state.shared.borrow_mut().copies_fields = false;
             // The properties before the failed one are not known any more, either.

@@ -19,7 +19,7 @@ pub struct ProgramCall {
     pub node: NodeId,
     /// When they were.
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// The lines that ran, in order.
     pub lines: Vec<u32>,
     /// The node's variables after that.
@@ -47,15 +47,15 @@ pub struct Handler {
     /// The node.
     pub node: NodeId,
     /// When it ran.
-    pub t: Tick,
+    pub tick: Tick,
     /// The name of the function.
     pub function: String,
     /// The sender of the message, the name of the timer, the command or the round.
     pub argument: Option<Data>,
     /// What it has done to the variables.
     pub effects: Effects,
-    /// How many rows the trace had when all was done that it asked for.
-    pub rows: Option<u32>,
+    /// How many events the trace had when all was done that it asked for.
+    pub events: Option<u32>,
 }
 
 /// Which calls are recorded.
@@ -105,30 +105,30 @@ impl Recorder {
     /// The handler has run.
     pub(super) fn end(
         &mut self,
-        (node, t): (NodeId, Tick),
+        (node, tick): (NodeId, Tick),
         handler: Handler,
         machine: &mut Machine,
     ) {
         let ignored = [&CONSTANTS[..], &["now", "round"]].concat();
         let effects = self.journal.add(node, machine, &ignored);
-        self.handlers.push(Handler { node, t, effects, ..handler });
+        self.handlers.push(Handler { node, tick, effects, ..handler });
     }
 
     /// The engine has done what the last handler asked for.
     pub(super) fn close(&mut self, trace: &Trace) {
         if let Some(last) = self.handlers.last_mut() {
-            last.rows.get_or_insert(trace.rows().kind.len() as u32);
+            last.events.get_or_insert(trace.events().kind.len() as u32);
         }
     }
 
     /// Records a call. Consecutive calls of one node at the same tick are merged.
     pub(super) fn saw(
         &mut self,
-        (node, t): (NodeId, Tick),
+        (node, tick): (NodeId, Tick),
         lines: Vec<u32>,
         (before, after): (Fields, Fields),
     ) {
-        let earlier = self.call.take().filter(|call| (call.node, call.t) == (node, t));
+        let earlier = self.call.take().filter(|call| (call.node, call.tick) == (node, tick));
         let (mut all_lines, variables_before) =
             earlier.map_or_else(Default::default, |call| (call.lines, call.variables));
         all_lines.extend(lines);
@@ -140,7 +140,7 @@ impl Recorder {
             value,
         };
         let variables = after.into_iter().map(variable).collect();
-        self.call = Some(ProgramCall { node, t, lines: all_lines, variables });
+        self.call = Some(ProgramCall { node, tick, lines: all_lines, variables });
     }
 }
 
@@ -152,18 +152,18 @@ fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dy
     Some(scenario.protocol.start(&scenario, record))
 }
 
-/// The recorder of a run; `None` before its program has started.
-fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
-    let node = run.engine().first_node::<ProgramNode>()?;
-    Some(Ref::map(node.shared.borrow(), |shared| &shared.recorder))
+/// The recorder of a run.
+fn recorder(run: &dyn ProtocolRun) -> Ref<'_, Recorder> {
+    let node = &run.engine().nodes::<ProgramNode>()[0];
+    Ref::map(node.shared.borrow(), |shared| &shared.recorder)
 }
 
-/// The last call of a node's program up to tick `t`, merged with its earlier calls at that tick. If
+/// The last call of a node's program up to `tick`, merged with its earlier calls at that tick. If
 /// no node is given, all nodes count. `None` if there was no call, or the run has no program.
-pub fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-    let mut run = begin(scenario, Watched::Last(t, node), Record::Sums)?;
-    while run.engine().now() <= t && !run.advance(64) {}
-    recorder(&*run)?.call.clone()
+pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
+    let mut run = begin(scenario, Watched::Last(tick, node), Record::Sums)?;
+    while run.engine().now() <= tick && !run.advance(64) {}
+    recorder(&*run).call.clone()
 }
 
 /// The handlers of a run, and the index of the last one that has changed each variable of a node.
@@ -171,7 +171,8 @@ pub type History = (Vec<Handler>, BTreeMap<(NodeId, String), usize>);
 
 /// That of a run up to its first error or violation of safety. `None` if it has no program.
 pub fn history(scenario: &Scenario) -> Option<History> {
-    let mut run = begin(scenario, Watched::All, Record::Rows)?;
+    let mut run = begin(scenario, Watched::All, Record::Events)?;
     while !run.has_failed() && !run.advance(1) {}
-    recorder(&*run).map(|recorder| (recorder.handlers.clone(), recorder.journal.writers.clone()))
+    let recorder = recorder(&*run);
+    Some((recorder.handlers.clone(), recorder.journal.writers.clone()))
 }

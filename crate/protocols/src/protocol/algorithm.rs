@@ -34,9 +34,9 @@ pub struct Algorithm {
     /// The kinds of event that its nodes report, with their names.
     #[serde(skip)]
     pub(crate) event_kinds: &'static [(EventKind, &'static str)],
-    /// What its reports may measure beside rounds and messages.
+    /// What its reports may measure beside rounds and messages, in groups.
     #[serde(skip)]
-    pub(crate) measures: &'static [Measure],
+    pub(crate) measures: &'static [&'static [Measure]],
 }
 
 /// Algorithms whose runs are shown in the same way. The page has a folder for each family.
@@ -73,13 +73,13 @@ pub enum Speed {
 pub struct AlgorithmStep {
     /// Its name. Each language has a sentence for it.
     pub name: &'static str,
-    /// The kinds of row that belong to it; empty for all.
+    /// The kinds of event that belong to it; empty for all.
     #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
     #[serde(serialize_with = "event_names")]
     pub kinds: &'static [EventKind],
-    /// The kinds of message that belong to it; empty for all, and for rows without a message.
+    /// The kinds of message that belong to it; empty for all, and for events without a message.
     pub messages: &'static [&'static str],
-    /// The first and the last round whose rows belong to it.
+    /// The first and the last round whose events belong to it.
     pub rounds: (Round, Round),
     /// The phase whose messages belong to it; 0 for all.
     pub phase: u8,
@@ -102,7 +102,7 @@ pub(crate) const STEP: AlgorithmStep = AlgorithmStep {
 
 const ANY_ROUND: (Round, Round) = (0, Round::MAX);
 
-/// The kinds of row that are about a message on its way.
+/// The kinds of event that are about a message on its way.
 pub(crate) const OF_A_MESSAGE: &[EventKind] = &[
     EventKind::SEND,
     EventKind::DEPART,

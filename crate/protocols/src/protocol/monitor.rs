@@ -114,7 +114,7 @@ pub(crate) fn listed<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct VerdictEvent {
     /// The verdict counts all events up to this tick.
-    pub t: Tick,
+    pub tick: Tick,
     /// The name of the property.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub property: Name,
@@ -187,7 +187,7 @@ impl Judgement {
         self.verdicts.0.extend(other.verdicts.0);
         self.terminated &= other.terminated;
         self.events.extend(other.events);
-        self.events.sort_by_key(|event| event.t);
+        self.events.sort_by_key(|event| event.tick);
         self
     }
 
@@ -198,7 +198,7 @@ impl Judgement {
             self.events.extend(part.events.into_iter().map(about));
             self.subjects.entry(id).or_default().0.extend(part.verdicts.0);
         }
-        self.events.sort_by_key(|event| event.t);
+        self.events.sort_by_key(|event| event.tick);
         self
     }
 
@@ -215,7 +215,7 @@ impl Judgement {
             let events =
                 numbered.flat_map(|(part, it)| it.1.events.iter().map(move |it| (part, it)));
             let mut events: Vec<_> = events.filter(|(_, event)| event.property == name).collect();
-            events.sort_by_key(|(_, event)| event.t);
+            events.sort_by_key(|(_, event)| event.tick);
             let (mut current, mut counts) = (vec![Verdict::Open; parts.len()], [0; 4]);
             counts[Verdict::Open as usize] = parts.len();
             if parts.is_empty() {
@@ -226,7 +226,7 @@ impl Judgement {
                 counts[event.verdict as usize] += 1;
                 let worst = WORST_FIRST.into_iter().find(|&it| counts[it as usize] > 0);
                 all.note(
-                    event.t,
+                    event.tick,
                     index,
                     worst.unwrap_or(Verdict::Vacuous),
                     event.violation.clone(),
@@ -238,17 +238,23 @@ impl Judgement {
 
     /// The program has failed. What was violated before that counts, and all else is unknown.
     pub(crate) fn abandon(&mut self, error: Violation) {
-        let t = self.events.last().map_or(error.t, |last| last.t.max(error.t));
+        let tick = self.events.last().map_or(error.tick, |last| last.tick.max(error.tick));
         for index in 0..self.verdicts.0.len() {
             if self.verdicts.0[index].1 != Verdict::Violated {
-                self.note(t, index, Verdict::Open, None);
+                self.note(tick, index, Verdict::Open, None);
             }
         }
         (self.error, self.terminated) = (Some(error), false);
     }
 
     /// Notes the verdict on the property with this index, in place of an earlier one at that tick.
-    fn note(&mut self, t: Tick, index: usize, verdict: Verdict, violation: Option<Box<Violation>>) {
+    fn note(
+        &mut self,
+        tick: Tick,
+        index: usize,
+        verdict: Verdict,
+        violation: Option<Box<Violation>>,
+    ) {
         let (property, current) = &mut self.verdicts.0[index];
         let mut before = std::mem::replace(current, verdict);
         if before == verdict {
@@ -256,7 +262,7 @@ impl Judgement {
         }
         let is_own = |event: &VerdictEvent| event.property == *property && event.subject.is_none();
         if let Some(last) = self.events.iter().rposition(is_own)
-            && self.events[last].t == t
+            && self.events[last].tick == tick
         {
             self.events.remove(last);
             before =
@@ -264,7 +270,7 @@ impl Judgement {
         }
         if before != verdict {
             let property = property.clone();
-            self.events.push(VerdictEvent { t, property, subject: None, verdict, violation });
+            self.events.push(VerdictEvent { tick, property, subject: None, verdict, violation });
         }
     }
 }
@@ -284,7 +290,7 @@ impl<S> Monitor<S> {
 
     /// Judges the state at a tick. The last state comes with the end of the run, unless a mere
     /// limit has stopped it.
-    pub(crate) fn observe(&mut self, t: Tick, state: &S, end: Option<End>) {
+    pub(crate) fn observe(&mut self, tick: Tick, state: &S, end: Option<End>) {
         for (index, Property { info, predicate }) in self.properties.iter().enumerate() {
             if self.judgement.verdicts.0[index].1 == Verdict::Violated {
                 continue;
@@ -293,13 +299,13 @@ impl<S> Monitor<S> {
                 Outcome::Held => (Verdict::Held, None),
                 Outcome::Vacuous => (Verdict::Vacuous, None),
                 Outcome::Fails(mut violation) if info.kind == Kind::Always || end.is_some() => {
-                    (violation.property, violation.t) = (info.name.clone(), t);
+                    (violation.property, violation.tick) = (info.name.clone(), tick);
                     violation.end = end.filter(|_| info.kind == Kind::Eventually);
                     (Verdict::Violated, Some(violation))
                 }
                 Outcome::Fails(_) | Outcome::Open => (Verdict::Open, None),
             };
-            self.judgement.note(t, index, verdict, violation);
+            self.judgement.note(tick, index, verdict, violation);
         }
         let is_met = |verdict| matches!(verdict, Verdict::Held | Verdict::Vacuous);
         let terminated = self.verdicts(Kind::Eventually).all(is_met);

@@ -182,20 +182,21 @@ pub(crate) fn judge_last<S>(
     monitor.judgement
 }
 
-/// From this row of the trace on, this node has this value.
+/// From this event of the trace on, this node has this value.
 pub(crate) type Change<T> = (usize, NodeId, Option<T>);
 
-/// The changes that the rows of one kind make, such as the decisions.
+/// The changes that the events of one kind make, such as the decisions.
 pub(crate) fn changes(trace: &Trace, kind: EventKind) -> Vec<Change<Value>> {
-    let rows = trace.rows();
-    let change = |(_, row): (_, usize)| (row, rows.node[row], Some(Value(rows.value[row])));
-    trace.rows_of(&[kind]).map(change).collect()
+    let events = trace.events();
+    let change =
+        |(_, event): (_, usize)| (event, events.node[event], Some(Value(events.value[event])));
+    trace.events_of(&[kind]).map(change).collect()
 }
 
 /// A finished run of a built-in algorithm, whose states can be shown to a monitor.
 pub(crate) struct Replay<'a> {
     trace: &'a Trace,
-    /// From this row on, this node has this role.
+    /// From this event on, this node has this role.
     faults: Vec<(usize, NodeId, Role)>,
     end: Option<End>,
 }
@@ -203,21 +204,21 @@ pub(crate) struct Replay<'a> {
 impl<'a> Replay<'a> {
     pub(crate) fn new(scenario: &Scenario, trace: &'a Trace, end: Option<End>) -> Self {
         let kinds = [EventKind::CRASH, EventKind::RESTART, EventKind::CORRUPT, EventKind::RESTORE];
-        let fault = |(kind, row): (EventKind, usize)| {
-            let node = trace.rows().node[row];
+        let fault = |(kind, event): (EventKind, usize)| {
+            let node = trace.events().node[event];
             let role = match kind {
                 EventKind::CRASH => Role::Crashed,
                 EventKind::RESTART if scenario.is_honest(node) => Role::Restarted,
                 EventKind::RESTART => return None,
                 _ => Role::Byzantine,
             };
-            (node < scenario.n).then_some((row, node, role))
+            (node < scenario.n).then_some((event, node, role))
         };
-        let faults = trace.rows_of(&kinds).filter_map(fault).collect();
+        let faults = trace.events_of(&kinds).filter_map(fault).collect();
         Self { trace, faults, end }
     }
 
-    /// Judges the run in which the values of `nodes` change like this, in the order of the rows.
+    /// Judges the run in which the values of `nodes` change like this, in the order of the events.
     pub(crate) fn judge<T: Copy + PartialEq>(
         &self,
         properties: Vec<Property<Nodes<T>>>,
@@ -225,7 +226,7 @@ impl<'a> Replay<'a> {
         changes: Vec<Change<T>>,
     ) -> Judgement {
         let mut monitor = Monitor::new(properties);
-        let tick = |row: usize| self.trace.rows().time.at(row);
+        let tick = |event: usize| self.trace.events().time.at(event);
         let mut faults = self.faults.iter().peekable();
         let mut changes = changes.into_iter();
         monitor.observe(0, &nodes, None);
@@ -233,14 +234,14 @@ impl<'a> Replay<'a> {
         loop {
             let change = changes.next();
             let is_earlier = |fault: &&(usize, _, _)| change.is_none_or(|it| fault.0 < it.0);
-            while let Some(&(row, node, role)) = faults.next_if(is_earlier) {
+            while let Some(&(event, node, role)) = faults.next_if(is_earlier) {
                 if nodes.roles[node as usize] != Role::Byzantine {
                     nodes.roles[node as usize] = role;
                     counts = Counts::of(&nodes);
-                    monitor.observe(tick(row), &nodes, None);
+                    monitor.observe(tick(event), &nodes, None);
                 }
             }
-            let Some((row, node, value)) = change else { break };
+            let Some((event, node, value)) = change else { break };
             let Some(own) = nodes.values.get_mut(node as usize) else { continue };
             let before = std::mem::replace(own, value);
             let matters = match nodes.roles[node as usize] {
@@ -249,7 +250,7 @@ impl<'a> Replay<'a> {
                 role => role == Role::Crashed,
             };
             if matters {
-                monitor.observe(tick(row), &nodes, None);
+                monitor.observe(tick(event), &nodes, None);
             }
         }
         monitor.observe(self.trace.ticks(), &nodes, self.end);

@@ -27,7 +27,7 @@ pub struct Report {
     /// How many messages there were.
     pub messages: Counts,
     /// How many rounds it took. Among generals these are rounds of messages; else they count until
-    /// the loyal agreed or decided, or until the run was given up.
+    /// the correct nodes agreed or decided, or until the run was given up.
     pub rounds: Round,
     /// The time of the last event. Like all times of a report, it is written in milliseconds.
     #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
@@ -46,7 +46,7 @@ pub struct Report {
     #[cfg_attr(feature = "types", ts(optional))]
     pub property_error: Option<Violation>,
     /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
-    /// what each node held when all loyal ones held the same.
+    /// what each node held when all correct ones held the same.
     pub decisions: Vec<Option<ValueName>>,
     /// One entry for each node.
     pub nodes: Vec<NodeReport>,
@@ -136,7 +136,7 @@ pub struct Printed {
     /// The moment.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// The text.
     pub text: String,
 }
@@ -150,7 +150,7 @@ pub struct RunError {
     /// The moment.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// What is wrong, and in which line.
     pub error: InputError,
 }
@@ -173,8 +173,8 @@ pub struct Counts {
 pub struct NodeReport {
     /// Its id.
     pub id: NodeId,
-    /// Whether it was never a traitor, and is not crashed at the end.
-    pub loyal: bool,
+    /// Whether it was never Byzantine, and is not crashed at the end.
+    pub correct: bool,
     /// What it decided.
     pub decision: Option<ValueName>,
     /// How many messages with each value reached it.
@@ -201,7 +201,7 @@ impl Report {
     }
 }
 
-/// Reports on a finished run. A node that was a traitor at any time, or crashed for good, counts as
+/// Reports on a finished run. A node that was Byzantine at any time, or crashed for good, counts as
 /// faulty.
 pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
     let (trace, faults) = (run.engine().trace(), run.engine().faults());
@@ -284,7 +284,7 @@ fn nodes(
     let heard = |id: usize| trace.tally().heard_by(id as NodeId).filter_map(entry).collect();
     let node = |id: usize| NodeReport {
         id: id as NodeId,
-        loyal: scenario.is_honest(id as NodeId),
+        correct: scenario.is_honest(id as NodeId),
         decision: decisions[id].map(|value| scenario.value_name(names, value)),
         heard: heard(id),
     };
@@ -297,9 +297,9 @@ fn nodes(
 pub struct FaultReport {
     /// The entry as the scenario writes it.
     pub text: String,
-    /// Its row in the trace; `None` if it had no effect.
-    pub row: Option<u32>,
-    /// The time of that row.
+    /// Its event in the trace; `None` if it had no effect.
+    pub event: Option<u32>,
+    /// The time of that event.
     #[serde(rename = "ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub tick: Option<Tick>,
@@ -311,7 +311,7 @@ pub struct FaultReport {
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),
-        row: outcome.ok().map(|(row, _)| row),
+        event: outcome.ok().map(|(event, _)| event),
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
     };
@@ -357,7 +357,7 @@ impl ProtocolReport {
     }
 }
 
-/// The round in which the last loyal node decided; `None` if one did not, as a commander, or if
+/// The round in which the last correct node decided; `None` if one did not, as a commander, or if
 /// there are no rounds.
 fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);

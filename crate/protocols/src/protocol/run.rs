@@ -4,7 +4,7 @@ use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
 use super::monitor::Judgement;
 use super::report::{Report, report};
 use super::{ProtocolReport, Scenario};
-use crate::encode::{Sink, encode};
+
 use bivouac_interpreter::Gauge;
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
 use bivouac_sim::NodeId;
@@ -59,7 +59,7 @@ impl Run {
     /// Handles at most `budget` events.
     pub fn advance(&mut self, budget: u32) -> Progress {
         self.done = self.done || self.running.advance(budget);
-        let (cost, sent) = (Cost::of(&self.scenario), self.trace().sent());
+        let (cost, sent) = (Cost::of(&self.scenario), self.trace().tally().sent);
         let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
         let expected = expected.filter(|&expected| cost.exact && sent <= expected);
         Progress { done: self.done, sent, expected }
@@ -90,25 +90,6 @@ impl Run {
     /// The names of the values so far, by number.
     pub fn value_names(&self) -> Vec<ValueName> {
         self.running.value_names(&self.scenario)
-    }
-
-    /// The trace as one buffer, see [`crate::encode`].
-    pub fn take(&self) -> Vec<u8> {
-        let mut buffer = Vec::new();
-        self.take_into(&mut buffer);
-        buffer
-    }
-
-    /// The same, piece by piece into a sink.
-    pub fn take_into(&self, sink: &mut impl Sink) {
-        encode(
-            &self.scenario,
-            self.trace(),
-            self.value_names(),
-            self.rounds(),
-            self.judgement().events,
-            sink,
-        );
     }
 
     /// What the monitor has found in the finished run.

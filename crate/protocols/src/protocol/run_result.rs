@@ -48,7 +48,7 @@ impl RunResult {
         while !run.advance(u32::MAX).done {}
         let report = run.report();
         let of_property = report.property_error.as_ref().and_then(|violation| {
-            Some(RunError { node: 0, t: violation.t, error: violation.error.clone()? })
+            Some(RunError { node: 0, tick: violation.tick, error: violation.error.clone()? })
         });
         let error = report.error().cloned().or(of_property).map(Box::new);
         let Report { verdict, terminated, rounds, messages, duration, measures, .. } = report;

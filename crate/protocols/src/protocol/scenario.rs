@@ -151,14 +151,32 @@ impl Scenario {
         }
     }
 
+    /// The valid scenario of some settings.
+    ///
+    /// # Errors
+    /// All that is wrong with them.
+    pub fn of(settings: Settings) -> Result<Self, Vec<InputError>> {
+        let mut errors = Vec::new();
+        let scenario = scenario(settings, &mut errors);
+        if errors.is_empty() { Ok(scenario) } else { Err(errors) }
+    }
+
     /// The scenario of the same text with another seed; `None` if that is not valid.
     pub fn with_seed(&self, seed: u64) -> Option<Self> {
-        with_seed(self, seed)
+        let mut settings = self.settings.clone();
+        settings.put("seed", ParamValue::Int(seed));
+        if depends_little_on_seed(self, &settings) {
+            return Some(reseeded(self, settings, seed));
+        }
+        Self::of(settings).ok()
     }
 
     /// The same scenario with another number; `None` if that is not valid.
     pub(crate) fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
-        with_number(self, key, number)
+        let param = PARAMS.find(key, self.settings.algorithm())?;
+        let mut settings = self.settings.clone();
+        settings.put(key, param.kind.read(key, &number.to_string()).ok()?);
+        Self::of(settings).ok()
     }
 
     /// The canonical text: the table's order, defaults omitted.
@@ -191,11 +209,6 @@ impl Scenario {
     /// The properties of its run.
     pub fn properties(&self) -> Vec<PropertyInfo> {
         self.protocol.properties(self)
-    }
-
-    /// The keys that the text gave.
-    pub fn given(&self) -> Vec<&'static str> {
-        self.settings.keys()
     }
 
     /// Whether only the faulty nodes keep a message from arriving as it was sent.
@@ -337,7 +350,7 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
     let Algorithm { alphabet, has_program, proposals, .. } = *protocol.algorithm();
     let (domain, inputs) = has_program.then(|| reader.program_values(n, seed)).flatten().unzip();
-    let letters = reader.optional_int("values").unwrap_or(2) as u8;
+    let letters = reader.settings.int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
     let payments = config.get::<payments::PaymentsConfig>();
@@ -349,7 +362,7 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
     let schedule =
         reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
-    let strategy = reader.optional_word("strategy").map_or(Strategy::Honest, Strategy::named);
+    let strategy = reader.settings.word("strategy").map_or(Strategy::Honest, Strategy::named);
     let graph = reader.graph(n);
     reader.check_model(n);
     let names = reader.names(nodes);
@@ -376,31 +389,6 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
         expected_digest: settings.string("d"),
         settings,
     }
-}
-
-/// The same scenario with another seed; `None` if that is not valid.
-pub fn with_seed(first: &Scenario, seed: u64) -> Option<Scenario> {
-    let mut settings = first.settings.clone();
-    settings.put("seed", ParamValue::Int(seed));
-    if depends_little_on_seed(first, &settings) {
-        return Some(reseeded(first, settings, seed));
-    }
-    valid(settings)
-}
-
-/// The same scenario with another number for a key; `None` if that is not valid.
-pub(crate) fn with_number(first: &Scenario, key: &'static str, number: u64) -> Option<Scenario> {
-    let param = PARAMS.find(key, first.settings.algorithm())?;
-    let mut settings = first.settings.clone();
-    settings.put(key, param.kind.read(key, &number.to_string()).ok()?);
-    valid(settings)
-}
-
-/// The scenario of some settings, if it is valid.
-fn valid(settings: Settings) -> Option<Scenario> {
-    let mut errors = Vec::new();
-    let scenario = scenario(settings, &mut errors);
-    errors.is_empty().then_some(scenario)
 }
 
 /// Whether the seed decides only which nodes are faulty, and what the protocol itself draws. Then

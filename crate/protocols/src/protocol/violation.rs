@@ -16,7 +16,7 @@ pub struct Violation {
     /// When it is violated. It is written in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub t: Tick,
+    pub tick: Tick,
     /// What is wrong.
     pub reason: Reason,
     /// The nodes that show it. Sentences call them `first` and `last`.
@@ -123,7 +123,7 @@ pub struct NodeFields {
 impl Violation {
     pub(crate) fn new(reason: Reason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
         let (property, states) = (Name::default(), Vec::new());
-        Self { property, t: 0, reason, nodes, values, end: None, error: None, states }
+        Self { property, tick: 0, reason, nodes, values, end: None, error: None, states }
     }
 
     /// Whether its property must hold only eventually.
@@ -139,8 +139,8 @@ impl Violation {
 }
 
 impl From<RunError> for Violation {
-    fn from(RunError { node, t, error }: RunError) -> Self {
+    fn from(RunError { node, tick, error }: RunError) -> Self {
         let violation = Self::new(Reason::Error, vec![node], Vec::new());
-        Self { property: "error".into(), t, error: Some(error), ..violation }
+        Self { property: "error".into(), tick, error: Some(error), ..violation }
     }
 }

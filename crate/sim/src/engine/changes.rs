@@ -1,7 +1,7 @@
 //! Sets and cancels the timers of nodes. In a recorded run, tells the trace about them, and about
 //! the state of a node after each event.
 
-use super::event::Event;
+use super::queued::Queued;
 use super::{AnyNodes, Engine};
 use crate::node::Timer;
 use crate::trace::Change;
@@ -11,7 +11,7 @@ impl Engine {
     /// Sets a timer of a node for a tick.
     #[inline]
     pub(super) fn set_timer(&mut self, id: NodeId, timer: Timer, due: Tick) {
-        self.queue.push(due, Event::Wake(id, timer));
+        self.queue.push(due, Queued::Wake(id, timer));
         if self.trace.keeps_changes() {
             self.record_timer(id, timer, Change::TimerSet, &due.to_string());
         }
@@ -25,7 +25,7 @@ impl Engine {
     ) {
         let mut cancelled = Vec::new();
         self.queue.remove(|_, &event| match event {
-            Event::Wake(node, timer) if node == id && which(&self.nodes, timer) => {
+            Queued::Wake(node, timer) if node == id && which(&self.nodes, timer) => {
                 cancelled.push(timer);
                 true
             }

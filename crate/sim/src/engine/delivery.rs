@@ -1,6 +1,6 @@
 //! How the engine delivers messages, and what it does when nodes ask for something.
 
-use super::event::{Delivery, Event, Step};
+use super::queued::{Delivery, Queued, Step};
 use super::{Engine, Input};
 use crate::network::Route;
 use crate::node::{Effect, MessageView, Randomness};
@@ -38,7 +38,7 @@ impl Engine {
     /// Puts the arrival or the loss of a message into the queue.
     fn schedule_arrival(&mut self, number: u32, delivery: Delivery) {
         let step = if delivery.lost { Step::Lose } else { Step::Arrive };
-        self.queue.push(self.arrives(number), Event::Message(Delivery { step, ..delivery }));
+        self.queue.push(self.arrives(number), Queued::Message(Delivery { step, ..delivery }));
     }
 
     /// A message has arrived. Its receiver handles it now, or later if it waits in the inbox.
@@ -63,7 +63,7 @@ impl Engine {
         if done > now {
             let cause = self.trace.arrive(now, number, delivery.cause);
             let delivery = Delivery { cause, step, ..delivery };
-            return self.queue.push(done, Event::Message(delivery));
+            return self.queue.push(done, Queued::Message(delivery));
         }
         self.handle_message(number, Delivery { step, ..delivery }, false);
     }
@@ -90,20 +90,20 @@ impl Engine {
         } else {
             Outcome::Delivered
         };
-        let row = if waited {
+        let event = if waited {
             self.trace.handle(now, number, outcome, cause)
         } else {
             self.trace.end(now, number, outcome, cause)
         };
         if outcome == Outcome::Delivered {
-            self.run_node(to, row, Input::Receive(delivery.slot));
+            self.run_node(to, event, Input::Receive(delivery.slot));
         } else {
             self.nodes.discard(delivery.slot);
         }
     }
 
     /// Lets a node act, and does what it asks.
-    pub(super) fn run_node(&mut self, id: NodeId, row: u32, input: Input) {
+    pub(super) fn run_node(&mut self, id: NodeId, mut cause: u32, input: Input) {
         if self.faults.crashed(id) {
             return self.defer(id, input);
         }
@@ -118,7 +118,7 @@ impl Engine {
         if self.trace.keeps_changes() {
             self.record_changes(id, fired);
         }
-        let mut cause = row;
+
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
             if has_hooks {
@@ -138,7 +138,7 @@ impl Engine {
         }
     }
 
-    /// Does one thing that a node asks for. Returns the row that is the cause of what it asks next.
+    /// Does one thing that a node asks for. Returns the event that causes what it asks next.
     pub(super) fn apply_effect(&mut self, id: NodeId, effect: Effect, cause: u32) -> u32 {
         let now = self.now;
         let trace = &mut self.trace;
@@ -175,7 +175,7 @@ impl Engine {
     /// Whether a node may send. It may not if the trace is full, if it is offline, or if the
     /// run has ended.
     pub(super) fn may_send(&mut self, from: NodeId) -> bool {
-        self.open &= self.trace.sent() < self.limit;
+        self.open &= self.trace.tally().sent < self.limit;
         self.open && self.online(from)
     }
 
@@ -186,7 +186,7 @@ impl Engine {
         if to == from {
             let comes = !self.faults.omissions.misses(&view.key, to);
             if comes {
-                self.queue.push(self.now, Event::Own(from, slot, cause));
+                self.queue.push(self.now, Queued::Own(from, slot, cause));
             }
             return comes;
         }
@@ -259,7 +259,7 @@ impl Engine {
         if self.network.has_inboxes() {
             self.schedule_arrival(delivery.number(&self.trace), delivery);
         } else {
-            self.queue.push(route.departs, Event::Message(delivery));
+            self.queue.push(route.departs, Queued::Message(delivery));
         }
     }
 

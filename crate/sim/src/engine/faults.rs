@@ -1,8 +1,8 @@
 //! Applies the fault schedule to nodes, links and messages.
 //!
-//! Each entry adds a row to the trace, or has a reason why it changed nothing.
+//! Each entry adds an event to the trace, or has a reason why it changed nothing.
 
-use super::event::{Delivery, Event};
+use super::queued::{Delivery, Queued};
 use super::{Engine, Input};
 use crate::message_key::MessageKey;
 use crate::network::Route;
@@ -11,9 +11,9 @@ use crate::omissions::Omissions;
 use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry, Selector};
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Tick, Value};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The effect of a fault: its row and tick, or why it did nothing.
+/// The effect of a fault: its event and tick, or why it did nothing.
 pub(super) type Outcome = Result<(u32, Tick), Missed>;
 
 /// The fault schedule of a run and its effects so far.
@@ -67,14 +67,6 @@ pub(super) enum Deferred {
     Input(Input),
     /// The rest of the handler in which it crashed, without the messages.
     Effect(Effect),
-}
-
-/// These nodes by id, each once.
-fn in_order(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
-    let mut nodes: Vec<NodeId> = nodes.collect();
-    nodes.sort_unstable();
-    nodes.dedup();
-    nodes
 }
 
 fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
@@ -243,15 +235,8 @@ impl Faults {
 
     /// The nodes that count as faulty if the run ends now: they changed sides or are crashed.
     pub fn made_faulty(&self) -> Vec<NodeId> {
-        in_order(self.toggled.keys().chain(self.crashed.keys()).copied())
-    }
-
-    /// The Byzantine nodes now.
-    pub fn byzantine(&self) -> Vec<NodeId> {
-        let now = |node: &NodeId| self.is_byzantine_now(*node).unwrap_or(true);
-        let changed =
-            self.toggled.iter().filter(|(_, byzantine)| **byzantine).map(|(node, _)| *node);
-        in_order(self.initially_byzantine.iter().copied().filter(now).chain(changed))
+        let nodes: BTreeSet<_> = self.toggled.keys().chain(self.crashed.keys()).copied().collect();
+        nodes.into_iter().collect()
     }
 
     /// Each fault with its effect.
@@ -294,7 +279,7 @@ impl Engine {
         schedule.next += 1;
         let before = self.now;
         self.now = tick.max(before);
-        let row = match action {
+        let event = match action {
             Action::Crash(node) => self.crash(node, None),
             Action::Restart(node) => self.restart(node),
             Action::Corrupt(node) => self.set_byzantine(node, true),
@@ -306,23 +291,23 @@ impl Engine {
             Action::Timeout(node, name) => self.fire(node, &name),
             Action::Request(node, command) => self.request(node, &command),
         };
-        self.record_outcome(index, row);
-        if row.is_err() {
+        self.record_outcome(index, event);
+        if event.is_err() {
             self.now = before;
         }
     }
 
     /// A fault without an end disturbs the network only when it begins.
-    fn record_outcome(&mut self, index: usize, row: Result<u32, Missed>) {
+    fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
         let faults = &mut self.faults;
-        let is_first = faults.note_outcome(index, row.map(|row| (row, self.now)));
-        if row.is_ok() && (is_first || !faults.all[index].is_endless()) {
+        let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
+        if event.is_ok() && (is_first || !faults.all[index].is_endless()) {
             faults.stable = faults.stable.max(faults.disturbs_until(&faults.all[index], self.now));
             self.forget_history();
         }
     }
 
-    fn node_row(&mut self, kind: EventKind, node: NodeId) -> u32 {
+    fn node_event(&mut self, kind: EventKind, node: NodeId) -> u32 {
         self.trace.fault_on_node(self.now, kind, node, NONE)
     }
 
@@ -339,12 +324,12 @@ impl Engine {
         let permanent = restart.is_none();
         schedule.stable = schedule.stable.max(restart.map_or(0, |entry| entry.order().1));
         schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
-        let row = self.node_row(EventKind::CRASH, node);
+        let event = self.node_event(EventKind::CRASH, node);
         self.stop(node, unfinished.unwrap_or_default());
         if permanent {
             self.mark_faulty(node, counted);
         }
-        Ok(row)
+        Ok(event)
     }
 
     /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
@@ -369,18 +354,18 @@ impl Engine {
 
     fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
         self.faults.crashed.remove(&node).ok_or(Missed::Running)?;
-        let row = self.node_row(EventKind::RESTART, node);
+        let event = self.node_event(EventKind::RESTART, node);
         if !self.online(node) {
             self.trace.add_event(self.now, EventKind::OFFLINE, node);
         }
         for deferred in self.deferred.remove(&node).unwrap_or_default() {
             match deferred {
-                Deferred::Input(input) => self.run_node(node, row, input),
-                Deferred::Effect(effect) => _ = self.apply_effect(node, effect, row),
+                Deferred::Input(input) => self.run_node(node, event, input),
+                Deferred::Effect(effect) => _ = self.apply_effect(node, effect, event),
             }
         }
-        self.run_node(node, row, Input::Recover);
-        Ok(row)
+        self.run_node(node, event, Input::Recover);
+        Ok(event)
     }
 
     fn set_byzantine(&mut self, node: NodeId, byzantine: bool) -> Result<u32, Missed> {
@@ -388,11 +373,11 @@ impl Engine {
         require(self.is_byzantine(node) != byzantine, Missed::Already)?;
         let counted = self.faults.is_correct(node);
         self.faults.toggled.insert(node, byzantine);
-        let row =
-            self.node_row(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
+        let event =
+            self.node_event(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
         self.nodes.set_byzantine(node, byzantine);
         self.mark_faulty(node, counted);
-        Ok(row)
+        Ok(event)
     }
 
     /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
@@ -410,10 +395,10 @@ impl Engine {
 
     fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
         require(!self.faults.partitions.contains(&side), Missed::Already)?;
-        let row = self.node_row(EventKind::PARTITION, side[0]);
-        self.trace.detail(row, &side, "");
+        let event = self.node_event(EventKind::PARTITION, side[0]);
+        self.trace.detail(event, &side, "");
         self.faults.partitions.push(side);
-        Ok(row)
+        Ok(event)
     }
 
     fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<u32, Missed> {
@@ -426,7 +411,7 @@ impl Engine {
         require(self.faults.is_partitioned(), Missed::Already)?;
         self.faults.partitions.clear();
         self.faults.cut_links.clear();
-        Ok(self.node_row(EventKind::HEAL, NONE))
+        Ok(self.node_event(EventKind::HEAL, NONE))
     }
 
     /// The message bypasses the adversary.
@@ -445,35 +430,35 @@ impl Engine {
         let route = self.route((from, to), &view);
         let delivery = self.record_send((from, to), (slot, &view), Some((view.value, route)), NONE);
         self.launch(delivery, route);
-        Ok(self.message_row(EventKind::INJECT, delivery, fields))
+        Ok(self.message_event(EventKind::INJECT, delivery, fields))
     }
 
     fn fire(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
         require(!self.faults.crashed(node), Missed::Crashed)?;
-        let timer_of = |tick: Tick, event: &Event| match *event {
-            Event::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
+        let timer_of = |tick: Tick, queued: &Queued| match *queued {
+            Queued::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
                 Some((tick, timer))
             }
             _ => None,
         };
-        let mut next = self.queue.all().filter_map(|(tick, event)| timer_of(tick, event)).min();
+        let mut next = self.queue.all().filter_map(|(tick, queued)| timer_of(tick, queued)).min();
         let (_, timer) = next.ok_or(Missed::NoTimer)?;
-        self.queue.remove(|tick, event| {
-            next.take_if(|next| Some(*next) == timer_of(tick, event)).is_some()
+        self.queue.remove(|tick, queued| {
+            next.take_if(|next| Some(*next) == timer_of(tick, queued)).is_some()
         });
-        let row = self.node_row(EventKind::FIRE_EARLY, node);
-        self.trace.detail(row, &[], name);
-        self.run_node(node, row, Input::Wake(timer));
-        Ok(row)
+        let event = self.node_event(EventKind::FIRE_EARLY, node);
+        self.trace.detail(event, &[], name);
+        self.run_node(node, event, Input::Wake(timer));
+        Ok(event)
     }
 
     fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
         require(self.online(node), Missed::Crashed)?;
         require(self.nodes.takes_requests(node), Missed::NoRequests)?;
-        let row = self.node_row(EventKind::REQUEST, node);
-        self.trace.detail(row, &[], command);
-        self.run_node(node, row, Input::Request(command.into()));
-        Ok(row)
+        let event = self.node_event(EventKind::REQUEST, node);
+        self.trace.detail(event, &[], command);
+        self.run_node(node, event, Input::Request(command.into()));
+        Ok(event)
     }
 }
 
@@ -557,9 +542,9 @@ impl Engine {
                 self.nodes.discard(slot);
             }
         }
-        let row = self.crash(id, Some(unfinished));
+        let event = self.crash(id, Some(unfinished));
         match source {
-            CrashSource::Entry(index) => self.record_outcome(index, row),
+            CrashSource::Entry(index) => self.record_outcome(index, event),
             CrashSource::Adversary => self.faults.crashed_by_adversary.push(id),
         }
     }
@@ -575,10 +560,12 @@ impl Engine {
         let ScheduleEntry::On(id, fault) = self.faults.all[index].clone() else {
             return;
         };
-        let row = match fault {
+        let event = match fault {
             MessageFault::Crash(_) => return,
             MessageFault::Alter(value, fields) => self.alter(*delivery, value, &fields),
-            MessageFault::Duplicate(_) if self.trace.sent() >= self.limit => Err(Missed::Unreached),
+            MessageFault::Duplicate(_) if self.trace.tally().sent >= self.limit => {
+                Err(Missed::Unreached)
+            }
             MessageFault::Duplicate(ticks) => {
                 let slot = self.nodes.duplicate(delivery.slot);
                 let (view, route) =
@@ -587,22 +574,22 @@ impl Engine {
                 let copy = self.record_send((id.from, id.to), (slot, &view), sent, delivery.cause);
                 self.faults.delayed.push(copy.number(&self.trace));
                 self.launch(copy, route);
-                Ok(self.message_row(EventKind::DUPLICATE, copy, ""))
+                Ok(self.message_event(EventKind::DUPLICATE, copy, ""))
             }
             MessageFault::Delay(ticks) => {
                 let number = delivery.number(&self.trace);
                 route.arrives += ticks;
                 self.trace.delay(number, ticks);
                 self.faults.delayed.push(number);
-                Ok(self.message_row(EventKind::DELAY, *delivery, ""))
+                Ok(self.message_event(EventKind::DELAY, *delivery, ""))
             }
             MessageFault::Drop if delivery.lost => Err(Missed::Already),
             MessageFault::Drop => {
                 delivery.lost = true;
-                Ok(self.message_row(EventKind::DROP, *delivery, ""))
+                Ok(self.message_event(EventKind::DROP, *delivery, ""))
             }
         };
-        self.record_outcome(index, row);
+        self.record_outcome(index, event);
     }
 
     fn alter(
@@ -628,14 +615,14 @@ impl Engine {
         if changed || view.meta.value_in_fields {
             self.describe_again(delivery);
         }
-        Ok(self.message_row(EventKind::ALTER, delivery, fields))
+        Ok(self.message_event(EventKind::ALTER, delivery, fields))
     }
 
-    fn message_row(&mut self, kind: EventKind, delivery: Delivery, fields: &str) -> u32 {
+    fn message_event(&mut self, kind: EventKind, delivery: Delivery, fields: &str) -> u32 {
         let trace = &mut self.trace;
-        let row = trace.fault_on_message(kind, delivery.number(trace), delivery.cause);
-        trace.detail(row, &[], fields);
-        row
+        let event = trace.fault_on_message(kind, delivery.number(trace), delivery.cause);
+        trace.detail(event, &[], fields);
+        event
     }
 
     /// A message has arrived. If it was delayed, the next rounds may still differ from the past.

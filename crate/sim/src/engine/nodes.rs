@@ -91,7 +91,7 @@ impl fmt::Debug for dyn AnyNodes {
 
 /// The nodes of one protocol.
 #[derive(Debug)]
-pub struct Nodes<N: Node> {
+pub(super) struct Nodes<N: Node> {
     /// By id.
     pub(super) nodes: Vec<N>,
     /// It is kept between events, because it has the messages.

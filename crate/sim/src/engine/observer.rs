@@ -76,16 +76,6 @@ impl Observer {
         }
     }
 
-    /// When it looks first.
-    pub fn first(&self) -> Tick {
-        self.first
-    }
-
-    /// What it has seen so far.
-    pub fn observation(&self) -> &Observation {
-        &self.observation
-    }
-
     /// Forgets the past, because it says nothing about the future any more.
     pub(crate) fn forget_history(&mut self) {
         self.observation.past.clear();

@@ -1,5 +1,5 @@
-//! How the state and the timers of each node change. Changes only describe a run: they are no rows,
-//! and are not in its digest.
+//! How the state and the timers of each node change. Changes only describe a run: they are no
+//! events, and are not in its digest.
 
 use super::columns::{Texts, append};
 use super::{Ticks, Trace};
@@ -19,7 +19,7 @@ const STATE_COST: usize = 200;
 pub(crate) enum Change {
     Field = 0,
     TimerSet = 1,
-    /// By the node, by its crash, or by the end of the run.
+    /// By the node, or by its crash.
     TimerCancelled = 2,
     TimerFired = 3,
 }

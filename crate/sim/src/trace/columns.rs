@@ -1,11 +1,11 @@
-//! The two tables of a trace, rows and messages, column by column.
+//! The two tables of a trace, events and messages, column by column.
 
 use super::ticks::Ticks;
 use crate::{NodeId, Round};
 
-/// The rows, column by column.
+/// The events, column by column.
 #[derive(Debug, Default)]
-pub struct Rows {
+pub struct Events {
     /// The tick.
     pub time: Ticks,
     /// The kind, see [`EventKind`].
@@ -16,7 +16,7 @@ pub struct Rows {
     pub peer: Vec<NodeId>,
     /// The message, or [`NONE`].
     pub message: Vec<u32>,
-    /// The row that caused it, or [`NONE`].
+    /// The event that caused it, or [`NONE`].
     pub cause: Vec<u32>,
     /// The value, or [`NO_VALUE`].
     pub value: Vec<u8>,
@@ -26,7 +26,7 @@ pub struct Rows {
     pub subject_id: Vec<u32>,
 }
 
-/// The messages, column by column. A message is on its way at t if `departed <= t < arrived`.
+/// The messages, column by column. A message is on its way while `departed <= now < arrived`.
 #[derive(Debug, Default)]
 pub struct Messages {
     /// The sender.
@@ -47,7 +47,7 @@ pub struct Messages {
     pub arrived: Ticks,
     /// See [`Outcome`].
     pub outcome: Vec<u8>,
-    /// The row that caused it, or [`NONE`].
+    /// The event that caused it, or [`NONE`].
     pub cause: Vec<u32>,
     /// Its phase within the round.
     pub phase: Vec<u8>,
@@ -126,17 +126,17 @@ impl MessageDetails {
     }
 }
 
-impl Rows {
-    /// Reserves memory for this many rows.
-    pub(super) fn reserve(&mut self, rows: usize) {
-        self.time.reserve_exact(rows);
-        self.kind.reserve_exact(rows);
-        self.node.reserve_exact(rows);
-        self.peer.reserve_exact(rows);
-        self.message.reserve_exact(rows);
-        self.cause.reserve_exact(rows);
-        self.value.reserve_exact(rows);
-        self.round.reserve_exact(rows);
+impl Events {
+    /// Reserves memory for this many events.
+    pub(super) fn reserve(&mut self, events: usize) {
+        self.time.reserve_exact(events);
+        self.kind.reserve_exact(events);
+        self.node.reserve_exact(events);
+        self.peer.reserve_exact(events);
+        self.message.reserve_exact(events);
+        self.cause.reserve_exact(events);
+        self.value.reserve_exact(events);
+        self.round.reserve_exact(events);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The kinds of row and the outcomes of a message, by number and name.
+//! The kinds of event and the outcomes of a message, by number and name.
 
 use serde::Serialize;
 
@@ -134,7 +134,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// The kind of the row with this outcome.
+    /// The kind of the event with this outcome.
     pub(super) fn kind(self) -> EventKind {
         match self {
             Self::Delivered => EventKind::ARRIVE,

@@ -54,7 +54,7 @@ impl Trace {
         let messages = &self.messages;
         let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::TOSS, EventKind::UNANIMOUS];
         let sent = messages.round.iter().map(|round| round.saturating_sub(sends_ahead.into()));
-        let rounds = self.rows_of(&kinds).map(|(_, row)| self.rows.round[row]).chain(sent);
+        let rounds = self.events_of(&kinds).map(|(_, event)| self.events.round[event]).chain(sent);
         let mut entered = vec![None; usize::from(rounds.fold(1, Round::max)) + 1];
         let mut seen = BTreeSet::new();
         for (id, &round) in messages.round.iter().enumerate() {
@@ -74,10 +74,10 @@ impl Trace {
             let from = spans.last().map_or(0, |before| before.to);
             spans.push(RoundSpan { round, from, to: end.clamp(from, self.ticks), earliest: from });
         }
-        for (_, row) in self.rows_of(&[EventKind::DEPART]) {
-            let index = usize::from(self.rows.round[row]).checked_sub(1);
+        for (_, event) in self.events_of(&[EventKind::DEPART]) {
+            let index = usize::from(self.events.round[event]).checked_sub(1);
             if let Some(span) = index.and_then(|index| spans.get_mut(index)) {
-                span.earliest = span.earliest.min(self.rows.time.at(row));
+                span.earliest = span.earliest.min(self.events.time.at(event));
             }
         }
         spans

@@ -1,4 +1,4 @@
-//! Adds rows and messages to a trace. No other code does.
+//! Adds events and messages to a trace. No other code does.
 
 use super::columns::append;
 use super::{EventKind, NO_VALUE, NONE, Outcome, Record, Trace};
@@ -42,25 +42,25 @@ impl Trace {
         if self.keeps_all() { sequence } else { slot }
     }
 
-    /// A message enters its sender's queue. Returns its row.
+    /// A message enters its sender's queue. Returns its event.
     pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
         let message = self.message(sent, route, Outcome::Pending);
         let tally = &mut self.tally;
         tally.sent += 1;
         tally.rounds = tally.rounds.max(sent.view.key.round());
-        self.message_row(sent.now, EventKind::SEND, message, sent.cause)
+        self.message_event(sent.now, EventKind::SEND, message, sent.cause)
     }
 
     /// A faulty node does not send a message that the protocol asks for.
     pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
         let never = Route { departs: sent.now, arrives: sent.now, lost: false };
         let message = self.message(sent, never, Outcome::Withheld);
-        self.message_row(sent.now, EventKind::WITHHOLD, message, sent.cause)
+        self.message_event(sent.now, EventKind::WITHHOLD, message, sent.cause)
     }
 
     /// A message departs.
     pub(crate) fn depart(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
-        self.message_row(now, EventKind::DEPART, message, cause)
+        self.message_event(now, EventKind::DEPART, message, cause)
     }
 
     /// A message reaches its receiver's inbox, where it has to wait.
@@ -68,7 +68,7 @@ impl Trace {
         if self.keeps_all() {
             self.messages.arrived.set(message as usize, now);
         }
-        self.message_row(now, EventKind::ARRIVE, message, cause)
+        self.message_event(now, EventKind::ARRIVE, message, cause)
     }
 
     /// A message leaves the inbox in which it waited: its receiver handles it, misses it or rejects
@@ -76,7 +76,7 @@ impl Trace {
     pub(crate) fn handle(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
         let kind = if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.kind() };
         self.conclude(now, message, outcome);
-        self.message_row(now, kind, message, cause)
+        self.message_event(now, kind, message, cause)
     }
 
     /// A message arrives, is lost or is cut off.
@@ -90,7 +90,7 @@ impl Trace {
             }
         }
         self.conclude(now, message, outcome);
-        self.message_row(now, outcome.kind(), message, cause)
+        self.message_event(now, outcome.kind(), message, cause)
     }
 
     fn conclude(&mut self, now: Tick, message: u32, outcome: Outcome) {
@@ -115,11 +115,11 @@ impl Trace {
         let (round, from) = (path.round(), path.sender());
         let (kind, subject_id) = (EventKind::SILENCE, NONE);
         let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
-        let row = self.row(&event, node, from, NONE, NONE);
+        let index = self.push(&event, node, from, NONE, NONE);
         if self.keeps_all() {
-            self.silences.push((row, *path));
+            self.silences.push((index, *path));
         }
-        row
+        index
     }
 
     /// A node does something with a value: it holds, tosses or decides.
@@ -139,7 +139,7 @@ impl Trace {
         }
         let (value, subject_id) = (value.0, NONE);
         let event = Event { time: now, kind, from: node, to: NONE, value, round, subject_id };
-        self.row(&event, node, NONE, NONE, cause);
+        self.push(&event, node, NONE, NONE, cause);
     }
 
     /// Something happens to a node, or to the network.
@@ -159,7 +159,7 @@ impl Trace {
             round: reported.round,
             subject_id: reported.subject_id.unwrap_or(NONE),
         };
-        self.row(&event, node, to, NONE, cause);
+        self.push(&event, node, to, NONE, cause);
     }
 
     fn message(&mut self, sent: &Sent, route: Route, outcome: Outcome) -> u32 {
@@ -224,7 +224,7 @@ impl Trace {
         self.last_path as u32
     }
 
-    pub(super) fn message_row(
+    pub(super) fn message_event(
         &mut self,
         time: Tick,
         kind: EventKind,
@@ -232,7 +232,7 @@ impl Trace {
         cause: u32,
     ) -> u32 {
         if self.record == Record::SumsOnly {
-            return self.count_row(time);
+            return self.count_event(time);
         }
         let index = message as usize;
         let (from, to) = (self.messages.from[index], self.messages.to[index]);
@@ -249,16 +249,16 @@ impl Trace {
         let details = self.messages.details.subject_id.get(index);
         let subject_id = details.copied().unwrap_or(NONE);
         let event = Event { time, kind, from, to, value, round, subject_id };
-        self.row(&event, node, peer, message, cause)
+        self.push(&event, node, peer, message, cause)
     }
 
-    fn count_row(&mut self, time: Tick) -> u32 {
+    fn count_event(&mut self, time: Tick) -> u32 {
         self.ticks = time;
         self.length += 1;
         self.length - 1
     }
 
-    pub(super) fn row(
+    pub(super) fn push(
         &mut self,
         event: &Event,
         node: NodeId,
@@ -266,35 +266,35 @@ impl Trace {
         message: u32,
         cause: u32,
     ) -> u32 {
-        let number = self.count_row(event.time);
+        let number = self.count_event(event.time);
         if self.record != Record::SumsOnly {
             self.digest.add(event);
         }
         if message != NONE && !self.keeps_all() {
             return number;
         }
-        let rows = &mut self.rows;
-        rows.time.push(event.time);
-        append(&mut rows.kind, event.kind.0);
-        append(&mut rows.node, node);
-        append(&mut rows.peer, peer);
-        append(&mut rows.message, message);
-        append(&mut rows.cause, cause);
-        append(&mut rows.value, event.value);
-        append(&mut rows.round, event.round);
+        let events = &mut self.events;
+        events.time.push(event.time);
+        append(&mut events.kind, event.kind.0);
+        append(&mut events.node, node);
+        append(&mut events.peer, peer);
+        append(&mut events.message, message);
+        append(&mut events.cause, cause);
+        append(&mut events.value, event.value);
+        append(&mut events.round, event.round);
         if self.network_columns {
-            append(&mut rows.subject_id, event.subject_id);
+            append(&mut events.subject_id, event.subject_id);
         }
         number
     }
 }
 
-/// What the row of a fault has no columns for.
+/// What the event of a fault has no columns for.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FaultDetail {
-    /// The row.
-    pub row: u32,
+    /// The event.
+    pub event: u32,
     /// One side of a partition.
     pub side: Vec<NodeId>,
     /// Fields of a message, the name of a timer, or a command.
@@ -302,10 +302,10 @@ pub struct FaultDetail {
 }
 
 impl Trace {
-    /// Adds details to the row of a fault.
-    pub(crate) fn detail(&mut self, row: u32, side: &[NodeId], payload: &str) {
+    /// Adds details to the event of a fault.
+    pub(crate) fn detail(&mut self, event: u32, side: &[NodeId], payload: &str) {
         if self.keeps_all() && !(side.is_empty() && payload.is_empty()) {
-            self.faults.push(FaultDetail { row, side: side.into(), payload: payload.into() });
+            self.faults.push(FaultDetail { event, side: side.into(), payload: payload.into() });
         }
     }
 
@@ -320,12 +320,12 @@ impl Trace {
         arrived.set(index, arrived.at(index) + ticks);
     }
 
-    /// Adds the row of a fault on a message.
+    /// Adds the event of a fault on a message.
     pub(crate) fn fault_on_message(&mut self, kind: EventKind, message: u32, cause: u32) -> u32 {
-        self.message_row(self.ticks, kind, message, cause)
+        self.message_event(self.ticks, kind, message, cause)
     }
 
-    /// Adds the row of a fault on a node, or on its link with another node.
+    /// Adds the event of a fault on a node, or on its link with another node.
     pub(crate) fn fault_on_node(
         &mut self,
         time: Tick,
@@ -335,6 +335,6 @@ impl Trace {
     ) -> u32 {
         let (value, subject_id) = (NO_VALUE, NONE);
         let event = Event { time, kind, from: node, to, value, round: 0, subject_id };
-        self.row(&event, node, to, NONE, NONE)
+        self.push(&event, node, to, NONE, NONE)
     }
 }

@@ -121,7 +121,7 @@ export const balanceAt = (payments, tick, node, start) =>
 
 /** A version that was tampered with pays nobody. @param {Payment} payment @param {number}
  * [value] */
-const paid = ({ versions }, value = VERSION.none) => versions[value]?.diff ?? 0;
+const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 

@@ -159,10 +159,10 @@ function cellSentence({ table, names, now }, run, payment) {
 }
 
 /** @param {Payment} payment @param {Payment['versions'][number]} version */
-function versionLine(payment, { value, diff, balance, hash }) {
+function versionLine(payment, { value, amount, balance, hash }) {
   const text = t('table-version', {
     version: versionMarkup(versionLetter(value)),
-    diff,
+    amount,
     balance: formatAmount(balance),
     hash,
     hasHash: Boolean(hash),

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// How far a step is from the sender of its message, and from the writer of a variable.
 const BY_MESSAGE: u32 = 2;
 const BY_VARIABLE: u32 = 3;
-/// The kinds of row that start a handler.
+/// The kinds of event that start a handler.
 const TRIGGERS: [EventKind; 4] =
     [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
 
@@ -20,7 +20,7 @@ const TRIGGERS: [EventKind; 4] =
 #[derive(Debug, Default)]
 pub(super) struct Step {
     pub(super) handler: Handler,
-    /// The row that has started it, and that of its decision.
+    /// The event that has started it, and that of its decision.
     pub(super) trigger: Option<usize>,
     pub(super) decision: Option<usize>,
     /// The indices of the steps on which it depends, each with its distance.
@@ -75,13 +75,14 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
 
 /// The steps with their causes, and the index of each handler's step.
 fn linked(run: &Run, handlers: Vec<Handler>) -> (Vec<Step>, Vec<usize>) {
-    let (rows, mut steps, mut indices) = (run.trace().rows(), Vec::<Step>::new(), Vec::new());
+    let (events, mut steps, mut indices) = (run.trace().events(), Vec::<Step>::new(), Vec::new());
     let (mut senders, mut start) = (BTreeMap::new(), 0);
     for handler in handlers {
-        let (node, end) = (handler.node, handler.rows.map_or(start, |it| it as usize));
-        let own = (std::mem::replace(&mut start, end)..end).filter(|&row| rows.node[row] == node);
+        let (node, end) = (handler.node, handler.events.map_or(start, |it| it as usize));
+        let own =
+            (std::mem::replace(&mut start, end)..end).filter(|&event| events.node[event] == node);
         let of = |kinds: &'static [EventKind]| {
-            own.clone().filter(|&row| kinds.contains(&EventKind(rows.kind[row])))
+            own.clone().filter(|&event| kinds.contains(&EventKind(events.kind[event])))
         };
         let mut causes: Vec<_> =
             handler.effects.causes.iter().map(|&it| (indices[it], BY_VARIABLE)).collect();
@@ -93,13 +94,13 @@ fn linked(run: &Run, handlers: Vec<Handler>) -> (Vec<Step>, Vec<usize>) {
             first.effects.lines.extend(handler.effects.lines);
         } else {
             let trigger = of(&TRIGGERS).next_back().filter(|_| handler.function != "end_round");
-            let sender = trigger.and_then(|row| senders.get(&rows.message[row]));
+            let sender = trigger.and_then(|event| senders.get(&events.message[event]));
             causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));
             steps.push(Step { handler, trigger, ..Step::default() });
         }
         steps[index].causes.extend(causes);
         steps[index].decision = steps[index].decision.or(of(&[EventKind::DECIDE]).next());
-        senders.extend(of(&[EventKind::SEND]).map(|row| (rows.message[row], index)));
+        senders.extend(of(&[EventKind::SEND]).map(|event| (events.message[event], index)));
         indices.push(index);
     }
     (steps, indices)

@@ -10,9 +10,9 @@ use serde_json::{Value as Json, json};
 const MESSAGE_MAX: usize = 240;
 
 /// The sender, the receiver and the text of the message in a row.
-pub(super) fn message_in(run: &Run, row: usize) -> Option<(NodeId, NodeId, String)> {
+pub(super) fn message_in(run: &Run, event: usize) -> Option<(NodeId, NodeId, String)> {
     let trace = run.trace();
-    let index = *trace.rows().message.get(row).filter(|&&it| it != NONE)? as usize;
+    let index = *trace.events().message.get(event).filter(|&&it| it != NONE)? as usize;
     let (messages, kind) = (trace.messages(), trace.descriptions().kind(index));
     let fields: Json =
         serde_json::from_str(trace.descriptions().fields.at(index)).unwrap_or_default();

@@ -34,10 +34,10 @@ pub(crate) trait BlockProducer: Sized {
     /// The height of its chain.
     fn height(&self) -> u32;
     /// The timer [`WIN`] has expired.
-    fn wake(peer: &mut Peer<Self>, cx: &mut Context<GossipMessage>);
+    fn wake(node: &mut GossipNode<Self>, cx: &mut Context<GossipMessage>);
     /// A block arrives, with the hops that it has made and may still make.
     fn receive(
-        peer: &mut Peer<Self>,
+        node: &mut GossipNode<Self>,
         from: NodeId,
         block: &Rc<Block>,
         hops: (Round, u32),
@@ -47,7 +47,7 @@ pub(crate) trait BlockProducer: Sized {
 
 /// A node or a client.
 #[derive(Clone, Debug)]
-pub(crate) struct Peer<M> {
+pub(crate) struct GossipNode<M> {
     me: NodeId,
     /// The first id of a client.
     clients_from: NodeId,
@@ -65,19 +65,19 @@ pub(crate) struct Peer<M> {
 }
 
 /// The nodes and the client of a scenario, by id. A node decides when it has `expected` payments.
-pub(crate) fn peers<M>(
+pub(crate) fn nodes<M>(
     scenario: &Scenario,
     gossip: &GossipConfig,
     expected: Option<usize>,
     miner: impl Fn(NodeId) -> Option<M>,
-) -> Vec<Peer<M>> {
+) -> Vec<GossipNode<M>> {
     let gossip = Rc::new(gossip.clone());
-    let peer = |(me, neighbours): (usize, Vec<NodeId>)| {
+    let node = |(me, neighbours): (usize, Vec<NodeId>)| {
         let me = me as NodeId;
         let links = if gossip.is_course { Links::default() } else { Links::given(&neighbours) };
         let pays = me >= scenario.n;
         let miner = if pays { None } else { miner(me) };
-        Peer {
+        GossipNode {
             me,
             clients_from: scenario.n,
             gossip: Rc::clone(&gossip),
@@ -90,10 +90,10 @@ pub(crate) fn peers<M>(
             expected,
         }
     };
-    scenario.neighbours().into_iter().enumerate().map(peer).collect()
+    scenario.neighbours().into_iter().enumerate().map(node).collect()
 }
 
-impl<M: BlockProducer> Node for Peer<M> {
+impl<M: BlockProducer> Node for GossipNode<M> {
     type Message = GossipMessage;
 
     fn kind_of(message: &GossipMessage) -> MessageKind {
@@ -101,8 +101,8 @@ impl<M: BlockProducer> Node for Peer<M> {
     }
 
     fn state(&self) -> Option<Fields> {
-        let state =
-            Fields::of("links", self.links.peers().len()).with("payments", self.store.ids().len());
+        let state = Fields::of("links", self.links.neighbours().len())
+            .with("payments", self.store.ids().len());
         Some(match &self.miner {
             Some(miner) => state.with("height", miner.height()),
             None => state,
@@ -144,7 +144,7 @@ impl<M: BlockProducer> Node for Peer<M> {
             Content::Bye => self.unlink(from, cx),
             Content::Ping => self.send(&[from], 1, &Content::Pong, cx),
             Content::Pong => {}
-            Content::Item(payment, ttl) => self.receive_payment(from, payment, (hop, ttl), cx),
+            Content::Payment(payment, ttl) => self.receive_payment(from, payment, (hop, ttl), cx),
             Content::KnownIds(known) if self.gossip.service.has_rounds() => {
                 self.answer(from, &known.ids(), cx);
             }
@@ -190,8 +190,8 @@ impl<M: BlockProducer> Node for Peer<M> {
     }
 
     fn recover(&mut self, cx: &mut Context<GossipMessage>) {
-        let peers = self.links.peers().to_vec();
-        self.send(&peers, 1, &Content::Hello, cx);
+        let linked = self.links.neighbours().to_vec();
+        self.send(&linked, 1, &Content::Hello, cx);
     }
 
     fn reconnect(&mut self, cx: &mut Context<GossipMessage>) {
@@ -201,7 +201,7 @@ impl<M: BlockProducer> Node for Peer<M> {
     }
 }
 
-impl<M> Peer<M> {
+impl<M> GossipNode<M> {
     /// Sends a hello to all nodes that it can reach, and sets its timers.
     fn greet(&mut self, cx: &mut Context<GossipMessage>) {
         if self.links.are_kept() {
@@ -230,17 +230,17 @@ impl<M> Peer<M> {
     fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
         let given_up = self.links.silent_for(SILENCE, cx.now);
         self.send(&given_up, 1, &Content::Bye, cx);
-        for peer in given_up {
-            self.unlink(peer, cx);
+        for neighbour in given_up {
+            self.unlink(neighbour, cx);
         }
         let silent = self.links.silent_for(PING_EVERY, cx.now);
         self.send(&silent, 1, &Content::Ping, cx);
         cx.wake_in(PING_EVERY, PING);
     }
 
-    fn unlink(&mut self, peer: NodeId, cx: &mut Context<GossipMessage>) {
-        if self.links.remove(peer) {
-            cx.report(NodeEvent::new(ledger::UNLINK).peer(peer));
+    fn unlink(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
+        if self.links.remove(neighbour) {
+            cx.report(NodeEvent::new(ledger::UNLINK).peer(neighbour));
         }
     }
 
@@ -248,25 +248,25 @@ impl<M> Peer<M> {
     fn pay(&mut self, periodic: bool, cx: &mut Context<GossipMessage>) {
         let Some(wallet) = &mut self.wallet else { return };
         let kind = wallet.config().kind;
-        let item = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
+        let payment = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
         if periodic && wallet.goes_on() {
             cx.wake_in(PAY_EVERY, PAY);
         }
-        let Some(item) = item else { return cx.report(NodeEvent::new(ledger::SKIP)) };
-        cx.attach(Rc::new(item));
-        let recorded = item.recorded();
+        let Some(payment) = payment else { return cx.report(NodeEvent::new(ledger::SKIP)) };
+        cx.attach(Rc::new(payment));
+        let recorded = payment.recorded();
         cx.report(NodeEvent::new(ledger::PRODUCE).about(recorded.id).value(recorded.version));
         let ttl = self.gossip.ttl;
-        match item.b {
+        match payment.b {
             Some(b) if kind == Client::Conflicting => {
-                let links = self.links.peers().to_vec();
+                let links = self.links.neighbours().to_vec();
                 let (first, rest) = links.split_at(links.len() / 2);
-                self.send(first, 1, &Content::Item(item.a, ttl), cx);
-                self.send(rest, 1, &Content::Item(b, ttl), cx);
+                self.send(first, 1, &Content::Payment(payment.a, ttl), cx);
+                self.send(rest, 1, &Content::Payment(b, ttl), cx);
             }
             _ => {
                 let receivers = self.some_links(CLIENT_FANOUT, None, cx);
-                self.send(&receivers, 1, &Content::Item(item.a, ttl), cx);
+                self.send(&receivers, 1, &Content::Payment(payment.a, ttl), cx);
             }
         }
         self.store.add(recorded, cx.now);
@@ -294,7 +294,7 @@ impl<M> Peer<M> {
         cx: &mut Context<GossipMessage>,
     ) {
         let new = self.keep(from, payment, cx);
-        let onward = Content::Item(payment, ttl.saturating_sub(1));
+        let onward = Content::Payment(payment, ttl.saturating_sub(1));
         match self.gossip.service {
             Service::Push | Service::PushPull if ttl > 0 => {
                 let receivers = self.some_links(self.gossip.fanout, Some(from), cx);
@@ -368,9 +368,9 @@ impl<M> Peer<M> {
 
     /// All linked nodes except `from`.
     pub(crate) fn all_links(&self, from: Option<NodeId>) -> Vec<NodeId> {
-        let fits = |peer: &NodeId| *peer < self.clients_from && Some(*peer) != from;
-        let mut links = Vec::with_capacity(self.links.peers().len());
-        links.extend(self.links.peers().iter().copied().filter(fits));
+        let fits = |neighbour: &NodeId| *neighbour < self.clients_from && Some(*neighbour) != from;
+        let mut links = Vec::with_capacity(self.links.neighbours().len());
+        links.extend(self.links.neighbours().iter().copied().filter(fits));
         links
     }
 
@@ -427,7 +427,7 @@ impl<M> Peer<M> {
 
 /// Uniform gossip: in each round every node turns to one random node (Karp and others, "Randomized
 /// rumor spreading", FOCS 2000).
-impl<M> Peer<M> {
+impl<M> GossipNode<M> {
     /// Sends its payments to a random node, asks that node for others, or both.
     fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
         let one = self.some_links(1, None, cx);
@@ -435,7 +435,7 @@ impl<M> Peer<M> {
             let stored = self.store.ids().iter().filter_map(|&id| self.store.get(id));
             let payments: Vec<Payment> = stored.map(|stored| stored.payment).collect();
             for payment in payments {
-                self.send(&one, 1, &Content::Item(payment, 0), cx);
+                self.send(&one, 1, &Content::Payment(payment, 0), cx);
             }
         }
         if self.gossip.service != Service::UniformPush {

@@ -4,12 +4,12 @@ use crate::NodeId;
 use crate::node::Timer;
 use crate::trace::Trace;
 
-/// An event.
+/// An event that is still to happen.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Event {
+pub(super) enum Queued {
     /// A message reaches the next step on its way.
     Message(Delivery),
-    /// A node receives a message from itself: its place, and the row that is its cause.
+    /// A node receives a message from itself: its place, and the event that is its cause.
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
@@ -34,7 +34,7 @@ pub(super) struct Delivery {
     pub(super) slot: u32,
     /// How many messages came before it.
     pub(super) sequence: u32,
-    /// The row that is the cause of its next step.
+    /// The event that is the cause of its next step.
     pub(super) cause: u32,
     /// Its next step.
     pub(super) step: Step,
@@ -49,7 +49,7 @@ impl Delivery {
     }
 }
 
-impl Event {
+impl Queued {
     /// Its message, if it is about one.
     pub(super) fn delivery(&self) -> Option<&Delivery> {
         if let Self::Message(delivery) = self { Some(delivery) } else { None }
@@ -63,6 +63,6 @@ mod tests {
     /// A million of them may wait at once.
     #[test]
     fn an_event_takes_sixteen_bytes() {
-        assert_eq!(size_of::<Event>(), 16);
+        assert_eq!(size_of::<Queued>(), 16);
     }
 }
