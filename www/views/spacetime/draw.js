@@ -132,7 +132,9 @@ function drawMarks(pen, { trace: { header, events }, index, past, now }, layout)
       if (value === null || kind === 'silence') continue;
       const faint = (past && !past.events[event]) || events.time[event] > now;
       // The number of a step is on the lifeline, so its mark stands beside it.
-      const step = layout.steps.find((one) => one.event === event);
+      const step =
+        layout.steps.find((one) => one.event === event) ??
+        layout.steps.findLast((one) => one.node === node && one.tick === events.time[event]);
       const x = layout.x(node) + (step ? STEP_RADIUS + r + 3 : 0);
       const at = { x, y: step?.y ?? layout.firstY(events.time[event]), opacity: faint ? 0.3 : 1 };
       pen.group(at, () => drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62));
