@@ -118,6 +118,13 @@ test('two faults at one moment have the same result in either order', () => {
   }
 });
 
+test('an altered message is a lie only if its sender is Byzantine', () => {
+  const lies = (/** @type {number} */ traitor) =>
+    at(`v=2&alg=om&n=4&faulty=${traitor}&strategy=honest&schedule=alter-3-to-1-msg-1-says-r`, 0).run
+      .index.lies.length;
+  assert.deepEqual([lies(3), lies(2)], [1, 0]);
+});
+
 test('a message is delayed by the given time, also repeatedly', () => {
   const now = at(SEVEN, 25000);
   const [id] = now.run.index.inFlight(25000);

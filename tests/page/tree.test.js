@@ -111,7 +111,7 @@ test('levels without room are left out, and their majorities stand at the last o
     [1, 8],
   ]);
   // About a loyal general, itself and four others tell the truth, and three lie.
-  assert.match(draw(scene, { width: 300, height: 300 }), />5·3</);
+  assert.match(draw(scene, { width: 300, height: 300 }), />5:3</);
   assert.doesNotMatch(draw(sceneOf('v=2&alg=om&n=13&t=4', 1, 0.3)), /NaN|undefined/);
 });
 
@@ -133,6 +133,10 @@ test('the table of all generals has the counts, and the decisions of both rules'
   const words = wordsOf(countsAt(load(SEVEN), Infinity));
   assert.match(words, / 1 10 \/ 16 R A 2 10 \/ 16 R A /);
   assert.match(wordsOf(countsAt(load(SEVEN), 0)), / 1 0 \/ 0 — — /);
+  const run = load(SEVEN);
+  const first =
+    run.trace.events.time[run.trace.events.kind.indexOf(run.trace.header.kinds.indexOf('decide'))];
+  assert.equal(wordsOf(countsAt(run, first)).match(/ [AR] [AR] /g)?.length, 1);
 });
 
 // Seed row 25.

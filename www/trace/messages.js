@@ -102,7 +102,7 @@ function isReturning(tick, departed, arrived, never) {
 /**
  * @typedef {Object} Provenance
  * @property {(id: number) => boolean} isLie  whether it differs from what its sender held, and the
- *   sender itself changed it
+ *   sender is to blame: a fault on the message of an honest node is no lie
  * @property {Uint32Array} lies  all lies, by departure
  * @property {(id: number) => number[]} path  who passed it on, from its origin to its sender;
  *   without paths only its sender
@@ -112,12 +112,13 @@ function isReturning(tick, departed, arrived, never) {
 /**
  * @param {Trace} trace
  * @param {Uint32Array} departures  messages, by departure
- * @param {Uint32Array} forged  messages that a fault changed
+ * @param {Uint32Array} altered  messages that a fault changed
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, departures, forged) {
+function provenance({ header, messages, hops, signatures }, departures, altered) {
   const { value, held, outcome, path, round, from } = messages;
   const silent = header.outcomes.indexOf('withheld');
+  const forged = altered.filter((id) => !header.byzantine.includes(from[id]));
   const isLie = (/** @type {number} */ id) =>
     outcome[id] !== silent && value[id] !== held[id] && !forged.includes(id);
   return {

@@ -94,8 +94,8 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
     let text = changed(scenario, changes);
     if let Some(node) = subject.strip_prefix("same messages to ") {
-        let node = node_id(node)?;
         let runs = [Run::begin(scenario)?.finish(), Run::begin(&text)?.finish()];
+        let node = node_id(node, &runs[0])?;
         if let Some(failed) = runs.iter().find(|run| run.judgement().error.is_some()) {
             return Ok(QuestionAnswer::new(ERROR, &failed.scenario().text()));
         }
@@ -130,7 +130,7 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     };
     let run = Run::begin(&text)?.finish();
     let decisions = run.report().decisions;
-    let decision = decisions.get(node_id(node)? as usize).ok_or_else(|| no_question(subject))?;
+    let decision = &decisions[node_id(node, &run)? as usize];
     let has_error = run.judgement().error.is_some();
     let decision = if has_error { ERROR } else { decision.as_deref().unwrap_or(NONE) };
     Ok(QuestionAnswer::new(decision, &text))
@@ -173,8 +173,10 @@ fn no_question(got: &str) -> Vec<InputError> {
     vec![InputError::value("question", got, Allowed::one_of(SUBJECTS, got))]
 }
 
-fn node_id(text: &str) -> Result<NodeId, Vec<InputError>> {
-    text.parse().map_err(|_| no_question(text))
+fn node_id(text: &str, run: &Run) -> Result<NodeId, Vec<InputError>> {
+    let max = run.scenario().n - 1;
+    let id = text.parse().ok().filter(|&id| id <= max);
+    id.ok_or_else(|| vec![InputError::value("question", text, Allowed::IdsUpTo { max })])
 }
 
 /// The text of a scenario with other settings.
@@ -427,5 +429,7 @@ mod tests {
             assert!(answer(question, THREE).is_err(), "{question}");
         }
         assert!(answer("agreement with n=x", THREE).is_err());
+        let no_such_node = InputError::value("question", "3", Allowed::IdsUpTo { max: 2 });
+        assert_eq!(answer("decision of 3", THREE), Err(vec![no_such_node]));
     }
 }

@@ -54,7 +54,16 @@ export function countsAt(run, tick) {
     const [r, a] = run.index.heard(tick, node);
     return { a, r };
   });
-  return table(header, heard, tick >= header.ticks ? reportOf(run) : {});
+  const { flat, recursive } = reportOf(run);
+  /** @param {RuleResult | undefined} result */
+  const soFar = (result) =>
+    result && {
+      ...result,
+      decisions: result.decisions.map((one, id) =>
+        run.index.decision(tick, id) === null ? null : one,
+      ),
+    };
+  return table(header, heard, { flat: soFar(flat), recursive: soFar(recursive) });
 }
 
 /** The result of a scenario that has too many messages. @param {Valid | null} [valid] */

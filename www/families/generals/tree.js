@@ -103,7 +103,7 @@ function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
     );
   } else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = parent ? String(level.from[i]) : t('graph-commander');
-  const votes = isMajority && value !== '-' ? `${level.attack[i]}·${level.retreat[i]}` : '';
+  const votes = isMajority && value !== '-' ? `${level.attack[i]}:${level.retreat[i]}` : '';
   if (isLast) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
     pen.text(votes, x + r + 24, y + 4, 'count-start');

@@ -603,8 +603,8 @@ core-story =
     .strategy = Die byzantinische Strategie ist { $value }.
     .crash = Knoten { $node } stürzt ab.
     .crash_before = Knoten { $node } stürzt ab, kurz bevor er an Knoten { $peer } sendet.
-    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine Nachricht an Knoten { $peer } und
-        die späteren werden nicht gesendet, außer an: { $value }.
+    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten gehen nur
+        an: { $value }.
     .inject = Knoten { $node } sendet zusätzlich { $message } an Knoten { $peer }.
     .alter = Knoten { $node } belügt Knoten { $peer }: Er sendet { $message }.
     .duplicate = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } wird verdoppelt.

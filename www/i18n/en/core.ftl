@@ -567,8 +567,8 @@ core-story =
     .strategy = The Byzantine strategy is { $value }.
     .crash = Node { $node } crashes.
     .crash_before = Node { $node } crashes just before it sends to node { $peer }.
-    .crash_within = Node { $node } crashes while it sends. Its message to node { $peer } and its later
-        ones are not sent, except to: { $value }.
+    .crash_within = Node { $node } crashes while it sends. Its remaining messages go only to:
+        { $value }.
     .inject = Node { $node } sends an extra { $message } to node { $peer }.
     .alter = Node { $node } lies to node { $peer }: it sends { $message }.
     .duplicate = The message { $message } from node { $node } to node { $peer } is duplicated.
