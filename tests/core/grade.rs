@@ -246,7 +246,7 @@ fn properties_see_the_engines_decision_and_plain_values() {
 def invariant_plain(nodes):
     return all(
         (node.role, node.ballot.number, node.seen, node.name) == ('Role.A', 1, {(1,)}, 'x')
-        and node.name != 'y' and node.decision == (None if node.id else 'b')
+        and node.name != 'y' and (node.crashed or node.decision == (None if node.id else 'b'))
         for node in nodes
     )
 '''\n";

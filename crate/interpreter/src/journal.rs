@@ -20,8 +20,10 @@ pub struct Effects {
     pub changes: Vec<String>,
     /// The lines that have made these changes.
     pub lines: BTreeSet<u32>,
-    /// The numbers of the calls that have last changed what it uses.
+    /// The numbers of the calls that have last changed what it tests or sends.
     pub causes: BTreeSet<usize>,
+    /// The same for what only its changes use. They less often explain what it does.
+    pub sources: BTreeSet<usize>,
 }
 
 /// The calls of several nodes, numbered from 0.
@@ -62,7 +64,9 @@ impl Journal {
         for line in machine.lines.iter().flatten().collect::<BTreeSet<_>>() {
             let Some(statement) = self.lines.get(*line as usize - 1) else { continue };
             let writer = |word: &str| self.writers.get(&(node, word.into()));
-            effects.causes.extend(statement.split(is_separator).filter_map(writer));
+            let only_changes = !target(statement).is_empty();
+            let calls = if only_changes { &mut effects.sources } else { &mut effects.causes };
+            calls.extend(statement.split(is_separator).filter_map(writer));
             let is_change = target(statement).split(is_separator).any(|it| written.contains(it));
             effects.lines.extend(is_change.then_some(line));
         }

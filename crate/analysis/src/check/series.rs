@@ -19,7 +19,9 @@ const SERIES_RUNS: u32 = 5_000;
 /// So many runs of a series begin afresh, and after that one in `FRESH_EVERY`.
 const FRESH_RUNS: u32 = 100;
 const FRESH_EVERY: u32 = 4;
-/// After a run that only blocks, a series looks for a violation of safety in so many more.
+/// After a run that only blocks, a series looks for a violation of safety in so many more. After such
+/// a violation it looks for an earlier one, whose story is shorter: in at most as many, and at most
+/// in twice the runs that it has taken so far.
 const FURTHER_RUNS: u32 = 2_000;
 /// How late a run may get new chance, in usual times of a run. Its faults then end within the limit
 /// on ticks.
@@ -55,8 +57,11 @@ pub struct Series {
     /// Their indices, by the hash of the change.
     #[serde(skip)]
     indices: BTreeMap<u64, usize>,
-    /// The first violation of safety so far, or else the first one of termination.
+    /// The run with the earliest violation of safety so far, or else the first one that blocks.
     pub finding: Option<Origin>,
+    /// The tick of that violation of safety, or else the greatest one.
+    #[serde(skip)]
+    earliest: Tick,
 }
 
 /// The changes in one run.
@@ -105,7 +110,8 @@ impl Series {
 
     /// A series of the runs with these numbers.
     pub fn new(runs: Range<u32>) -> Self {
-        Self { runs, tried: 0, novelties: Vec::new(), indices: BTreeMap::new(), finding: None }
+        let (novelties, indices) = Default::default();
+        Self { runs, tried: 0, novelties, indices, finding: None, earliest: Tick::MAX }
     }
 
     /// Tries at most so many runs. Says whether it is over.
@@ -130,11 +136,15 @@ impl Series {
         let violation = checker.observe(&case, Some(source), note).1;
         self.tried += 1;
         self.remember(&origin, changes);
-        let Some(is_liveness) = violation.map(|it| it.is_liveness()) else { return };
-        if !is_liveness || self.finding.is_none() {
-            let further = if is_liveness { FURTHER_RUNS } else { 0 };
+        let Some(violation) = violation else { return };
+        let (tick, further) = if violation.is_liveness() {
+            (Tick::MAX, FURTHER_RUNS)
+        } else {
+            (violation.tick, FURTHER_RUNS.min(2 * self.tried))
+        };
+        if tick < self.earliest || self.finding.is_none() {
             self.runs.end = self.runs.end.min(self.runs.start.saturating_add(further));
-            self.finding = Some(origin);
+            (self.finding, self.earliest) = (Some(origin), tick);
         }
     }
 

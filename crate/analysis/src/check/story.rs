@@ -15,6 +15,7 @@ use bivouac_sim::trace::{EventKind, NO_VALUE, Outcome};
 use bivouac_sim::{NodeId, Tick, Value};
 use causes::Step;
 use serde::Serialize;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use text::{joined, message_in, name};
 
@@ -89,12 +90,14 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<Story
     all.extend(
         others.map(|(distance, it)| (distance, it.event.map_or(u32::MAX, |event| event + 1), it)),
     );
-    all.sort_by_key(|(distance, ..)| *distance);
+    // Of equally near steps, the later ones are told.
+    all.sort_by_key(|&(distance, place, _)| (distance, Reverse(place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
     let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
     [(opening, all), (Vec::new(), folded)].map(|(first, mut steps)| {
-        steps.sort_by_key(|(_, place, step)| (step.tick, *place));
+        // A crash within a handler is told after that handler.
+        steps.sort_by_key(|(_, place, step)| (step.tick, *place, step.code.starts_with("crash")));
         first.into_iter().chain(steps.into_iter().map(|(.., step)| step)).collect()
     })
 }

@@ -9,9 +9,13 @@ use bivouac_sim::NodeId;
 use bivouac_sim::trace::EventKind;
 use std::collections::BTreeMap;
 
-/// How far a step is from the sender of its message, and from the writer of a variable.
+/// How far a step is from the sender of its message, from the writer of a variable that it tests or
+/// sends, and from that of another one that it uses.
 const BY_MESSAGE: u32 = 2;
 const BY_VARIABLE: u32 = 3;
+const BY_SOURCE: u32 = 6;
+/// How far the violation is from the writer of a variable that the property reads.
+const BY_PROPERTY: u32 = 2;
 /// The kinds of event that start a handler.
 const TRIGGERS: [EventKind; 4] =
     [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
@@ -50,7 +54,7 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
         _ => name == "committed" && violation.nodes.contains(node),
     };
     for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
-        steps[indices[handler]].distance = Some(1);
+        steps[indices[handler]].distance = Some(BY_PROPERTY);
     }
     let decides =
         |step: &Step| step.decision.is_some() && violation.nodes.contains(&step.handler.node);
@@ -86,6 +90,7 @@ fn linked(run: &Run, handlers: Vec<Handler>) -> (Vec<Step>, Vec<usize>) {
         };
         let mut causes: Vec<_> =
             handler.effects.causes.iter().map(|&it| (indices[it], BY_VARIABLE)).collect();
+        causes.extend(handler.effects.sources.iter().map(|&it| (indices[it], BY_SOURCE)));
         let is_own = handler.function == "receive" && handler.argument == Some(Data::from(node));
         let earlier = is_own.then(|| steps.iter().rposition(|it| it.handler.node == node));
         let index = earlier.flatten().unwrap_or(steps.len());
