@@ -143,7 +143,7 @@ pub(crate) struct State {
 impl Small {
     /// The settings of the program. Nodes after the third start with `a`.
     pub(crate) fn settings(&self) -> String {
-        format!("n={N} {}{}", self.settings, ".a".repeat(N - 3))
+        format!("n={N} {}{}", self.settings, ",a".repeat(N - 3))
     }
 
     fn run(&self, state: &mut State, id: usize, event: Event) {
