@@ -583,8 +583,8 @@ fn details_are_printed_only_on_request() {
 }
 
 /// The programs in `tests/data/real-bugs` have bugs of real projects. Each wrong one differs from a
-/// right one in the line that its second line describes. The long test searches all but those listed
-/// in 20,000 runs, and the right ones in 2,000.
+/// right one in the line that its second line describes. The long test gives each right program
+/// 2,000 runs, and each wrong one 20,000. It leaves out those in `MISSED`.
 #[test]
 fn bugs_of_real_projects_are_found() {
     const MISSED: [&str; 3] = ["ballot-reuse", "stale-ack", "never-unlock"];

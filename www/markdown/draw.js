@@ -1,4 +1,4 @@
-// The templates of a text in Markdown, and of its mistakes. What they do not know becomes plain
+// Turns a Markdown text, and the list of its errors, into templates. Unknown markup becomes plain
 // text.
 
 import { html, nothing } from 'lit';

@@ -180,7 +180,7 @@ pub(crate) struct Heap {
 #[derive(Clone, Debug)]
 struct Guard {
     count: usize,
-    /// The numbers below `count` that were unused, descending.
+    /// The indices below `count` at which the heap had no object, in descending order.
     free: Vec<u32>,
 }
 

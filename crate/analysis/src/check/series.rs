@@ -19,9 +19,9 @@ const SERIES_RUNS: u32 = 5_000;
 /// So many runs of a series begin afresh, and after that one in `FRESH_EVERY`.
 const FRESH_RUNS: u32 = 100;
 const FRESH_EVERY: u32 = 4;
-/// After a run that only blocks, a series looks for a violation of safety in so many more. After such
-/// a violation it looks for an earlier one, whose story is shorter: in at most as many, and at most
-/// in twice the runs that it has taken so far.
+/// The most runs after a finding. If termination is violated, they look for a violation of safety.
+/// If safety is, they look for an earlier violation, which has a shorter story. Then there are also
+/// at most twice as many of them as runs so far.
 const FURTHER_RUNS: u32 = 2_000;
 /// How late a run may get new chance, in usual times of a run. Its faults then end within the limit
 /// on ticks.

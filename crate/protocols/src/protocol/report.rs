@@ -357,8 +357,8 @@ impl ProtocolReport {
     }
 }
 
-/// The round in which the last correct node decided; `None` if one did not, as a commander, or if
-/// there are no rounds.
+/// The round in which the last correct node decided. `None` if there are no rounds, or if a correct
+/// node has not decided. A commander never does.
 fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
     let rounds: Option<Vec<Round>> = scenario.correct_nodes().map(round).collect();

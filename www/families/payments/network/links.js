@@ -27,8 +27,8 @@ export function connectionStyle(scene, ends) {
   return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
 }
 
-/** From whom each node got the followed payment. In a small network these are arrows, and the
- * copies that were rejected stay too. @param {Pen} pen @param {Frame} frame */
+/** Draws from whom each node got the payment that the reader follows. A small network has arrows,
+ * also for rejected copies. @param {Pen} pen @param {Frame} frame */
 export function drawSpread(pen, frame) {
   const [{ layout, trace, now }, followed] = [frame, followedIn(frame)];
   if (!followed) return;

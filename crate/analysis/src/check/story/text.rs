@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 /// The most characters of a message.
 const MESSAGE_MAX: usize = 240;
 
-/// The sender, the receiver and the text of the message in a row.
+/// The sender, the receiver and the text of the message of an event.
 pub(super) fn message_in(run: &Run, event: usize) -> Option<(NodeId, NodeId, String)> {
     let trace = run.trace();
     let index = *trace.events().message.get(event).filter(|&&it| it != NONE)? as usize;
