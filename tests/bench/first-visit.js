@@ -15,15 +15,12 @@ const { executablePath = '', args = [] } = LAUNCH;
 const RUN = 'v=2&alg=om&n=7&t=2';
 const ROUNDS = 7;
 
-/** In the page: tells the server when the first picture of the run has been drawn. */
+/** In the page: tells the server when the first frame with a picture of the run has ended. */
 function watch() {
   const stage = document.querySelector('#stage');
   const drawn = document.querySelector('[data-digest]') && stage && 'drawn' in stage;
-  if (!drawn) requestAnimationFrame(watch);
-  else
-    requestAnimationFrame((now) => {
-      fetch(`drawn?${now}`);
-    });
+  if (drawn) fetch(`drawn?${performance.now()}`);
+  else requestAnimationFrame(() => setTimeout(watch));
 }
 
 /** The browser has no time for a page while it starts. */

@@ -73,6 +73,34 @@ test('a worker that cannot be made, or reports an error first, did not start', a
   assert.equal(await code, 'NO_START');
 });
 
+test('a worker starts while the core loads, and gets its requests after the core', async () => {
+  const { environment, workers, pass } = stage();
+  /** @type {((core: object) => void)[]} */
+  const waiting = [];
+  const loadCore = () =>
+    new Promise((resolve) => {
+      waiting.push(resolve);
+    });
+  const client = new Client({ ...environment, loadCore });
+  const code = codeOf(client.parse('a'));
+  workers[0].crash();
+  assert.equal(await code, 'NO_START');
+  client.parse('b');
+  client.parse('c');
+  // A slow download is not the worker's fault.
+  pass(60_000);
+  for (const resolve of waiting) resolve({});
+  await settle();
+  const heard = workers.map((worker) => worker.heard.map(({ request }) => request?.parse.text));
+  assert.deepEqual(heard, [[], [undefined, 'b', 'c']]);
+});
+
+test('a core that cannot be loaded ends the worker that waits for it', async () => {
+  const { environment, workers } = stage();
+  const client = new Client({ ...environment, loadCore: () => Promise.reject(new Error('404')) });
+  assert.deepEqual([await codeOf(client.parse('a')), workers[0].ended], ['NO_CORE', true]);
+});
+
 test('a worker that does not start within 20 s is replaced at the next request', async () => {
   const { client, workers, pass } = stage();
   const code = codeOf(client.parse('a'));

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
 import { FAMILIES } from '../../www/app/families.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
@@ -181,7 +182,8 @@ test('a missing argument and an unknown id fail the test in which they occur', (
 
 test('what a translation lacks or has broken is shown in English', async (context) => {
   context.after(() => setLanguage('en'));
-  await setLanguage('fr', async () => 'settings-title = {\nexample-raft-requests = Le\n  radeau\n');
+  const broken = 'settings-title = {\nexample-raft-requests = Le\n  radeau\n';
+  await setLanguage('fr', async () => new FluentResource(broken));
   assert.equal(scenarioTitle('Raft'), 'Le radeau');
   assert.equal(scenarioTitle('My own title'), 'My own title');
   assert.match(t('example-raft-requests.text'), /^Five nodes/);

@@ -23,7 +23,7 @@ import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
-import { t } from '../i18n/index.js';
+import { formatNumber, t } from '../i18n/index.js';
 import * as check from '../views/check.js';
 import * as controls from '../views/controls.js';
 import * as notices from '../views/notices.js';
@@ -75,7 +75,6 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   keys.listen(store, commands);
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
-  stage.mount(byId('stage'), store, { commands });
   stage.toolbar(byId('stage-toolbar'), store, { commands });
   placeholder.mount(byId('placeholder'), store, { commands });
   notices.mount(byId('notices'), store, { commands });
@@ -86,6 +85,8 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   timeline.mount(byId('timeline'), store);
   undo.mount(byId('undo'), store, { commands });
   panel.mount(byId('panel'), store, { commands });
+  // The stage gets the room that the other parts leave, so it is drawn after them.
+  stage.mount(byId('stage'), store, { commands });
   dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
     commands,
     href,
@@ -134,6 +135,8 @@ export function createPage(options) {
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
+    // A browser's first format of numbers is slow to make. Now the page only waits for the worker.
+    formatNumber(0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, documents, ...options });
   }

@@ -1,5 +1,5 @@
-// Finds the languages and their Fluent files on disk. A catalog is the text of all files of one
-// language. This module runs in Node. For browsers, crate/xtask/build/catalogs.js replaces it by
+// Finds the languages and their Fluent files on disk. A catalog is all files of one language,
+// parsed. This module runs in Node. For browsers, crate/xtask/build/catalogs.js replaces it by
 // one with the same exports, which contains what was found here.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -28,9 +28,11 @@ export const catalogFiles = (language) => [
 
 /** @param {string} language */
 const readCatalog = (language) =>
-  catalogFiles(language)
-    .map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n'))
-    .join('\n');
+  new FluentResource(
+    catalogFiles(language)
+      .map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n'))
+      .join('\n'),
+  );
 
 /** @param {string} tag the name of a folder */
 function nameOf(tag) {
@@ -48,7 +50,7 @@ export const LANGUAGES = Object.fromEntries(
 /** The English catalog is always there, because it fills the gaps of the others. */
 export const ENGLISH = readCatalog('en');
 
-/** @param {string} language any but English @returns {Promise<string>} */
+/** @param {string} language @returns {Promise<FluentResource>} */
 export const loadCatalog = async (language) => readCatalog(language);
 
 /** Stops a test or a build. A browser only logs the mistake. @type {(message: string) => void} */

@@ -6,8 +6,10 @@
 // wrapped. CAPITALIZE($name) begins an argument with a capital letter. INFLECT($node, "form") puts
 // the name of a node into a grammatical case, as names.ftl defines it.
 
-import { FluentBundle, FluentResource } from '@fluent/bundle';
+import { FluentBundle } from '@fluent/bundle';
 import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
+
+/** @import { FluentResource } from '@fluent/bundle' */
 
 /** Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
  * count as missing.
@@ -35,30 +37,22 @@ function createBundle(tag, resource) {
   return bundle;
 }
 
-function parseEnglish() {
-  const resource = new FluentResource(ENGLISH);
-  const ids = resource.body.flatMap(({ id, attributes }) => [
-    id,
-    ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
-  ]);
-  return { bundle: createBundle('en', resource), ids };
-}
-
-/** @type {ReturnType<typeof parseEnglish> | undefined} */
-let parsed;
-/** It is parsed at its first use, so that the download of the core begins sooner. */
-const english = () => (parsed ??= parseEnglish());
+const english = createBundle('en', ENGLISH);
+const ENGLISH_IDS = ENGLISH.body.flatMap(({ id, attributes }) => [
+  id,
+  ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
+]);
 
 /** The sentences of the reader's language, unless that is English. @type {FluentBundle[]} */
 let own = [];
 /** Where a sentence is looked for, in this order. */
-const bundles = () => [...own, english().bundle];
+const bundles = () => [...own, english];
 /** The tag of the reader's language, such as `de`. */
 export let language = 'en';
 
-/** @param {string} tag one of LANGUAGES @param {(tag: string) => Promise<string>} [load] */
+/** @param {string} tag one of LANGUAGES @param {typeof loadCatalog} [load] */
 export async function setLanguage(tag, load = loadCatalog) {
-  own = tag === 'en' ? [] : [createBundle(tag, new FluentResource(await load(tag)))];
+  own = tag === 'en' ? [] : [createBundle(tag, await load(tag))];
   language = tag;
 }
 
@@ -99,13 +93,12 @@ export const idFor = ({ family }, id) => (has(`${family}-${id}`) ? `${family}-${
 export const tFor = (subject, id, args) => t(idFor(subject, id), args);
 
 /** For texts that become part of a scenario. @param {string} id */
-export const inEnglish = (id) => format([english().bundle], id);
+export const inEnglish = (id) => format([english], id);
 
 /** Lists what the English files list, in their order: for `term-` the names of all terms, for
  * `about-om.step-` the names of these attributes. @param {string} prefix */
 export const suffixesOf = (prefix) =>
-  english()
-    .ids.filter((id) => id.startsWith(prefix))
+  ENGLISH_IDS.filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))
     .filter((suffix) => !suffix.includes('.'));
 

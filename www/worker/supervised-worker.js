@@ -58,7 +58,7 @@ export class SupervisedWorker {
   #environment;
   /** @type {WorkerLike | null} */
   #worker = null;
-  #starting = false;
+  #hasCore = false;
   /** Whether the worker has sent any message. */
   #hasStarted = false;
   /** @type {Map<number, PendingRequest>} */
@@ -90,8 +90,8 @@ export class SupervisedWorker {
       if (this.#pending.size === 0) this.#silentSeconds = 0;
       this.#pending.set(id, { message, resolve, reject, onProgress });
       signal?.addEventListener('abort', () => this.#stop(id), { once: true });
-      if (this.#worker) this.#worker.postMessage(message);
-      else this.#start();
+      if (!this.#worker) this.#start();
+      else if (this.#hasCore) this.#worker.postMessage(message);
       this.#runWatchdog();
     });
   }
@@ -101,26 +101,31 @@ export class SupervisedWorker {
     for (const [id, { onProgress }] of this.#pending) if (onProgress) this.#stop(id);
   }
 
+  /** The worker starts while the core is compiled. Requests wait until it has the core. */
   async #start() {
-    if (this.#starting) return;
-    this.#starting = true;
+    const worker = this.#spawn();
+    if (!worker) return;
     try {
-      this.#spawn(await this.#environment.loadCore());
+      const module = await this.#environment.loadCore();
+      if (worker !== this.#worker) return;
+      worker.postMessage(module);
+      this.#hasCore = true;
+      for (const { message } of this.#pending.values()) worker.postMessage(message);
     } catch (cause) {
-      this.#fail(
-        cause instanceof EngineError
-          ? cause
-          : new EngineError({ code: 'NO_CORE', message: String(cause) }),
-      );
-    } finally {
-      this.#starting = false;
+      if (worker !== this.#worker) return;
+      this.#fail(new EngineError({ code: 'NO_CORE', message: String(cause) }));
     }
   }
 
-  /** @param {WebAssembly.Module} module */
-  #spawn(module) {
-    const worker = this.#newWorker();
-    this.#worker = worker;
+  /** @returns {WorkerLike | null} none if the browser refuses to make one */
+  #spawn() {
+    try {
+      this.#worker = this.#environment.spawn();
+    } catch (cause) {
+      this.#fail(new EngineError({ code: 'NO_START', message: String(cause) }));
+      return null;
+    }
+    const worker = this.#worker;
     this.#hasStarted = false;
     worker.onmessage = ({ data }) => {
       if (worker === this.#worker) this.#onMessage(data);
@@ -130,17 +135,7 @@ export class SupervisedWorker {
       const code = this.#hasStarted ? 'CRASH' : 'NO_START';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
-    worker.postMessage(module);
-    for (const { message } of this.#pending.values()) worker.postMessage(message);
-  }
-
-  /** @returns {WorkerLike} */
-  #newWorker() {
-    try {
-      return this.#environment.spawn();
-    } catch (cause) {
-      throw new EngineError({ code: 'NO_START', message: String(cause) });
-    }
+    return worker;
   }
 
   /** @param {Response} response */
@@ -170,6 +165,7 @@ export class SupervisedWorker {
   #terminate() {
     this.#worker?.terminate();
     this.#worker = null;
+    this.#hasCore = false;
     this.resetWatchdog();
   }
 
@@ -179,8 +175,8 @@ export class SupervisedWorker {
     if (!pending) return;
     pending.reject(stopped());
     pending.onProgress = undefined;
-    if (!this.#worker) return void this.#pending.delete(id);
-    this.#worker.postMessage({ id, request: null });
+    if (!this.#hasCore) return void this.#pending.delete(id);
+    this.#worker?.postMessage({ id, request: null });
     this.#environment.setTimer(() => this.#stopByForce(id), STOP_MS);
   }
 
@@ -199,7 +195,7 @@ export class SupervisedWorker {
     this.#environment.setTimer(() => {
       this.#isWatching = false;
       if (this.#pending.size === 0) return;
-      if (this.#worker) this.#silentSeconds += 1;
+      if (this.#hasCore) this.#silentSeconds += 1;
       if (this.#silentSeconds >= SILENT_SECONDS) return this.#fail(this.#timeoutError());
       if (this.#silentSeconds === STALL_SECONDS) this.#setStalled(true);
       this.#runWatchdog();

@@ -25,7 +25,8 @@ export const catalogs = {
     if (!id.startsWith(`\0${PREFIX}`)) return null;
     const language = id.slice(1 + PREFIX.length);
     for (const path of catalogFiles(language)) this.addWatchFile(path);
-    const withoutComments = (await loadCatalog(language)).replace(/^#.*\n/gm, '');
-    return `export default ${JSON.stringify(withoutComments)};`;
+    // A browser reads JSON much faster than Fluent's syntax, or than the same value as code.
+    const json = JSON.stringify(await loadCatalog(language));
+    return `export default JSON.parse(${JSON.stringify(json)});`;
   },
 };

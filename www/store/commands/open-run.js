@@ -2,11 +2,12 @@
 // scenario stops the one before.
 
 import { EngineError } from '../../worker/supervised-worker.js';
-import { decodeValue, withoutMoment, withParams } from '../../trace/scenario.js';
+import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { milestonesOf } from '../../trace/milestones.js';
 import { decode } from '../../trace/decode.js';
+import { EXAMPLES } from '../examples.js';
 import { showNotice } from '../state.js';
 import { latest } from './task.js';
 import { has, t } from '../../i18n/index.js';
@@ -173,6 +174,14 @@ export function createOpenRun(store, client, loadFamily) {
     if (description) dispatch({ type: 'descriptionLoaded', description });
   }
 
+  /** The core names the family of a text, but it may still be on its way. So the likely family
+   * loads meanwhile. If that fails, the run says so. @param {string} text */
+  function preloadFamily(text) {
+    const { alg } = paramsOf(text);
+    const example = EXAMPLES.find(({ algorithm }) => algorithm === alg);
+    if (example) loadFamily(example.family).catch(() => {});
+  }
+
   /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
   async function run(request, preview, signal) {
     const family = preview.valid && (await loadFamily(preview.valid.family));
@@ -230,6 +239,7 @@ export function createOpenRun(store, client, loadFamily) {
    */
   async function openRun(text, { confirmed, notice, ...options } = {}) {
     describe();
+    preloadFamily(text);
     dispatch({ type: 'open', from: 'example', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
     await open({ ...opened, confirmed, notice });

@@ -53,7 +53,10 @@ export const mount = defineView((host, { commands }) => {
     responsive: true,
     reads: [(state) => state, store.run],
     render: () => [listBox(store, targetAt), actions(store, commands, query)],
-    updated: repaint,
+    // A responsive view is rendered again before its first frame, once its size is known.
+    updated(_, previous) {
+      if (previous) repaint();
+    },
   };
 });
 
