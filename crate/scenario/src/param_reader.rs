@@ -73,6 +73,10 @@ impl ParamReader<'_> {
         let Some(ParamValue::Weights(weights)) = self.settings.get(key) else { return equal };
         if weights.len() != count as usize || weights.iter().all(|&weight| weight == 0) {
             self.refuse(key, Allowed::Shares { count });
+            // A default of the algorithm must not come back when the valid part is read again.
+            if self.settings.get(key).is_some() {
+                self.settings.put(key, ParamValue::Weights(vec![MILLION; count as usize]));
+            }
             return equal;
         }
         // They are millionths. Whole numbers become what they were in the text.

@@ -1,11 +1,12 @@
 //! The bodies of the fuzz targets. Ordinary tests run them over the inputs that fuzzing kept. For
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
+//! `tests/fuzz` includes this file and `written.rs`, so they use no other support of the tests.
 
-use crate::support::scenarios::buffer;
 use bivouac::protocols::om;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
 use bivouac::trace::Record;
+use bivouac::trace::encode::encode;
 use bivouac::{Notice, Run, Scenario, Source, preview};
 use std::fmt::Write;
 
@@ -90,7 +91,9 @@ pub(crate) fn run(bytes: &[u8]) {
     let mut sliced = Run::of(scenario, Record::Sums).expect("what ran with its trace");
     while !sliced.advance(7).done {}
     assert_eq!(sliced.report().digest, report.digest, "{text:?}");
-    assert!(buffer(&whole).starts_with(b"BIVOUAC1"), "{text:?}");
+    let mut buffer = Vec::new();
+    encode(&whole, &mut buffer);
+    assert!(buffer.starts_with(b"BIVOUAC1"), "{text:?}");
 }
 
 /// Runs a program that a reader wrote. It may fail, but not panic.
