@@ -13,7 +13,7 @@ import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js
 import { parseTime } from '../../www/trace/time.js';
 import { ask, run } from './support/core.js';
 import { load } from './support/store.js';
-import { sceneAt } from './support/stage.js';
+import { draw, sceneAt } from './support/stage.js';
 import { cardOf } from '../../www/families/programs/cards/content.js';
 import { versionLetter } from '../../www/families/payments/names.js';
 import { readersOf } from '../../www/families/payments/readers.js';
@@ -172,6 +172,16 @@ test('the merchant ships, and the run of the double spend stops at the reversal'
     ['waits', 'waits', 'waits', 'shipped', 'lost'],
   );
   assert.equal(readersOf(run).chain?.blocks.length, 5);
+});
+
+test('while a remark is read, the block tree already shows what it tells', () => {
+  const run = runOf('attacks', 0);
+  const { remarks, show } = parseLesson(textOf('attacks')).steps[0];
+  const state = { lesson: { remarks, show }, playing: true, ticks: run.trace.header.ticks };
+  const shown = momentsOf('attacks', 0).map(
+    (now) => draw(sceneAt(run, { ...state, now })).text.match(/data-merchant="(\w+)"/)?.[1],
+  );
+  assert.deepEqual(shown.slice(2), ['waits', 'shipped', 'lost']);
 });
 
 test('gossip reaches the nodes that the remarks name', () => {

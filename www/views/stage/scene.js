@@ -63,6 +63,7 @@ import { namesIn } from '../../ui/names.js';
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
   const { now, selection, hover } = state;
+  const remark = remarkOn(state, [run]);
   return {
     run,
     trace: run.trace,
@@ -77,7 +78,9 @@ export function sceneOf(run, state) {
     past: causalPastOf(run, state.why),
     followedNode: followedNode(state, run),
     /** The node that the remark of a lesson is about. */
-    remarked: remarkOn(state, [run])?.node ?? null,
+    remarked: remark?.node ?? null,
+    /** The tick at which that remark began. The picture must not be older. */
+    remarkedAt: Math.min(now, remark?.from ?? 0),
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */

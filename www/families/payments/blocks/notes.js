@@ -166,24 +166,28 @@ function drawMerchant(pen, tree, purchase) {
 
 /** Joins the two blocks that spend the same coin.
  * @param {Pen} pen @param {Placed} tree @param {Purchase} payment */
-function drawDoubleSpend(pen, { blocks, chain, grid, teams, mined }, { entry, block, value }) {
+function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, value }) {
   const rival = chain
     .placements(entry.payment.id)
     .find((one) => one.value !== value && blocks.has(one.block));
-  const [from, to] = [block, rival?.block].map((position) => blocks.get(position ?? NaN));
+  if (!rival) return;
+  const [from, to] = [block, rival.block].map((position) => blocks.get(position ?? NaN));
   if (!from || !to || from.y > grid.y(0) || to.y < grid.y(-1) || grid.y(-1) <= grid.y(0)) return;
   const half = grid.block.height / 2 + 3;
   pen
     .move(from.x, from.y + half)
     .line(to.x, to.y - half)
     .paint('route-strong');
-  // The label stands to the right of a link that leads from the second block to the upper row.
-  const child = mined.find(({ parent }) => parent === rival?.block);
-  const after = blocks.get(child?.position ?? NaN);
-  const right = after && after.y < to.y ? after.x - grid.block.width / 2 : 0;
-  const [x, y] = [Math.max(from.x, to.x, right) + 6, (grid.y(0) + grid.y(-1)) / 2];
-  const free = Math.max(...teams.map(({ next }) => next?.x ?? 0)) - grid.block.width / 2 - x;
-  if (!grid.isRoomy) {
+  // The label avoids the link from the second block's branch to the upper row. It stands behind
+  // a link that begins at that block, and before one that begins later.
+  const branch = [...blocks].filter(([other]) => chain.within(rival.block, other));
+  const rise = branch.findIndex(([, at]) => at.y < to.y);
+  const edge = grid.block.width / 2;
+  const start = Math.max(from.x, to.x, rise === 1 ? branch[1][1].x - edge : 0);
+  const last = Math.max(...teams.map(({ next }) => next?.x ?? 0)) - edge;
+  const [x, y] = [start + 6, (grid.y(0) + grid.y(-1)) / 2];
+  const free = (rise > 1 ? branch[rise][1].x - edge : last) - x;
+  if (!grid.isRoomy || textWidth(t('blocks-twice'), 14, 700) > free - 24) {
     const lines = wrapText(t('blocks-twice'), free - 24, 11);
     if (lines.length > 2) return;
     lines.forEach((line, i) =>
@@ -191,7 +195,6 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams, mined }, { entry, bl
     );
     return;
   }
-  if (textWidth(t('blocks-twice'), 14, 700) > free) return;
   pen.text(t('blocks-twice'), x, y - 4, 'remark-honest');
   if (textWidth(t('blocks-twice.note'), 13) <= free)
     pen.text(t('blocks-twice.note'), x, y + 14, 'remark');

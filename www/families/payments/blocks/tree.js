@@ -71,8 +71,9 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } })
   return events.time.filter((_, event) => kinds.includes(events.kind[event]));
 });
 
-/** @param {Scene} scene @returns {number} the tick to show */
-export function steadyTick({ run, now, paused }) {
+/** While the run plays, changes that follow each other quickly appear together.
+ * @param {Scene} scene @returns {number} the tick to show */
+export function steadyTick({ run, now, paused, remarkedAt }) {
   if (paused) return now;
   const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, now)];
   let shown = now;
@@ -80,7 +81,7 @@ export function steadyTick({ run, now, paused }) {
     if (now - ticks[i] > 3 * brief) return now;
     shown = ticks[i] - 1;
   }
-  return shown;
+  return Math.max(shown, remarkedAt);
 }
 
 /** @param {Scene} scene */
