@@ -680,11 +680,11 @@ core-end =
             [1] 1 Runde
            *[other] { $rounds } Runden
         }.{ $chance ->
-            [true] {" "}Der Lauf nutzt Zufall, daher ist das nur eine Schranke.
+            [true] {" "}Der Lauf nutzt Zufall und könnte später noch gelingen.
            *[false] {""}
         }
     .deadline = Der Lauf endet mit seiner Frist bei { $ms } ms.{ $chance ->
-            [true] {" "}Er nutzt Zufall, daher ist das nur eine Schranke.
+            [true] {" "}Er nutzt Zufall und könnte später noch gelingen.
            *[false] {""}
         }
     .stop = Der Algorithmus hält bei { $ms } ms an.

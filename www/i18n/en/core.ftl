@@ -642,11 +642,11 @@ core-end =
             [1] 1 round
            *[other] { $rounds } rounds
         }.{ $chance ->
-            [true] {" "}The run uses chance, so that is only a bound.
+            [true] {" "}The run uses chance, so it might succeed later.
            *[false] {""}
         }
     .deadline = The run ends at its deadline, at { $ms } ms.{ $chance ->
-            [true] {" "}It uses chance, so that is only a bound.
+            [true] {" "}It uses chance, so it might succeed later.
            *[false] {""}
         }
     .stop = The algorithm stops at { $ms } ms.
