@@ -54,6 +54,15 @@ test('a fixed point is explained by a node between the groups, or by the selecte
   assert.match(describeNode(scene, 4), /In round 2, node 4 hears 2 × B: keeps B$/);
 });
 
+test('among the arrows that explain a vote, only a lie is dashed', () => {
+  const lie = 'faulty=3&strategy=honest&schedule=alter-3-to-4-round-1-says-a';
+  const run = load(`${GROUPS}&${lie}&update=sync&rounds=1`);
+  const state = { now: run.trace.header.ticks, selection: { kind: 'node', id: 4 } };
+  const arrows = draw(sceneAt(run, state)).text.matchAll(/data-heard="(\d)".*?<\/g>/gs);
+  const dashed = [...arrows].map(([arrow, from]) => `${from} ${arrow.includes('dasharray')}`);
+  assert.deepEqual(dashed, ['3 true', '5 false']);
+});
+
 test('an edit changes one value or one edge, and nothing else', () => {
   for (const graph of ['graph=random&p=0.5', 'graph=regular&degree=2', 'graph=complete']) {
     const text = `v=2&alg=neighbours&n=7&values=3&seed=5&${graph}`;

@@ -208,7 +208,7 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
       pen
         .move(start.x, start.y)
         .line(...at(tip + head))
-        .paint(`ripple.${name}`, { width: head / 3.5 });
+        .paint(frame.index.isLie(id) ? 'lie-strong' : `ripple.${name}`, { width: head / 3.5 });
       pen
         .move(...at(tip))
         .line(...at(tip + head, head / 2))
