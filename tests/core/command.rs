@@ -137,7 +137,7 @@ fn committed_entries_that_differ_are_a_violation_with_its_sentence() {
 #[test]
 fn a_violation_of_liveness_says_by_when() {
     for (words, said) in [
-        ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so that"),
+        ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so it"),
         ("neighbours n=2 graph=ring inputs=a,b update=sync", "The values repeat every 2 rounds."),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
