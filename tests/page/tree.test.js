@@ -115,6 +115,19 @@ test('levels without room are left out, and their majorities stand at the last o
   assert.doesNotMatch(draw(sceneOf('v=2&alg=om&n=13&t=4', 1, 0.3)), /NaN|undefined/);
 });
 
+test('the sender below a circle stays clear of the flag of the next one', () => {
+  // From the top of a flag to the foot of the sender.
+  const needed = 46;
+  for (const text of ['n=7&t=5', 'n=5&t=2', 'n=4&t=2']) {
+    const scene = sceneOf(`v=2&alg=om&${text}`, 1);
+    for (const height of [140, 300, 800]) {
+      const inner = shownLevels(scene.reportTree, height).at(-2)?.from.length ?? 1;
+      const { size } = treePicture(scene, scene.reportTree, { width: 540, height });
+      assert.ok(size.height <= height && size.height / inner >= needed, `${text} in ${height} px`);
+    }
+  }
+});
+
 test('the inbox has a row for each other general, and says what is a lie or missing', () => {
   const inbox = (/** @type {string} */ strategy) => {
     const run = load(`v=2&alg=om&n=4&t=1&strategy=${strategy}`);

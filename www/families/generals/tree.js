@@ -18,11 +18,21 @@ import { isFlat, tracedGeneral } from './orders.js';
 
 /** The height of a leaf, in px. */
 const ROW = { min: 12, max: 24 };
+/** The height of any other report, with its flag above and its sender below, in px. */
+const INNER_ROW = 48;
 const MARGIN = { x: 24, y: 14, right: 70 };
+
+/** @param {Level[]} levels @param {number} row the height of a leaf @returns {number} in px */
+function heightOf(levels, row) {
+  const [leaves, inner] = [levels.at(-1), levels.at(-2)].map((level) => level?.from.length ?? 0);
+  return Math.max(leaves * row, inner * INNER_ROW) + 2 * MARGIN.y;
+}
 
 /** @param {ReportTree} tree @param {number} height @returns {Level[]} those that fit into it */
 export const shownLevels = ({ levels }, height) =>
-  levels.filter(({ from }) => from.length > 0 && from.length * ROW.min <= height - 2 * MARGIN.y);
+  levels.filter(
+    ({ from }, depth) => from.length > 0 && heightOf(levels.slice(0, depth + 1), ROW.min) <= height,
+  );
 
 /** @param {Level[]} levels @param {Size} size @param {number} right the margin there
  * @returns {Report[][]} by level */
@@ -50,9 +60,8 @@ function layOut(levels, { width, height }, right) {
 export function treePicture(scene, tree, most) {
   const traced = tracedGeneral(scene);
   const levels = shownLevels(tree, most.height);
-  const leaves = levels.at(-1)?.from.length ?? 1;
-  const row = Math.min(ROW.max, (most.height - 2 * MARGIN.y) / leaves);
-  const size = { width: most.width, height: row * leaves + 2 * MARGIN.y };
+  const size = { width: most.width, height: Math.min(most.height, heightOf(levels, ROW.max)) };
+  const row = (size.height - 2 * MARGIN.y) / (levels.at(-1)?.from.length ?? 1);
   const isWhole = levels.length === tree.levels.length;
   const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right)
     .flat()
