@@ -2,13 +2,13 @@
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
 import { startEngine } from './worker/index.js';
-import { setLanguage } from './i18n/index.js';
-import { languageOf, translateMarkup } from './i18n/preference.js';
 import { addressOfPage } from './platform/browser.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function main() {
   const engine = startEngine(window);
+  const { languageOf, translateMarkup } = await import('./i18n/preference.js');
+  const { setLanguage } = await import('./i18n/index.js');
   const { searchParams } = new URL(addressOfPage());
   const language = languageOf(window, searchParams);
   await setLanguage(language);

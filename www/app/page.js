@@ -135,8 +135,9 @@ export function createPage(options) {
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
-    // A browser's first format of numbers is slow to make. Now the page only waits for the worker.
-    formatNumber(0);
+    // A browser's first format of numbers is slow to make. It is made while the page waits for the
+    // worker, and in a task of its own, so that a core that is compiled gets to the worker first.
+    setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, documents, ...options });
   }

@@ -25,8 +25,8 @@ const withoutFonts = {
  * @type {UserConfig} */
 const shared = { root, base: './', resolve, css: { postcss: { plugins: [withoutFonts] } } };
 
-/** Loads the page's script, and the bundler's helpers that it imports, at the same time as the
- * sentences of its language, for which it waits.
+/** Downloads the sentences, the page's script and the bundler's helpers at the same time as
+ * main.js, which runs them one after the other.
  * @type {import('vite').Plugin} */
 const preloadPage = {
   name: 'bivouac-preload-page',
@@ -34,7 +34,9 @@ const preloadPage = {
     order: 'post',
     handler: (_, { bundle }) =>
       Object.values(bundle ?? {})
-        .filter((chunk) => chunk.type === 'chunk' && /^(site|rolldown-runtime)$/.test(chunk.name))
+        .filter(
+          (chunk) => chunk.type === 'chunk' && /^(i18n|site|rolldown-runtime)$/.test(chunk.name),
+        )
         .map(({ fileName }) => ({
           tag: 'link',
           injectTo: 'head',
@@ -54,13 +56,15 @@ export const page = {
     modulePreload: { polyfill: false },
     // The build driver makes LICENSES.txt from this list.
     license: { fileName: 'packages.json' },
-    // The page starts with two files: one loads the sentences, the other needs them. Without these
-    // groups there would be forty, because views that load later share parts with the start.
+    // The page starts with three files: one starts the engine, one has the sentences, and one needs
+    // them. Without these groups there would be forty, because views that load later share parts
+    // with the start.
     rollupOptions: {
       output: {
         codeSplitting: {
           groups: [
-            { name: 'main', test: /\/www\/main\.js$/, priority: 1 },
+            { name: 'main', test: /\/www\/main\.js$/, priority: 2 },
+            { name: 'i18n', test: /\/www\/i18n\/preference\.js$/, priority: 1 },
             { name: 'site', test: /\/www\/app\/site\.js$/ },
           ],
         },
