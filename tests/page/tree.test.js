@@ -115,8 +115,8 @@ test('levels without room are left out, and their majorities stand at the last o
   assert.doesNotMatch(draw(sceneOf('v=2&alg=om&n=13&t=4', 1, 0.3)), /NaN|undefined/);
 });
 
-test('the sender below a circle stays clear of the flag of the next one', () => {
-  // From the top of a flag to the foot of the sender.
+test('the number of a sender does not overlap the flag of the next report', () => {
+  // The height of a report in px: its flag, its circle, and the number of its sender.
   const needed = 46;
   for (const text of ['n=7&t=5', 'n=5&t=2', 'n=4&t=2']) {
     const scene = sceneOf(`v=2&alg=om&${text}`, 1);

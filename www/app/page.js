@@ -135,8 +135,8 @@ export function createPage(options) {
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
-    // A browser's first format of numbers is slow to make. It is made while the page waits for the
-    // worker, and in a task of its own, so that a core that is compiled gets to the worker first.
+    // Creating the first Intl.NumberFormat is slow, so do it while the page waits for the worker.
+    // The timer lets the page send the compiled core to the worker first.
     setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, documents, ...options });

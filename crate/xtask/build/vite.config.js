@@ -25,8 +25,7 @@ const withoutFonts = {
  * @type {UserConfig} */
 const shared = { root, base: './', resolve, css: { postcss: { plugins: [withoutFonts] } } };
 
-/** Downloads the sentences, the page's script and the bundler's helpers at the same time as
- * main.js, which runs them one after the other.
+/** Preloads the chunks that main.js imports, so that the browser downloads them in parallel.
  * @type {import('vite').Plugin} */
 const preloadPage = {
   name: 'bivouac-preload-page',
@@ -56,9 +55,9 @@ export const page = {
     modulePreload: { polyfill: false },
     // The build driver makes LICENSES.txt from this list.
     license: { fileName: 'packages.json' },
-    // The page starts with three files: one starts the engine, one has the sentences, and one needs
-    // them. Without these groups there would be forty, because views that load later share parts
-    // with the start.
+    // The page starts with three chunks: `main` starts the engine, `i18n` has the English
+    // sentences, and `site` is the page. Without these groups the bundler makes about forty
+    // chunks, because the page shares modules with views that load later.
     rollupOptions: {
       output: {
         codeSplitting: {
