@@ -111,6 +111,20 @@ test('a deleted draft can be brought back', async ({ page }) => {
   await expect(titles(page)).toHaveText(['Mine']);
 });
 
+test('the focus stays on its draft when another tab adds one', async ({ page, context }) => {
+  await page.goto(`./?view=code#${RUN}`);
+  await typeProgram(page, PROGRAM);
+  await press(page, 'show-drafts');
+  await page.locator('[data-action=delete-draft]').focus();
+  const second = await context.newPage();
+  await second.goto('./?view=code#v=2&alg=leader&n=4');
+  await typeProgram(second, '# Other');
+  await page.bringToFront();
+  await expect(titles(page)).toHaveText(['Other', 'Mine']);
+  await page.keyboard.press('Enter');
+  await expect(titles(page)).toHaveText(['Other']);
+});
+
 test('two tabs that change one program each keep their text @firefox', async ({
   page,
   context,

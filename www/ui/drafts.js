@@ -2,6 +2,7 @@
 // not store. Both offer each program as a file.
 
 import { html, nothing, render } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
 import { fileName, download, isFramed } from '../platform/browser.js';
 import { language, t } from '../i18n/index.js';
 import { paramsOf } from '../trace/scenario.js';
@@ -68,9 +69,11 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
     if (store.state().dialog === 'drafts') redraw();
   });
   return () => {
-    const rows = documents.drafts().map(row);
+    const drafts = documents.drafts();
+    // A row keeps its draft when the list changes, so that a button never acts on another one.
+    const rows = repeat(drafts, ({ id }) => id, row);
     return html`<p class="dialog-intro">${t('drafts-intro')}</p>
-      ${rows.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
+      ${drafts.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
       <p role="status">${
         removed.length === 0
           ? nothing
