@@ -132,6 +132,7 @@ const STATES = {
   'with an edit, and a traitor played by hand': async (page) => {
     await open(page, 'v=2&alg=om&n=5&t=1&at=4ms');
     await choose(page, 2);
+    await page.getByRole('group', { name: 'Change the run at General 2' }).waitFor();
     await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
     await page.locator('[data-action=undo]').waitFor();

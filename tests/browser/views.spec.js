@@ -49,8 +49,8 @@ test('the search in Events finds an event, and the playhead moves there', async 
   const found = page.locator('.event-found');
   await expect(found).toContainText('General 2 decides to retreat.');
   await expect(found).toBeInViewport();
-  const now = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow');
-  await expect(found).toContainText(`${Math.round(Number(now) / 1000)} ms`);
+  await expect.poll(() => playhead(page)).toBeGreaterThan(0);
+  await expect(found).toContainText(`${Math.round((await playhead(page)) / 1000)} ms`);
   await field.fill('General 2 deserts');
   await field.press('Enter');
   await expect(page.locator('.log-find [role=status]')).toHaveText('Nothing found.');

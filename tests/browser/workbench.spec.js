@@ -43,6 +43,7 @@ async function open(page) {
   const editor = page.locator('.cm-content');
   await expect(editor).toContainText('def share');
   await editor.press('ControlOrMeta+End');
+  await expect(page.locator('.cm-line').last()).toBeInViewport();
   return editor;
 }
 
