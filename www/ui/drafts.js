@@ -70,7 +70,7 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
   });
   return () => {
     const drafts = documents.drafts();
-    // A row keeps its draft when the list changes, so that a button never acts on another one.
+    // The rows have keys. Without them, a focused button could act on the wrong draft.
     const rows = repeat(drafts, ({ id }) => id, row);
     return html`<p class="dialog-intro">${t('drafts-intro')}</p>
       ${drafts.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
