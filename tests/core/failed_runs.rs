@@ -54,7 +54,9 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     }
     let (errors, others) = (seeds.len(), 100 - seeds.len());
     let cells = sweep(&["--measures=agreement_held"]);
-    assert!(cells.out.starts_with("runs,refused,errors,agreement_held,agreement_held_of,"));
+    assert!(
+        cells.out.starts_with("runs,refused,errors,at_limit,agreement_held,agreement_held_of,")
+    );
     assert!(cells.out.contains(&format!("\n100,0,{errors},{others},100,")), "{}", cells.out);
     let said = format!("{errors} of 100 runs had an error; first: seed={}. At 0 ms", seeds[0]);
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);

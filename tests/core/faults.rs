@@ -480,7 +480,7 @@ fn a_dropped_message_is_lost_when_it_would_have_arrived() {
     let (before, after) = (plain.trace().messages(), run.trace().messages());
     assert_eq!(OUTCOME_NAMES[usize::from(after.outcome[0])], "lost");
     assert_eq!(before.arrived.at(0), after.arrived.at(0));
-    assert_eq!(run.report().messages.dropped, 1);
+    assert_eq!(run.report().messages.dropped, Some(1));
 }
 
 #[test]
@@ -489,7 +489,7 @@ fn a_delayed_message_arrives_later_by_the_delay() {
         (finish(FOUR), finish(&format!("{FOUR}&schedule=delay-0-to-1-msg-1-by-0.777ms")));
     let (before, after) = (plain.trace().messages(), run.trace().messages());
     assert_eq!(before.arrived.at(0) + 777, after.arrived.at(0));
-    assert_eq!(run.report().messages.delivered, 9);
+    assert_eq!(run.report().messages.delivered, Some(9));
     let waiting = finish("alg=om&n=4&m=1&schedule=delay-0-to-3-msg-1-by-500ms");
     let late = waiting.trace().messages();
     assert!(
@@ -596,7 +596,7 @@ fn nothing_arrives_over_a_link_that_is_cut() {
         assert_eq!(lost, pair.contains(&0) && pair.contains(&1), "{pair:?}");
     }
     let late = finish(&format!("{FOUR}&schedule=cut-0-from-1-at-0.006ms"));
-    assert_eq!(late.report().messages.dropped, 1, "messages on their way are lost, too");
+    assert_eq!(late.report().messages.dropped, Some(1), "messages on their way are lost, too");
 }
 
 #[test]

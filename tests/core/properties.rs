@@ -198,7 +198,8 @@ fn every_trace_is_consistent() {
             |(event, &cause): (usize, &u32)| cause == u32::MAX || (cause as usize) < event;
         assert!(causes.clone().all(earlier), "{text}");
         let counts = run.report().messages;
-        assert_eq!(counts.sent, counts.delivered + counts.dropped, "{text}");
+        let ended = counts.delivered.zip(counts.dropped).map(|(one, other)| one + other);
+        assert_eq!(Some(counts.sent), ended, "{text}");
         for index in 0..messages.from.len() {
             assert!(messages.queued.at(index) <= messages.departed.at(index), "{text}");
             assert!(messages.departed.at(index) <= messages.arrived.at(index), "{text}");

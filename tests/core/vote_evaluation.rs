@@ -4,14 +4,19 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::Scenario;
-use bivouac::protocols::neighbours::evaluation::evaluate;
 use bivouac::sweep::RunResult;
+use bivouac::trace::{EventKind, Record};
+use bivouac::{Run, Scenario, Tick};
 
+use crate::support::long;
 use crate::support::scenarios::Pick;
 
 fn parse(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+}
+
+fn is_accepted(scenario: &Scenario) -> bool {
+    scenario.protocol.evaluate(scenario).is_some()
 }
 
 #[rustfmt::skip]
@@ -29,6 +34,15 @@ fn rules_of_votes(pick: &mut Pick) -> String {
     format!("rule={rule}&tie={tie}&stop={stop}&stable={stable}&rounds={rounds}&strategy={strategy}")
 }
 
+/// Mostly nothing, or else a time limit within so many turns. It is often just beside a turn, which
+/// takes 20,002 ticks.
+fn any_until(pick: &mut Pick, turns: u32) -> String {
+    if pick.between(0, 3) > 0 {
+        return String::new();
+    }
+    format!("&until={}us", 20_002 * pick.between(1, turns) + pick.between(0, 3) - 2)
+}
+
 /// A random vote on a random graph.
 fn any_vote(seed: u64) -> String {
     let mut pick = Pick::new(seed);
@@ -41,6 +55,7 @@ fn any_vote(seed: u64) -> String {
     let shared =
         format!("n={n}&faulty={faulty}&values={values}&seed={}&{rules}", pick.between(0, 9_999));
     let network = pick.one_of(&["", "", "&network=p2psimpy", "&latency=1ms,9ms,50ms,2ms"]);
+    let network = format!("{network}{}", any_until(&mut pick, 3 * n));
     if seed % 3 == 1 {
         return format!("alg=majority&{shared}{network}");
     }
@@ -55,7 +70,7 @@ fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
     for seed in 0..3_000 {
         let text = any_vote(seed);
         let scenario = parse(&text);
-        assert!(evaluate(&scenario).is_some(), "not accepted: {text}");
+        assert!(is_accepted(&scenario), "not accepted: {text}");
         let by_engine = RunResult::by_engine(scenario.clone());
         assert_eq!(
             RunResult::of(scenario),
@@ -67,9 +82,56 @@ fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
 
 #[test]
 fn a_vote_that_cannot_be_evaluated_is_not_accepted() {
-    let too_long = "alg=neighbours&n=5000&graph=ring&update=sync&tie=random&rounds=1000";
-    assert!(evaluate(&parse(too_long)).is_none());
-    assert!(evaluate(&parse("alg=neighbours&n=9&graph=random&loss=0.001")).is_none());
+    let too_long = "alg=neighbours&n=256&t=50&faulty=random&rounds=3000";
+    assert!(!is_accepted(&parse(too_long)));
+    assert!(!is_accepted(&parse("alg=neighbours&n=9&graph=random&loss=0.001")));
+}
+
+/// A random vote among so many neighbours that its run is evaluated.
+fn any_large_vote(seed: u64) -> String {
+    let mut pick = Pick::new(seed);
+    let n = pick.between(257, 400);
+    let liars = pick.between(0, 1) * pick.between(1, 40);
+    let graph = pick.one_of(&["grid", "grid", "ring", "random&p=0.015", "regular"]);
+    let update = pick.one_of(&["sync", "in_place"]);
+    let values = pick.between(2, 4);
+    let rules = rules_of_votes(&mut pick);
+    let until = any_until(&mut pick, if update == "sync" { 5 } else { 3 * n });
+    format!(
+        "alg=neighbours&n={n}&t={liars}&faulty=random&graph={graph}&update={update}\
+         &values={values}&{rules}{until}&seed={seed}"
+    )
+}
+
+/// The events that are about no message: the tick, the kind, the node and the value of each.
+fn events_of_nodes(run: &Run) -> Vec<(Tick, u8, u32, u8)> {
+    let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::UNANIMOUS, EventKind::CRASH];
+    let events = run.trace().events();
+    let row = |(kind, at): (EventKind, usize)| {
+        (events.time.at(at), kind.0, events.node[at], events.value[at])
+    };
+    run.trace().events_of(&kinds).map(row).collect()
+}
+
+#[test]
+fn a_large_run_has_the_values_of_a_full_trace_at_the_same_ticks() {
+    for seed in 0..long::cases(1_000) {
+        let text = any_large_vote(seed.into());
+        let large = Run::begin(&text).expect("a scenario").finish();
+        let full = Run::by_engine(parse(&text), Record::Events).finish();
+        assert!(events_of_nodes(&large) == events_of_nodes(&full), "{text}");
+        assert_eq!(large.trace().events().kind.len(), events_of_nodes(&large).len(), "{text}");
+        let rounds = |run: &Run| {
+            let holds = run.trace().events_of(&[EventKind::HOLD, EventKind::DECIDE]);
+            holds.map(|(_, event)| run.trace().events().round[event]).collect::<Vec<_>>()
+        };
+        assert!(rounds(&large) == rounds(&full), "{text}");
+        let untimed =
+            |result: Option<RunResult>| result.map(|it| RunResult { duration: None, ..it });
+        let expected = untimed(RunResult::by_engine(parse(&text)));
+        assert_eq!(untimed(RunResult::with_duration(parse(&text))), expected, "{text}");
+        assert_eq!(RunResult::of(parse(&text)), expected, "{text}");
+    }
 }
 
 /// A random network of gossip or of a lottery.

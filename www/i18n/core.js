@@ -3,7 +3,7 @@
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
-/** @import { Allowed, InputError, FaultReport, Notice } from '../pkg/types.js' */
+/** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { ExhaustiveReport, ModelReport, StoryStep, Violation } from '../pkg/types.js' */
 
 /** Numbers stay as a scenario writes them, because the reader may have to type them.
@@ -96,6 +96,9 @@ export function violationText({ property, ms, reason, nodes, values, end, error 
   }).trimEnd();
   return end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 }
+
+/** @param {Limit} limit @returns {string} that the run has ended at it */
+export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
 /** The library shares the help texts and steps of a reader's program. @param {string} algorithm */
 export const builtInName = (algorithm) =>

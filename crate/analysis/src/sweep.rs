@@ -36,7 +36,8 @@ pub fn measures() -> impl Iterator<Item = &'static Measure> {
 /// impossible, because its text is no scenario or it costs too much. Runs that can be evaluated
 /// without an engine are, unless the grid needs their duration.
 pub fn results(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
-    results_by(if grid.needs_duration { RunResult::by_engine } else { RunResult::of }, grid, block)
+    let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
+    results_by(result, grid, block)
 }
 
 /// The same by the engine alone. Tests compare both.

@@ -5,6 +5,8 @@ use crate::style::{BOLD, DIM, align, paint};
 use bivouac::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
+use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::io::{self, Write};
 
 /// The length of a bar that stands for all runs.
@@ -27,23 +29,29 @@ pub(crate) fn write(
     let is_open =
         |name: &str| name.ends_with("_open") && rows.iter().any(|row| row.share(name).count > 0);
     let shares = columns.shares().iter().filter(|name| name.ends_with("_held") || is_open(name));
-    let defaults: Vec<String> =
-        shares.cloned().chain(["rounds".into(), "messages".into()]).collect();
+    let winner = ["winner", "winner_pm"].into_iter();
+    let winner = winner.filter(|_| rows.iter().any(|row| row.summary("winner_pm").is_some()));
+    let numbers = ["rounds", "messages"].into_iter().chain(winner).map(String::from);
+    let defaults: Vec<String> = shares.cloned().chain(numbers).collect();
     let names = if names.is_empty() { &defaults[..] } else { names };
     let keys: Vec<String> = columns.keys().iter().map(ToString::to_string).collect();
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
     let errors = rows.iter().any(|row| row.errors > 0).then(|| "errors".to_owned());
+    let at_limit = rows.iter().any(|row| !row.limits.is_empty()).then(|| "at_limit".to_owned());
     let head = keys.iter().cloned().chain([String::from("runs")]).chain(refused.clone());
-    let head = head.chain(errors.clone()).chain(names.iter().cloned());
+    let head = head.chain(errors.clone()).chain(at_limit.clone()).chain(names.iter().cloned());
     let mut lines = vec![head.map(|name| paint(BOLD, name)).collect::<Vec<_>>()];
     for row in rows {
         let mut line: Vec<String> = keys.iter().map(|key| row.cell[key].clone()).collect();
         line.push(row.runs.to_string());
         line.extend(refused.as_ref().map(|_| row.refused.to_string()));
         line.extend(errors.as_ref().map(|_| row.errors.to_string()));
+        line.extend(at_limit.as_ref().map(|_| counts(&row.limits)));
         line.extend(names.iter().map(|name| {
             if is_verdict(name) {
                 share(row.share(name), row.runs)
+            } else if let Some(letters) = row.values.get(name.as_str()) {
+                counts(letters)
             } else {
                 mean(row.summary(name))
             }
@@ -53,8 +61,14 @@ pub(crate) fn write(
     align(&lines, out)?;
     let shares = names.iter().any(is_verdict).then_some("shares");
     let spreads = names.iter().any(|name| !is_verdict(name)).then_some("spreads");
-    let notes = shares.into_iter().chain(spreads).chain(["more"]);
+    let notes = at_limit.as_deref().into_iter().chain(shares).chain(spreads).chain(["more"]);
     notes.into_iter().try_for_each(|note| writeln!(out, "{}", paint(DIM, text("sweep", note))))
+}
+
+/// Numbers of runs by name, such as `a: 52, b: 48`.
+fn counts(runs: &BTreeMap<impl Display, u64>) -> String {
+    let each: Vec<_> = runs.iter().map(|(name, count)| format!("{name}: {count}")).collect();
+    if each.is_empty() { MISSING.into() } else { each.join(", ") }
 }
 
 /// A bar, the share with its interval, and how many runs it applies to if not to all.

@@ -78,6 +78,9 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
     described["unit"] = sentences::unit(unit).into();
 }
 
+/// The columns of a measure that is a value, by the ends of their names. Each counts runs.
+const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
+
 fn tables() -> Tables {
     let single = |name, help| Family { name, ends: ONE, unit: "runs", help };
     let distribution = |name, unit, help| Family { name, ends: &DISTRIBUTION, unit, help };
@@ -89,13 +92,19 @@ fn tables() -> Tables {
             "How many runs were not possible: the scenario is not valid, or too large.",
         ),
         single("errors", "In how many of the runs the program or a property had an error."),
+        single("at_limit", "How many of the runs ended at a limit, and not by themselves."),
     ];
     cell.extend(VERDICTS);
     let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
     cell.extend(bivouac::sweep::measures().map(|of| {
-        distribution(of.name, sentences::unit(of.unit), sentences::text("measures", of.name))
+        let help = sentences::text("measures", of.name);
+        if of.is_value() {
+            Family { name: of.name, ends: &LETTERS, unit: "runs", help }
+        } else {
+            distribution(of.name, sentences::unit(of.unit), help)
+        }
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \
                key, after key_ if another column has this name.";

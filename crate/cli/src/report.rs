@@ -45,6 +45,9 @@ pub(crate) fn text(
         let head = format!("Violated: {}.", sentences::property(&violation.property));
         writeln!(out, "{} {}", paint(BAD, head), sentences::violation(violation))?;
     }
+    if let Some(limit) = report.limit {
+        writeln!(out, "{}", paint(OPEN, sentences::limit(limit)))?;
+    }
     writeln!(out, "{}", paint(DIM, totals(report, run)))
 }
 
@@ -53,10 +56,11 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     match &report.generals {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
-        None => nodes(report, run, out)?,
+        None if run.trace().has_messages() => nodes(report, run, out)?,
+        None => holders(report, out)?,
     }
     let row = |it: &bivouac::Measure| {
-        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it.unit)])
+        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)])
     };
     style::table(&["measure", "value"], &MEASURES.iter().filter_map(row).collect::<Vec<_>>(), out)
 }
@@ -67,11 +71,12 @@ fn totals(report: &Report, run: &Run) -> String {
     let is_network = run.scenario().family() == Family::Payments;
     let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
+    let delivered = report.messages.delivered.map(|count| format!("{count} delivered, "));
     format!(
-        "{}{} sent, {} delivered, {} ms, digest {}",
+        "{}{} sent, {}{} ms, digest {}",
         if has_rounds { &rounds } else { "" },
         counted(report.messages.sent.into(), "message", "messages"),
-        report.messages.delivered,
+        delivered.unwrap_or_default(),
         milliseconds(report.duration),
         report.digest,
     )
@@ -83,8 +88,11 @@ fn counted(count: u64, one: &str, many: &str) -> String {
 }
 
 /// The value of a measure. A count needs no unit: the name of its measure says what it counts.
-fn quantity(value: u64, unit: &str) -> String {
-    match unit {
+fn quantity(value: u64, measure: &bivouac::Measure) -> String {
+    if let Some(letter) = measure.letter(value) {
+        return letter.into();
+    }
+    match measure.unit {
         "milliseconds" => format!("{value} ms"),
         "per_mille" => format!("{} %", value as f64 / 10.0),
         "thousandths" => (value as f64 / 1e3).to_string(),
@@ -146,10 +154,23 @@ fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let row = |(node, state): (&NodeReport, String)| {
         let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
         let decision = node.decision.as_deref().unwrap_or_default();
-        vec![node.id.to_string(), fault(node), counts(heard), decision.into(), state]
+        let holds = node.holds.as_deref().unwrap_or_default();
+        vec![node.id.to_string(), fault(node), counts(heard), holds.into(), decision.into(), state]
     };
     let rows: Vec<_> = report.nodes.iter().zip(last_states(run)).map(row).collect();
-    style::table(&["node", "role", "heard", "decides", "last state"], &rows, out)
+    style::table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
+}
+
+/// How many correct nodes hold each value, in a run that is too large for a table of nodes.
+fn holders(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let mut holders = BTreeMap::<&str, u32>::new();
+    for value in report.nodes.iter().filter(|node| node.correct).flat_map(|node| &node.holds) {
+        *holders.entry(value).or_default() += 1;
+    }
+    let row = |(value, count): (&str, u32)| vec![value.into(), count.to_string()];
+    let rows: Vec<_> = holders.into_iter().map(row).collect();
+    style::table(&["value", "correct nodes that hold it"], &rows, out)?;
+    writeln!(out, "\nThe trace of so large a run has only the changes of values, and no messages.")
 }
 
 /// What each node of a program shows at the end, such as `role='leader', term=2`. All are empty if

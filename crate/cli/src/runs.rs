@@ -2,6 +2,7 @@
 //! follow from the grid alone, so all shards have the same ones.
 
 use crate::sentences;
+use bivouac::Measure;
 use bivouac::protocols::PARAMS;
 use bivouac::sweep::{Block, DURATION, Grid, RunResult, measures, quoted};
 use serde::Serializer;
@@ -52,10 +53,11 @@ impl ColumnType {
 pub(crate) enum Field<'a> {
     Refused,
     Error,
+    Limit,
     /// That of the property with this name.
     Verdict(&'a str),
     Number(fn(&RunResult) -> u64),
-    Measure(&'static str),
+    Measure(&'static Measure),
 }
 
 impl Field<'_> {
@@ -64,9 +66,13 @@ impl Field<'_> {
         match self {
             Self::Refused => Some(result.is_none().into()),
             Self::Error => Some(result?.error.is_some().into()),
+            Self::Limit => Some(result?.limit?.code().into()),
             Self::Verdict(name) => Some(result?.verdict.get(name)?.name().into()),
             Self::Number(read) => Some(read(successful?).into()),
-            Self::Measure(name) => Some(json!(successful?.measures.get(name))),
+            Self::Measure(measure) => {
+                let number = *successful?.measures.get(measure.name)?;
+                Some(measure.letter(number).map_or_else(|| number.into(), Value::from))
+            }
         }
     }
 }
@@ -90,6 +96,8 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
     let error = "Whether the program or a property had an error. Then the numbers are empty.";
+    let limit = "The limit at which the run ended, such as rounds, until or messages. It is empty \
+                 if the run came to its own end.";
     let property = "A column for each property, with its name. It is empty in a run that does not \
                     have this property.";
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
@@ -102,11 +110,17 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
         (Column::new("PROPERTY", verdict, property), Field::Verdict("")),
         (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
         (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
+        (Column::new("limit", ColumnType::Text(&[]), limit), Field::Limit),
     ];
     columns.extend(measures().map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));
-        let (unit, algorithms) = (sentences::unit(measure.unit), measure.algorithms.to_vec());
-        (Column { unit, algorithms, ..column }, Field::Measure(measure.name))
+        let column = Column {
+            kind: if measure.is_value() { ColumnType::Text(&[]) } else { ColumnType::Int },
+            unit: sentences::unit(measure.unit),
+            algorithms: measure.algorithms.to_vec(),
+            ..column
+        };
+        (column, Field::Measure(measure))
     }));
     columns
 }

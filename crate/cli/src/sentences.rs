@@ -1,7 +1,7 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{FaultReport, InputError, Notice, Violation, milliseconds};
+use bivouac::{FaultReport, InputError, Limit, Notice, Violation, milliseconds};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource, FluentValue};
 use serde::Serialize;
@@ -59,6 +59,11 @@ pub(crate) fn violation(violation: &Violation) -> String {
         text = format!("{text} {}", sentence("end", "code", &given));
     }
     visible(&text)
+}
+
+/// At which limit a run has ended.
+pub(crate) fn limit(limit: Limit) -> String {
+    sentence("limit", "code", &limit)
 }
 
 /// A text of a program without control characters, which a terminal would obey.

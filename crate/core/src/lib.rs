@@ -17,6 +17,7 @@ pub mod types;
 
 pub use bivouac_analysis::{assignment, check, plain_text, sweep};
 pub use bivouac_protocols::preview::{Preview, preview};
+pub use bivouac_protocols::protocol::limit::Limit;
 pub use bivouac_protocols::protocol::monitor::Verdict;
 pub use bivouac_protocols::protocol::report::{
     Answer, FaultReport, Generals, Measure, NodeReport, PaymentReport, Printed, Report,

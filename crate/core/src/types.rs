@@ -74,6 +74,7 @@ fn results(text: &mut Vec<String>) {
         protocol::violation::NodeFields,
         protocol::violation::Reason,
         protocol::violation::End,
+        protocol::limit::Limit,
         protocol::monitor::Kind,
         protocol::monitor::PropertyInfo,
         protocol::monitor::Verdict,

@@ -17,6 +17,7 @@ pub use params::{BenOrConfig, Coin, Variant};
 
 use crate::protocol::conditions::Condition;
 use crate::protocol::cost::Cost;
+use crate::protocol::limit::Limit;
 use crate::protocol::monitor::{Judgement, Property, PropertyInfo, listed};
 use crate::protocol::properties::{Nodes, Replay, changes};
 use crate::protocol::report::measure;
@@ -139,7 +140,8 @@ fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let (trace, rounds) = (engine.trace(), scenario.config::<BenOrConfig>().rounds);
     let is_last = trace.tally().rounds >= rounds;
     let end = if is_last { End::Rounds { rounds, chance: true } } else { End::Rest };
-    let replay = Replay::new(scenario, trace, Some(end).filter(|_| engine.is_open()));
+    let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();
+    let replay = Replay::new(scenario, trace, is_over.then_some(end));
     replay.judge(properties(scenario), Nodes::of(scenario), changes(trace, EventKind::DECIDE))
 }
 
@@ -148,5 +150,10 @@ fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
     let tosses = &engine.trace().tally().tosses;
     let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();
     report.measures.insert("tosses", tosses);
+    let rounds = scenario.config::<BenOrConfig>().rounds;
+    let is_undecided = scenario.correct_nodes().any(|it| report.decisions[it as usize].is_none());
+    if is_undecided && engine.trace().tally().rounds >= rounds {
+        report.limit = Some(Limit::Rounds { rounds });
+    }
     report
 }

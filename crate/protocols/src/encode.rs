@@ -53,6 +53,8 @@ pub struct Header {
     pub program: Option<Handlers>,
     /// Whether everybody can reach everybody.
     pub complete: bool,
+    /// Whether the messages are recorded. A large vote among neighbours has only its values.
+    pub has_messages: bool,
     /// How many of the nodes are clients. They have the last ids.
     pub clients: u32,
     /// The ids of the nodes that count as faulty, ascending: those that are Byzantine at any time,
@@ -202,6 +204,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         clients: scenario.clients(),
         program: program::handlers(scenario),
         complete: scenario.graph == Graph::Complete,
+        has_messages: trace.has_messages(),
         family: scenario.family(),
         faulty: faulty(scenario, trace),
         byzantine: scenario.faulty.clone(),

@@ -5,11 +5,11 @@
 //! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::neighbours::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
+use super::neighbours::{MEASURES, MajorityVote, NeighbourTie, ROUNDS_OF_VOTES, STEPS, VoteRule};
 use crate::protocol::{Algorithm, Family, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
-use bivouac_scenario::params::groups::COMPLETE_GRAPH;
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS};
 use bivouac_scenario::params::{Param, Role, choice, param};
 
 /// Majority among all.
@@ -27,7 +27,7 @@ pub static MAJORITY: MajorityVote = MajorityVote {
         event_kinds: &[],
         measures: &[MEASURES],
     },
-    params: &[PARAMS, COMPLETE_GRAPH],
+    params: &[ROUNDS_OF_VOTES, INPUTS, PARAMS, COMPLETE_GRAPH],
     among_all: true,
 };
 

@@ -5,7 +5,8 @@
 //! The nodes must converge, and to a value that was among the most common ones at the start.
 //! A node without neighbours keeps its value.
 
-pub mod evaluation;
+mod evaluation;
+mod large_run;
 mod params;
 mod properties;
 mod report;
@@ -18,12 +19,12 @@ pub(super) use report::MEASURES;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, slot, voters};
 
-use crate::protocol::cost::Cost;
+use crate::protocol::cost::{Cost, MESSAGES_MAX};
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolRun, STEP, Scenario, Speed,
+    ProtocolRun, STEP, Scenario, Speed, TracedRun,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
@@ -31,6 +32,8 @@ use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{EventKind, Record};
 use bivouac_sim::trace::{RoundSpan, Trace};
+use evaluation::Evaluation;
+use large_run::{LargeRun, SIMULATED_NODES_MAX};
 
 /// A majority vote, among all or among neighbours.
 pub struct MajorityVote {
@@ -56,7 +59,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         event_kinds: &[],
         measures: &[MEASURES],
     },
-    params: &[params::PARAMS, GRAPH_DETAILS],
+    params: &[params::ROUNDS_OF_NEIGHBOURS, INPUTS, params::PARAMS, GRAPH_DETAILS],
     among_all: false,
 };
 
@@ -84,16 +87,15 @@ impl Protocol for MajorityVote {
     }
 
     fn params(&self) -> Vec<Param> {
-        let shared = [params::MAJORITY_VOTES, ROUNDS_OF_VOTES, INPUTS].concat();
-        [shared, self.params.concat()].concat()
+        [params::MAJORITY_VOTES, &self.params.concat()].concat()
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
         properties::list(scenario)
     }
 
-    fn configure(&self, reader: &mut ParamReader, _members: &Members) -> Config {
-        params::configure(reader, self.among_all)
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members, self.among_all)
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -102,8 +104,17 @@ impl Protocol for MajorityVote {
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let setup = Setup { observer: Some(voter::observer(scenario)), ..scenario.setup(record) };
-        let engine = Engine::new(setup, voters(scenario));
+        let mut engine = Engine::new(setup, voters(scenario));
+        engine.end_at_message_limit();
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
+    }
+
+    fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+        self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "rounds").then(|| scenario.config::<VotingConfig>().rounds.to_string())
     }
 
     fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
@@ -111,6 +122,27 @@ impl Protocol for MajorityVote {
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
-        evaluation::evaluate(scenario).map(|vote| report::result(scenario, &vote))
+        if !scenario.is_reliable() {
+            return None;
+        }
+        let is_large = self.is_large(scenario);
+        let mut vote = Evaluation::new(scenario, None);
+        loop {
+            let is_over = vote.next_round();
+            // Only the engine knows at which message its limit ends the run.
+            if !is_large && u128::from(vote.sent) >= MESSAGES_MAX {
+                return None;
+            }
+            if is_over {
+                return Some(report::result(scenario, &vote));
+            }
+        }
+    }
+}
+
+impl MajorityVote {
+    /// Whether the run of a scenario is evaluated, also where it has a trace.
+    fn is_large(&self, scenario: &Scenario) -> bool {
+        !self.among_all && scenario.n > SIMULATED_NODES_MAX && scenario.is_reliable()
     }
 }

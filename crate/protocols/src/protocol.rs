@@ -4,6 +4,7 @@
 mod algorithm;
 pub mod conditions;
 pub mod cost;
+pub mod limit;
 pub mod monitor;
 pub(crate) mod properties;
 pub mod report;
@@ -17,7 +18,7 @@ pub use algorithm::{Algorithm, AlgorithmStep, Family, Speed};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
 pub use report::ProtocolReport;
 pub(crate) use run::EngineRun;
-pub use run::ProtocolRun;
+pub use run::{ProtocolRun, TracedRun};
 pub use scenario::Scenario;
 
 use crate::protocol::conditions::Condition;
@@ -46,7 +47,7 @@ pub trait Protocol: Sync {
     /// refused.
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
-    /// The properties by which [`ProtocolRun::judge`] judges the run, in the same order.
+    /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
 
     /// How many messages a run sends.
@@ -89,6 +90,12 @@ pub trait Protocol: Sync {
             Family::Votes | Family::Programs => trace.rounds_of_nodes(true),
             Family::Payments => Vec::new(),
         }
+    }
+
+    /// Sets up a run without an engine, if the scenario is too large to record each message. Its
+    /// trace has only what the nodes do with their values.
+    fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+        None
     }
 
     /// The result of a run, computed without an engine. It is faster and equals the engine's result

@@ -11,6 +11,9 @@ use bivouac_sim::{MILLION, Tick};
 /// The value of `network` that stands for the network of the course, which p2psimpy simulated.
 pub const P2PSIMPY: &str = "p2psimpy";
 
+/// How many neighbours a node of a regular graph has by default, if there are enough nodes.
+const USUAL_DEGREE: u32 = 4;
+
 /// The most regions.
 const REGIONS_MAX: usize = 16;
 
@@ -129,7 +132,7 @@ impl ParamReader<'_> {
         Some((names, times.into_iter().map(Latency::Fixed).collect()))
     }
 
-    /// The graph of `n` nodes. An impossible one becomes an error and a ring.
+    /// The graph of `n` nodes. An impossible one becomes an error and the default.
     pub fn graph(&mut self, n: u32) -> Graph {
         if let Some(ParamValue::Edges(edges)) = self.settings.get("edges") {
             if edges.iter().any(|&(_, two)| two >= n) {
@@ -151,7 +154,8 @@ impl ParamReader<'_> {
     }
 
     fn regular(&mut self, n: u32) -> Graph {
-        let degree = self.int("degree") as u32;
+        let usual = USUAL_DEGREE.min(n - 1);
+        let degree = self.settings.int("degree").map_or(usual, |degree| degree as u32);
         if degree < n && (degree * n).is_multiple_of(2) {
             return Graph::Regular { degree };
         }
@@ -160,8 +164,6 @@ impl ParamReader<'_> {
             "degree",
             if n.is_multiple_of(2) { below } else { Allowed::EvenUpTo { max: n - 1 } },
         );
-        // The default of `degree` may be wrong, too.
-        self.settings.put("graph", ParamValue::Word("ring"));
-        Graph::Ring
+        Graph::Regular { degree: usual }
     }
 }

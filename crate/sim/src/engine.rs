@@ -81,6 +81,10 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     effects: Vec<Effect>,
     /// Whether anything may still be sent.
     open: bool,
+    /// Whether a message was not sent because of the limit.
+    is_full: bool,
+    /// Whether that ends the run at once. Otherwise the messages on their way still arrive.
+    ends_when_full: bool,
     /// The last round that has ended, and when.
     ended: Round,
     last_round_end: Option<Tick>,
@@ -113,6 +117,8 @@ impl Engine {
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
+            is_full: false,
+            ends_when_full: false,
             ended: 0,
             last_round_end: None,
             decided: 0,
@@ -129,6 +135,25 @@ impl Engine {
     /// nodes never stop.
     pub fn end_when_all_decided(&mut self, n: u32) {
         self.awaited = Some((0..n).filter(|&id| self.faults.is_correct(id)).collect());
+    }
+
+    /// Ends the run as soon as a message is not sent because of the limit. For protocols whose
+    /// nodes act on timers, and would take that message for silence.
+    pub fn end_at_message_limit(&mut self) {
+        self.ends_when_full = true;
+        self.end_if_full();
+    }
+
+    /// The limit of messages, if it has kept one from being sent.
+    pub fn reached_message_limit(&self) -> Option<u32> {
+        self.is_full.then_some(self.limit)
+    }
+
+    #[inline]
+    fn end_if_full(&mut self) {
+        if self.is_full && self.ends_when_full {
+            self.cut();
+        }
     }
 
     fn start(&mut self) {
@@ -221,6 +246,7 @@ impl Engine {
     /// Ends a run whose nodes have decided, and tells the nodes about rounds that are over.
     #[inline]
     fn end_what_is_over(&mut self) {
+        self.end_if_full();
         if self.open && self.awaited.as_ref().is_some_and(|it| it.len() == self.decided as usize) {
             self.cut();
         }
@@ -271,6 +297,13 @@ impl Engine {
     fn forget_history(&mut self) {
         if let Some(observer) = &mut self.observer {
             observer.forget_history();
+        }
+    }
+
+    /// Chance has chosen the value of a node. That of a Byzantine node does not count.
+    fn note_chance(&mut self, node: NodeId) {
+        if !self.is_byzantine(node) {
+            self.forget_history();
         }
     }
 

@@ -244,6 +244,8 @@ pub enum Effect {
     Hold(Value, Round),
     /// Record the result of a coin toss in this round.
     Toss(Value, Round),
+    /// Tell the observer that chance has chosen what the node holds. The trace does not record it.
+    Chance,
     /// Decide on a value in this round.
     Decide(Value, Round),
     /// Record an event.
@@ -340,6 +342,12 @@ impl<M> Context<M> {
     /// Records that the node holds `value` from `round` on.
     pub fn hold(&mut self, value: Value, round: Round) {
         self.effects.push(Effect::Hold(value, round));
+    }
+
+    /// Tells the observer that chance chooses what the node holds, so the same state may have
+    /// another successor next time.
+    pub fn note_chance(&mut self) {
+        self.effects.push(Effect::Chance);
     }
 
     /// Tosses a fair coin in `round` and returns one of two values.

@@ -63,6 +63,8 @@ pub struct Trace {
     /// How many messages there are, with those that were withheld.
     numbered: u32,
     tally: Tally,
+    /// Whether each message is recorded or counted by itself.
+    has_messages: bool,
     /// Whether there are subjects and details of messages.
     network_columns: bool,
     /// The paths of all messages, one after another. A path equal to the one before it is not
@@ -95,6 +97,7 @@ impl Trace {
             faults: Vec::new(),
             numbered: 0,
             tally: Tally::new(nodes),
+            has_messages: true,
             network_columns: false,
             hops: Vec::new(),
             last_path: 0,
@@ -109,6 +112,17 @@ impl Trace {
             announced_ends: Vec::new(),
             digest: Digest::new(),
         }
+    }
+
+    /// An empty trace for a run without an engine. It gets only the events of nodes, and
+    /// [the number of messages](Self::count_messages).
+    pub fn without_messages(nodes: u32) -> Self {
+        Self { has_messages: false, ..Self::new(Record::Events, nodes) }
+    }
+
+    /// Whether it is the trace of an engine, which sends each message.
+    pub fn has_messages(&self) -> bool {
+        self.has_messages
     }
 
     /// The same, with subjects and details of messages.
@@ -241,6 +255,8 @@ pub struct Tally {
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
     /// The same for the further values.
     heard_further: BTreeMap<(NodeId, Value), u32>,
+    /// The last value that each node has said to hold.
+    pub held: Vec<Option<Value>>,
     /// What each node decided, and in which round.
     pub decided: Vec<Option<(Value, Round)>>,
     /// How many coins each node tossed.
@@ -260,6 +276,7 @@ impl Tally {
             rounds: 0,
             heard: vec![[0; VALUES_MAX as usize]; nodes],
             heard_further: BTreeMap::new(),
+            held: vec![None; nodes],
             decided: vec![None; nodes],
             tosses: vec![0; nodes],
             handled: vec![(0, 0); nodes],

@@ -306,8 +306,8 @@ core-help =
         Wert oder zwei Drittel.
     .om-tie = Was Generäle bei Gleichstand tun, wenn jede Nachricht zählt: Rückzug, oder was der
         Befehlshaber ihnen gesagt hat.
-    .tie = Welcher Wert bei Gleichstand gewinnt: der zuerst gehörte, der eigene, ein zufälliger oder
-        der niedrigste.
+    .tie = Welcher Wert bei Gleichstand gewinnt: der des Nachbarn mit der kleinsten Nummer (first),
+        der eigene, ein zufälliger oder der früheste Buchstabe (lowest).
     .update = Ob Knoten ihre Werte nacheinander oder alle gleichzeitig ändern.
     .stop = Wer die Abstimmung beendet: ein Beobachter, der sieht, dass alle Knoten einig sind
         (agreed), oder jeder Knoten für sich (decided).
@@ -315,6 +315,8 @@ core-help =
         er aufhört. Mit stop=agreed: wie viele Runden der Lauf weitergeht, nachdem alle korrekten
         Knoten einig sind.
     .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
+    .neighbours-rounds = Nach dieser Runde endet der Lauf, auch ohne Einigung. Ohne Angabe sind es
+        1.000 Runden, bei mehr als 256 Knoten 10.000, und mit fehlerhaften Knoten ein Zehntel davon.
     .om-strategy = Was Verräter den anderen sagen.
     .gossip-strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
     .lottery-strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen.
@@ -422,6 +424,7 @@ core-units =
     .per_mille = Promille
     .rounds = Runden
     .values = Werte
+    .value = Buchstabe
     .neighbours = Nachbarn
     .milliseconds = Millisekunden
     .messages = Nachrichten
@@ -438,6 +441,9 @@ core-units =
 core-measures =
     .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
     .heard_retreat = Wie viele Nachrichten mit Rückzug ankamen, bei allen Generälen zusammen.
+    .winner = Der Wert, den am Ende die meisten korrekten Knoten haben. Es gibt keinen, wenn mehrere
+        gleich häufig sind.
+    .winner_pm = Der Anteil der korrekten Knoten, die am Ende den häufigsten Wert haben.
     .lost_rounds = Nachdem alle ehrlichen Knoten denselben Wert hatten: in wie vielen späteren Runden
         nicht.
     .stuck_period = Wenn die Knoten sich nie einigen: nach wie vielen Runden dieselben Werte
@@ -485,6 +491,7 @@ core-measures =
 
 # Only the command says these.
 core-sweep =
+    .at_limit = at_limit: wie viele Läufe an jeder Grenze endeten, und nicht von selbst.
     .shares = Urteile: der Anteil an den Läufen, in denen die Eigenschaft etwas verlangt, und in
         Klammern der Bereich des wahren Anteils mit 95 % Sicherheit.
     .spreads = Zahlen: der Durchschnitt, und in Klammern die Zahl, die 90 % der Läufe nicht
@@ -688,3 +695,13 @@ core-end =
            *[false] {""}
         }
     .stop = Der Algorithmus hält bei { $ms } ms an.
+
+core-limit =
+    .rounds = Der Lauf endet an seiner Grenze von { $rounds ->
+            [1] 1 Runde
+           *[other] { $rounds } Runden
+        }.
+    .until = Der Lauf endet an seiner Zeitgrenze von { $ms } ms.
+    .messages = Der Lauf endet an der Grenze von { $max } Nachrichten.
+    .changes = Der Lauf endet an der Grenze von { $max } Wertänderungen.
+    .churn = Der Lauf endet an der Grenze dafür, wie oft Knoten offline gehen dürfen.

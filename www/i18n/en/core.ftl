@@ -285,14 +285,16 @@ core-help =
         thirds.
     .om-tie = What generals do after a tie if every message counts: retreat, or obey what the
         commander told them.
-    .tie = Which value wins a tie: the one that was heard first, the node's own, a random one, or
-        the lowest.
+    .tie = Which value wins a tie: that of the neighbour with the lowest id (first), the node's own, a
+        random one, or the earliest letter (lowest).
     .update = Whether nodes change their values one after another, or all at the same time.
     .stop = Who ends the vote: an observer who sees that all nodes agree (agreed), or each node for
         itself (decided).
     .stable = With stop=decided: how many rounds the value of a node must stay the same before it
         stops. With stop=agreed: how many rounds the run goes on after all correct nodes agree.
     .rounds = After this round the run ends, even without a decision.
+    .neighbours-rounds = After this round the run ends, even without agreement. By default these are
+        1,000 rounds, or 10,000 with more than 256 nodes, and a tenth of that with faulty nodes.
     .om-strategy = What traitors tell the others.
     .gossip-strategy = What faulty nodes do with messages that they should pass on.
     .lottery-strategy = What faulty nodes do when they mine a block.
@@ -394,6 +396,7 @@ core-units =
     .per_mille = per mille
     .rounds = rounds
     .values = values
+    .value = letter
     .neighbours = neighbours
     .milliseconds = milliseconds
     .messages = messages
@@ -410,6 +413,9 @@ core-units =
 core-measures =
     .heard_attack = How many messages with attack arrived, at all generals together.
     .heard_retreat = How many messages with retreat arrived, at all generals together.
+    .winner = The value that most correct nodes hold at the end. There is none if several are
+        equally common.
+    .winner_pm = The share of the correct nodes that hold the most common value at the end.
     .lost_rounds = After all honest nodes had the same value: in how many later rounds they did not.
     .stuck_period = If the nodes never agree: after how many rounds the same values return. 1 means
         that no value changes any more.
@@ -454,6 +460,7 @@ core-measures =
 
 # Only the command says these.
 core-sweep =
+    .at_limit = at_limit: how many runs ended at each limit, and not by themselves.
     .shares = Verdicts: the share of the runs in which the property is not vacuous, and in brackets
         the range of the true share with 95 % confidence.
     .spreads = Numbers: the average, and in brackets the number that 90 % of the runs do not exceed.
@@ -650,3 +657,14 @@ core-end =
            *[false] {""}
         }
     .stop = The algorithm stops at { $ms } ms.
+
+# The limit at which a run has ended.
+core-limit =
+    .rounds = The run ends at its limit of { $rounds ->
+            [1] 1 round
+           *[other] { $rounds } rounds
+        }.
+    .until = The run ends at its time limit of { $ms } ms.
+    .messages = The run ends at the limit of { $max } messages.
+    .changes = The run ends at the limit of { $max } changes of values.
+    .churn = The run ends at the limit of how often nodes may go offline.

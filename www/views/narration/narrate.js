@@ -1,7 +1,7 @@
 // What to say about a run at a moment. The first of these that applies is told: the end, a change
 // by the reader, the introduction, the messages of the followed node, or what the family tells.
 
-import { titleOfProperty, violationText } from '../../i18n/core.js';
+import { limitText, titleOfProperty, violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
 import { followedNode } from '../../store/lesson-state.js';
@@ -79,9 +79,12 @@ export function endingOf(run) {
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error) return sentences(violationsText(run), error);
   const open = Object.keys(report.verdict).filter((name) => report.verdict[name] === 'open');
+  // The reason of such a violation names the limit already.
+  const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     run.family.narration.end(run),
     violationsText(run),
+    report.limit && !isLimitTold && limitText(report.limit),
     open.length > 0 && t('ending-open', { properties: open.map(titleOfProperty).join(', ') }),
   );
   return text || t('narration-over');

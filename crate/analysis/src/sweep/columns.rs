@@ -15,6 +15,8 @@ pub struct Columns<'a> {
     /// Rounds and messages.
     lengths: Vec<&'a str>,
     measures: BTreeSet<&'a str>,
+    /// The measures that are values, each with every letter that it is in some run.
+    letters: BTreeSet<(&'a str, &'a str)>,
 }
 
 /// How long a run took.
@@ -40,7 +42,10 @@ impl<'a> Columns<'a> {
     pub fn of(grid: &'a Grid, rows: &'a [Row]) -> Self {
         let first = grid.cells().first();
         let keys = first.map(|cell| cell.values.iter().map(|(key, _)| key.as_str()).collect());
+        let values = rows.iter().flat_map(|row| &row.values);
+        let letters = values.flat_map(|(&name, counts)| counts.keys().map(move |&it| (name, it)));
         Self {
+            letters: letters.collect(),
             keys: keys.unwrap_or_default(),
             shares: grid.properties().flat_map(Share::names).collect(),
             lengths: LENGTHS.to_vec(),
@@ -52,11 +57,13 @@ impl<'a> Columns<'a> {
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
+        let quantities = measures().filter(|measure| !measure.is_value());
         Self {
             keys: self.keys,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: LENGTHS.into_iter().filter(chosen).collect(),
-            measures: measures().map(|measure| measure.name).filter(chosen).collect(),
+            measures: quantities.map(|measure| measure.name).filter(chosen).collect(),
+            letters: self.letters.into_iter().filter(|(name, _)| chosen(name)).collect(),
         }
     }
 
@@ -71,7 +78,7 @@ impl<'a> Columns<'a> {
     }
 
     fn names(&self) -> Vec<String> {
-        let first = self.keys.iter().chain(&["runs", "refused", "errors"]);
+        let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
         for name in &self.shares {
             names.extend(SHARE.map(|end| format!("{name}{end}")));
@@ -79,12 +86,14 @@ impl<'a> Columns<'a> {
         for name in self.lengths.iter().chain(&self.measures) {
             names.extend(DISTRIBUTION.map(|end| format!("{name}{end}")));
         }
+        names.extend(self.letters.iter().map(|(name, letter)| format!("{name}_{letter}")));
         names
     }
 
     fn fields(&self, row: &Row) -> Vec<String> {
         let mut fields: Vec<String> = self.keys.iter().map(|&key| quoted(&row.cell[key])).collect();
-        fields.extend([row.runs, row.refused, row.errors].map(|count| count.to_string()));
+        let at_limit = row.limits.values().sum();
+        fields.extend([row.runs, row.refused, row.errors, at_limit].map(|count| count.to_string()));
         for name in &self.shares {
             let Share { count, of, share, low, high } = row.share(name);
             fields.extend([count.to_string(), of.to_string()]);
@@ -92,6 +101,10 @@ impl<'a> Columns<'a> {
         }
         for name in self.lengths.iter().chain(&self.measures) {
             fields.extend(row.summary(name).map(summary).unwrap_or_default());
+        }
+        for (name, letter) in &self.letters {
+            let count = row.values.get(name).and_then(|counts| counts.get(letter));
+            fields.push(count.unwrap_or(&0).to_string());
         }
         fields
     }

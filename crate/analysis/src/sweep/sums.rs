@@ -22,6 +22,8 @@ pub struct Sums {
     pub errors: u64,
     /// The number of the first of them.
     pub first_error: Option<u64>,
+    /// How many of the runs ended at each limit, by its code.
+    pub limits: BTreeMap<String, u64>,
     /// For each property, how many runs had each verdict.
     pub verdicts: BTreeMap<String, ByVerdict<u64>>,
     /// The rounds of those in which no eventually-property is violated or open.
@@ -52,6 +54,9 @@ impl Sums {
         for (name, verdict) in &result.verdict.0 {
             entry(&mut self.verdicts, name)[*verdict as usize] += 1;
         }
+        if let Some(limit) = result.limit {
+            *entry(&mut self.limits, limit.code()) += 1;
+        }
         if result.error.is_some() {
             self.errors += 1;
             self.first_error.get_or_insert(index);
@@ -72,6 +77,9 @@ impl Sums {
         self.refused += other.refused;
         self.errors += other.errors;
         self.first_error = self.first_error.into_iter().chain(other.first_error).min();
+        for (code, count) in &other.limits {
+            *entry(&mut self.limits, code) += count;
+        }
         for (name, counts) in &other.verdicts {
             for (sum, count) in entry(&mut self.verdicts, name).iter_mut().zip(counts) {
                 *sum += count;

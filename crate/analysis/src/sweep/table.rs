@@ -1,8 +1,10 @@
 //! The table of a sweep: shares with their intervals, distributions with their quantiles.
 
 use super::grid::Grid;
+use super::measures;
 use super::sums::{Histogram, Sums};
 use bivouac_protocols::protocol::monitor::Verdict;
+use bivouac_protocols::protocol::report::Measure;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -19,14 +21,18 @@ pub struct Row {
     pub refused: u64,
     /// In how many of the runs the program or a property had an error.
     pub errors: u64,
+    /// How many of the runs ended at each limit, by its code.
+    pub limits: BTreeMap<String, u64>,
     /// The shares that are not 0, by their names; see [`Share::names`].
     pub verdicts: BTreeMap<String, Share>,
     /// The rounds of those in which no eventually-property is violated or open.
     pub rounds: Summary,
     /// The messages sent.
     pub messages: Summary,
-    /// Each measure of those that have it.
+    /// Each measure of those that have it, if it is a quantity.
     pub measures: BTreeMap<String, Summary>,
+    /// For each measure that is a value, such as `winner`: in how many runs it is each letter.
+    pub values: BTreeMap<&'static str, BTreeMap<&'static str, u64>>,
 }
 
 /// The runs in which a property has one verdict, as a share of those in which it is not vacuous,
@@ -146,6 +152,19 @@ impl Summary {
     }
 }
 
+/// The measures that some run has, with their histograms.
+fn histograms(sums: &Sums) -> impl Iterator<Item = (&'static Measure, &Histogram)> {
+    measures().filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
+}
+
+/// The name of a measure that is a value, and its histogram by letter.
+fn by_letter(
+    (measure, histogram): (&Measure, &Histogram),
+) -> Option<(&'static str, BTreeMap<&'static str, u64>)> {
+    let counts = histogram.iter().map(|(&number, &count)| Some((measure.letter(number)?, count)));
+    Some((measure.name, counts.collect::<Option<_>>()?))
+}
+
 /// The table of a grid, from the sums of its cells.
 pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
     grid.cells()
@@ -157,14 +176,15 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             runs: sum.runs,
             refused: sum.refused,
             errors: sum.errors,
+            limits: sum.limits.clone(),
             verdicts: Share::all(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
-            measures: sum
-                .measures
-                .iter()
-                .map(|(name, histogram)| (name.clone(), Summary::of(histogram)))
+            measures: histograms(sum)
+                .filter(|(measure, _)| !measure.is_value())
+                .map(|(measure, histogram)| (measure.name.into(), Summary::of(histogram)))
                 .collect(),
+            values: histograms(sum).filter_map(by_letter).collect(),
         })
         .collect()
 }

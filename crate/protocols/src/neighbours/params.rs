@@ -1,7 +1,8 @@
 //! The parameters of votes.
 
-use crate::protocol::Config;
-use bivouac_scenario::params::Fallback::Value;
+use super::large_run::SIMULATED_NODES_MAX;
+use crate::protocol::{Config, Members};
+use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::Algorithm;
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
 use bivouac_scenario::params::{Param, ROUNDS, choice, param};
@@ -74,13 +75,28 @@ choice! {
     }
 }
 
-/// The parameters that all votes in rounds have.
+/// The size and the end of a vote in rounds.
 #[rustfmt::skip]
 pub(crate) const ROUNDS_OF_VOTES: &[Param] = &[
     N,
     param("rounds", Algorithm, ROUNDS, Value("1000")).unit("rounds"),
     UNTIL,
 ];
+
+/// The same among neighbours, where [`default_rounds`] gives the default.
+#[rustfmt::skip]
+pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
+    N,
+    param("rounds", Algorithm, ROUNDS, Derived("100 to 10000")).unit("rounds"),
+    UNTIL,
+];
+
+/// A grid of 64 by 64 needs about 1,000 rounds, and one in a hundred more than 3,000. Liars often
+/// keep a vote from ever settling, and nobody should wait for so many rounds of that.
+fn default_rounds(members: &Members) -> Round {
+    let without_liars = if members.n > SIMULATED_NODES_MAX { 10_000 } else { 1_000 };
+    if members.faulty.is_empty() { without_liars } else { without_liars / 10 }
+}
 
 /// What faulty voters may do.
 #[rustfmt::skip]
@@ -110,7 +126,8 @@ pub(super) const PARAMS: &[Param] = &[
 ];
 
 /// Reads the parameters. `among_all` says that everybody votes with everybody.
-pub(crate) fn configure(reader: &ParamReader, among_all: bool) -> Config {
+pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
+    let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
     Config::new(VotingConfig {
         rule: VoteRule::named(reader.word("rule")),
         tie: NeighbourTie::named(reader.word("tie")),
@@ -118,6 +135,6 @@ pub(crate) fn configure(reader: &ParamReader, among_all: bool) -> Config {
         own_vote: among_all,
         stop: Stop::named(reader.word("stop")),
         stable: reader.int("stable") as Round,
-        rounds: reader.int("rounds") as Round,
+        rounds: rounds.unwrap_or_else(|| default_rounds(members)),
     })
 }

@@ -2,7 +2,7 @@
 //! Agreement is about decisions, which there are only where nodes stop by themselves.
 
 use super::evaluation::Evaluation;
-use super::params::{Stop, VotingConfig};
+use super::params::{NeighbourTie, Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
 use super::voter::repeats;
 use crate::protocol::Scenario;
@@ -12,7 +12,7 @@ use crate::protocol::violation::{End, Reason, Violation};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::{Engine, Observation};
-use bivouac_sim::trace::EventKind;
+use bivouac_sim::trace::{EventKind, Trace};
 
 type Values = Nodes<Value>;
 
@@ -60,29 +60,36 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     )
 }
 
-/// Why the observer has ended the vote. `None` if it ran out of messages or time before.
+/// Why the observer has ended the vote. `None` if another limit has ended it before.
 fn end(scenario: &Scenario, seen: &Observation) -> Option<End> {
     let voting: &VotingConfig = scenario.config();
     match seen.stuck {
         Some((period, _)) => Some(End::Cycle { period }),
         None if seen.reached.is_some() => Some(End::Stop),
         None if seen.rounds < voting.rounds => None,
-        None => Some(End::Rounds { rounds: seen.rounds, chance: !repeats(scenario, voting) }),
+        None => {
+            let chance = !repeats(scenario) || voting.tie == NeighbourTie::Random;
+            Some(End::Rounds { rounds: seen.rounds, chance })
+        }
     }
 }
 
 /// The judgement on a finished run.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
-    let (trace, end) = (engine.trace(), engine.observation().and_then(|it| end(scenario, it)));
-    let replay = Replay::new(scenario, trace, end);
+    judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
+}
+
+/// The judgement on the trace of a vote, whose observer has seen `seen`.
+pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
+    let replay = Replay::new(scenario, trace, end(scenario, seen));
     let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
     let decided = of_decisions(scenario).map(|list| by(list, EventKind::DECIDE));
     decided.into_iter().fold(by(of_values(scenario), EventKind::HOLD), Judgement::and)
 }
 
-/// The judgement on a vote that was evaluated without an engine.
+/// The judgement on a vote that was evaluated without a trace.
 pub(super) fn judge_evaluation(scenario: &Scenario, vote: &Evaluation) -> Judgement {
-    let end = end(scenario, &vote.observation);
+    let end = end(scenario, vote.observation());
     let held = Nodes::of(scenario).with(vote.held.iter().copied());
     let decided = of_decisions(scenario).map(|list| {
         let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));

@@ -4,13 +4,16 @@ use super::evaluation::Evaluation;
 use super::params::{Stop, VotingConfig};
 use super::properties::judge_evaluation;
 use super::vote_counts::VoteCounts;
-use crate::protocol::report::{Measure, Measures, measure};
+use crate::protocol::limit::Limit;
+use crate::protocol::report::{Measure, Measures, VALUE, measure};
 use crate::protocol::run_result::RunResult;
-use crate::protocol::{ProtocolReport, Scenario};
+use crate::protocol::{ProtocolReport, Scenario, rounding};
 use bivouac_sim::engine::{Engine, Observation};
 use bivouac_sim::{Round, Value};
 
 pub(crate) const MEASURES: &[Measure] = &[
+    measure("winner", VALUE),
+    measure("winner_pm", "per_mille"),
     measure("lost_rounds", "rounds"),
     measure("stuck_period", "rounds"),
     measure("stuck_since", "rounds"),
@@ -20,19 +23,36 @@ pub(crate) const MEASURES: &[Measure] = &[
 /// The report on a finished run.
 pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
     let observation = engine.observation().expect("an observer watches each vote");
-    let (held, decided) = (engine.held(), &engine.trace().tally().decided);
-    let decisions = decisions(scenario, observation, &held, decided);
-    let measures = measures(scenario, observation, &held, decided);
-    let rounds = observation.reached.unwrap_or(observation.rounds);
-    ProtocolReport { measures, ..ProtocolReport::of_decisions(decisions, rounds) }
+    of_end(scenario, observation, &engine.held(), &engine.trace().tally().decided)
 }
 
-/// The result of a vote that was evaluated without an engine.
+/// The report on a vote that was evaluated.
+pub(super) fn of_evaluation(scenario: &Scenario, vote: &Evaluation) -> ProtocolReport {
+    let report = of_end(scenario, vote.observation(), &vote.held, &vote.decided);
+    ProtocolReport { limit: vote.limit.or(report.limit), ..report }
+}
+
+/// The result of a vote that was evaluated without a trace.
 pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
-    let Evaluation { observation, held, decided, sent } = vote;
+    let ProtocolReport { rounds, limit, measures, .. } = of_evaluation(scenario, vote);
+    let judgement = judge_evaluation(scenario, vote);
+    RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }
+}
+
+/// The report on a vote at whose end the nodes hold `held`, and have decided `decided`.
+fn of_end(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> ProtocolReport {
+    let decisions = decisions(scenario, observation, held, decided);
     let rounds = observation.reached.unwrap_or(observation.rounds);
-    let measures = measures(scenario, observation, held, decided);
-    RunResult::new(judge_evaluation(scenario, vote), rounds, *sent, measures)
+    ProtocolReport {
+        limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
+        measures: measures(scenario, observation, held, decided),
+        ..ProtocolReport::of_decisions(decisions, rounds)
+    }
 }
 
 /// What each node decided. If only an observer knows when the vote is over, this is what each node
@@ -63,21 +83,20 @@ fn measures(
         measures.insert("stuck_period", u64::from(period));
         measures.insert("stuck_since", u64::from(since));
     }
+    let counts = VoteCounts::of(scenario.correct_nodes().filter_map(|node| held[node as usize]));
+    let leaders = counts.leaders();
+    if let [winner] = leaders[..] {
+        measures.insert("winner", winner.0.into());
+    }
+    if let Some(&leader) = leaders.first() {
+        let share = rounding::scaled(counts.count(leader).into(), counts.total().into(), 1_000);
+        measures.insert("winner_pm", share);
+    }
     if decided.iter().any(Option::is_some) {
-        measures.insert("wrong_stops", wrong_stops(scenario, held, decided));
+        // If several values are equally common in the end, none of them is wrong.
+        let decisions = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
+        let wrong = decisions.filter(|(value, _)| !leaders.contains(value));
+        measures.insert("wrong_stops", wrong.count() as u64);
     }
     measures
-}
-
-/// How many honest nodes decided on a value that was not the most common one of the honest in the
-/// end. If several values are equally common, none of them is wrong.
-fn wrong_stops(
-    scenario: &Scenario,
-    held: &[Option<Value>],
-    decided: &[Option<(Value, Round)>],
-) -> u64 {
-    let held = scenario.correct_nodes().filter_map(|node| held[node as usize]);
-    let common = VoteCounts::of(held).leaders();
-    let decided = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
-    decided.filter(|(value, _)| !common.contains(value)).count() as u64
 }

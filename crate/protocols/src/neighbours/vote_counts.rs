@@ -52,23 +52,22 @@ impl VoteCounts {
         came.filter(move |&value| self.count(value) == most)
     }
 
-    /// The value that wins; `None` if none has enough votes. Then a node keeps its value.
-    pub fn winner(&self, voting: &VotingConfig, chance: u64) -> Option<Value> {
+    /// The value that wins; `None` if none has enough votes. Then a node keeps its value. `draw`
+    /// gives random bits, and is called only if they break a tie.
+    #[inline]
+    pub fn winner(&self, voting: &VotingConfig, draw: impl FnOnce() -> u64) -> Option<Value> {
         let mut leaders = self.leading();
-        let first = self.leading().next()?;
-        let (votes, total) = (self.count(first), self.total());
+        let first = leaders.clone().next()?;
+        let tied = leaders.clone().count();
         match voting.rule {
-            VoteRule::Strict => (2 * votes > total).then_some(first),
-            VoteRule::TwoThirds => (3 * votes >= 2 * total).then_some(first),
-            VoteRule::Plurality if leaders.clone().count() == 1 => Some(first),
+            VoteRule::Strict => (2 * self.count(first) > self.total()).then_some(first),
+            VoteRule::TwoThirds => (3 * self.count(first) >= 2 * self.total()).then_some(first),
+            VoteRule::Plurality if tied == 1 => Some(first),
             VoteRule::Plurality => match voting.tie {
                 NeighbourTie::First => Some(first),
                 NeighbourTie::Lowest => leaders.min(),
                 NeighbourTie::Own => None,
-                NeighbourTie::Random => {
-                    let index = below(leaders.clone().count() as u64, chance);
-                    leaders.nth(index as usize)
-                }
+                NeighbourTie::Random => leaders.nth(below(tied as u64, draw()) as usize),
             },
         }
     }
@@ -87,7 +86,7 @@ mod tests {
     fn winner(votes: &[u8], keys: &str, chance: u64) -> Option<u8> {
         let text = format!("alg=neighbours&n=9&{keys}");
         let scenario = Scenario::parse(&text).expect("a valid scenario");
-        count(votes).winner(scenario.config(), chance).map(|value| value.0)
+        count(votes).winner(scenario.config(), || chance).map(|value| value.0)
     }
 
     /// Seed row 45.

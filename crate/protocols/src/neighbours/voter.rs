@@ -1,6 +1,6 @@
 //! The nodes of a majority vote, the order in which they vote, and the observer that ends the run.
 
-use super::params::{NeighbourTie, Stop, Update, VotingConfig};
+use super::params::{Stop, Update, VotingConfig};
 use super::vote_counts::VoteCounts;
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{Scenario, purposes};
@@ -85,7 +85,10 @@ pub fn slot(scenario: &Scenario) -> Tick {
 /// The voters of a scenario, by id.
 pub fn voters(scenario: &Scenario) -> Vec<Voter> {
     let voting: &VotingConfig = scenario.config();
-    let turns = turns(scenario);
+    let mut turns = vec![0; scenario.n as usize];
+    for (turn, node) in (0..).zip(turn_order(scenario)) {
+        turns[node as usize] = turn;
+    }
     let neighbours = scenario.neighbours();
     let voter = |(me, neighbours): (usize, Vec<NodeId>)| Voter {
         me: me as NodeId,
@@ -106,23 +109,11 @@ pub fn voters(scenario: &Scenario) -> Vec<Voter> {
     neighbours.into_iter().enumerate().map(voter).collect()
 }
 
-/// The place of each node in the order in which they vote: first the honest in a random order, then
-/// the faulty.
-pub(super) fn turns(scenario: &Scenario) -> Vec<Tick> {
+/// The nodes in the order in which they vote: first the honest in a random order, then the faulty.
+pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
     let mut order: Vec<NodeId> = (0..scenario.n).collect();
     Stream::new(scenario.seed, purposes::TURN_ORDER).shuffle(&mut order);
     order.sort_by_key(|&node| !scenario.is_honest(node));
-    let mut turns = vec![0; order.len()];
-    for (turn, &node) in order.iter().enumerate() {
-        turns[node as usize] = turn as Tick;
-    }
-    turns
-}
-
-/// All nodes in the order in which they vote.
-pub(super) fn in_turn(turns: &[Tick]) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..turns.len()).collect();
-    order.sort_by_key(|&node| turns[node]);
     order
 }
 
@@ -132,11 +123,11 @@ fn constant_lies(scenario: &Scenario) -> bool {
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 
-/// Whether each round follows from the one before.
-pub(super) fn repeats(scenario: &Scenario, voting: &VotingConfig) -> bool {
+/// Whether each round without a random tie follows from the one before.
+pub(super) fn repeats(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
-    constant && is_steady && voting.tie != NeighbourTie::Random
+    constant && is_steady
 }
 
 /// The observer that ends the vote of a scenario.
@@ -154,7 +145,7 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
         first,
         until_decided: voting.stop == Stop::Decided,
         after: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
-        repeats: repeats(scenario, voting),
+        repeats: repeats(scenario),
         constant_lies: constant_lies(scenario),
         ..scenario.observer(every, voting.rounds)
     }
@@ -242,8 +233,10 @@ impl Voter {
             return;
         }
         let voting = &self.config.voting;
-        let chance = cx.draw(purposes::TIE_BREAK, &[u64::from(self.me), u64::from(self.round)]);
-        let winner = self.votes().winner(voting, chance);
+        let winner = self.votes().winner(voting, || {
+            cx.note_chance();
+            cx.draw(purposes::TIE_BREAK, &[u64::from(self.me), u64::from(self.round)])
+        });
         let value = winner.unwrap_or(self.value);
         if value == self.value {
             self.stable += 1;

@@ -7,14 +7,15 @@ use super::properties::NodeState;
 use super::supervisor::{Handle, Judge};
 use super::watch::Recorder;
 use crate::neighbours::slot;
+use crate::protocol::limit::Limit;
 use crate::protocol::monitor::Judgement;
 use crate::protocol::report::{Output, Printed, RunError};
-use crate::protocol::{ProtocolReport, ProtocolRun, Scenario};
+use crate::protocol::{ProtocolReport, ProtocolRun, Scenario, TracedRun};
 use bivouac_interpreter::{Budget, Error, Gauge, Machine, Problem};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
-use bivouac_sim::engine::{Engine, Setup};
-use bivouac_sim::trace::Record;
+use bivouac_sim::engine::{Engine, Faults, Setup};
+use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -166,22 +167,6 @@ impl ProtocolRun for ProgramRun {
         &self.engine
     }
 
-    fn advance(&mut self, budget: u32) -> bool {
-        if !self.is_over && self.engine.advance(budget) {
-            self.is_over = true;
-            self.judge.borrow_mut().finish(&self.engine);
-        }
-        self.is_over
-    }
-
-    fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
-        self.shared.borrow().values.borrow().names()
-    }
-
-    fn judge(&self, _scenario: &Scenario) -> Judgement {
-        self.judge.borrow().judgement()
-    }
-
     fn has_failed(&self) -> bool {
         self.judge.borrow().has_failed()
     }
@@ -203,6 +188,32 @@ impl ProtocolRun for ProgramRun {
         self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.gauges(out);
         Some(node)
     }
+}
+
+impl TracedRun for ProgramRun {
+    fn trace(&self) -> &Trace {
+        self.engine.trace()
+    }
+
+    fn faults(&self) -> &Faults {
+        self.engine.faults()
+    }
+
+    fn advance(&mut self, budget: u32) -> bool {
+        if !self.is_over && self.engine.advance(budget) {
+            self.is_over = true;
+            self.judge.borrow_mut().finish(&self.engine);
+        }
+        self.is_over
+    }
+
+    fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
+        self.shared.borrow().values.borrow().names()
+    }
+
+    fn judge(&self, _scenario: &Scenario) -> Judgement {
+        self.judge.borrow().judgement()
+    }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
         let engine = self.engine();
@@ -219,6 +230,6 @@ impl ProtocolRun for ProgramRun {
             }
             None => ProtocolReport::of_trace(scenario, engine.trace()),
         };
-        ProtocolReport { output: Some(output), ..report }
+        ProtocolReport { output: Some(output), limit: Limit::of(scenario, engine), ..report }
     }
 }

@@ -1,10 +1,11 @@
 //! The report on a finished run, as the command prints it and the page reads it.
 
+use super::limit::Limit;
 use super::monitor::{Verdict, Verdicts};
 use super::violation::{Reason, Violation};
-use super::{ProtocolRun, Scenario};
+use super::{Scenario, TracedRun};
 use crate::ledger::PaymentId;
-use bivouac_scenario::{InputError, ValueName, entry_text};
+use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
@@ -33,6 +34,8 @@ pub struct Report {
     #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub duration: Tick,
+    /// The limit at which the run has ended; `None` if it came to its own end.
+    pub limit: Option<Limit>,
     /// The verdict on each property, by name.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, Verdict>"))]
     pub verdict: Verdicts,
@@ -161,10 +164,10 @@ pub struct RunError {
 pub struct Counts {
     /// How many were sent. Silence is not a message.
     pub sent: u32,
-    /// How many arrived.
-    pub delivered: u32,
-    /// How many were lost or cut off.
-    pub dropped: u32,
+    /// How many arrived; `None` if the trace has no messages.
+    pub delivered: Option<u32>,
+    /// How many were lost or cut off; `None` if the trace has no messages.
+    pub dropped: Option<u32>,
 }
 
 /// One node of a run.
@@ -177,7 +180,11 @@ pub struct NodeReport {
     pub correct: bool,
     /// What it decided.
     pub decision: Option<ValueName>,
-    /// How many messages with each value reached it.
+    /// What it holds at the end, in an algorithm whose nodes hold values.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub holds: Option<ValueName>,
+    /// How many messages with each value reached it; empty if the trace has no messages.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub heard: BTreeMap<ValueName, u32>,
 }
@@ -203,11 +210,12 @@ impl Report {
 
 /// Reports on a finished run. A node that was Byzantine at any time, or crashed for good, counts as
 /// faulty.
-pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
-    let (trace, faults) = (run.engine().trace(), run.engine().faults());
+pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
+    let trace = run.trace();
+    let faults = run.faults();
     let mut judgement = run.judge(scenario);
     let scenario = &scenario.with_faulty(&faults.made_faulty());
-    let ProtocolReport { decisions, rounds, mut measures, mut payments, generals, output } =
+    let ProtocolReport { decisions, rounds, limit, mut measures, mut payments, generals, output } =
         run.report(scenario);
     if !scenario.schedule.is_empty() {
         let missed = faults.outcomes().filter(|(_, outcome)| outcome.is_err());
@@ -228,6 +236,7 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         messages: counts(trace),
         rounds,
         duration: trace.ticks(),
+        limit,
         violations: judgement.violations().cloned().collect(),
         verdict: judgement.verdicts,
         terminated: judgement.terminated,
@@ -270,7 +279,8 @@ pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
 
 fn counts(trace: &Trace) -> Counts {
     let Tally { sent, delivered, dropped, .. } = *trace.tally();
-    Counts { sent, delivered, dropped }
+    let known = |count| trace.has_messages().then_some(count);
+    Counts { sent, delivered: known(delivered), dropped: known(dropped) }
 }
 
 fn nodes(
@@ -281,11 +291,16 @@ fn nodes(
 ) -> Vec<NodeReport> {
     let entry =
         |(value, count): (Value, u32)| Some((names.get(usize::from(value.0))?.clone(), count));
-    let heard = |id: usize| trace.tally().heard_by(id as NodeId).filter_map(entry).collect();
+    let heard = |id: usize| {
+        let counts = trace.tally().heard_by(id as NodeId).filter(|_| trace.has_messages());
+        counts.filter_map(entry).collect()
+    };
+    let held = &trace.tally().held;
     let node = |id: usize| NodeReport {
         id: id as NodeId,
         correct: scenario.is_honest(id as NodeId),
         decision: decisions[id].map(|value| scenario.value_name(names, value)),
+        holds: held[id].map(|value| scenario.value_name(names, value)),
         heard: heard(id),
     };
     (0..decisions.len()).map(node).collect()
@@ -325,6 +340,8 @@ pub struct ProtocolReport {
     pub(crate) decisions: Vec<Option<Value>>,
     /// How many rounds it took.
     pub rounds: Round,
+    /// The limit at which it has ended, if there is one.
+    pub limit: Option<Limit>,
     /// Further measures by name.
     pub measures: Measures,
     /// One entry for each payment.
@@ -341,6 +358,7 @@ impl ProtocolReport {
         Self {
             decisions,
             rounds,
+            limit: None,
             measures: Measures::new(),
             payments: Vec::new(),
             generals: None,
@@ -378,6 +396,21 @@ pub struct Measure {
     pub unit: &'static str,
     /// The algorithms whose runs may have it.
     pub algorithms: &'static [&'static str],
+}
+
+/// The unit of a measure that is a value, by number: 0 is `a`. Tables write its letter.
+pub(crate) const VALUE: &str = "value";
+
+impl Measure {
+    /// Whether it is a value, and no quantity.
+    pub fn is_value(&self) -> bool {
+        self.unit == VALUE
+    }
+
+    /// The letter that `number` stands for, if this measure is a value.
+    pub fn letter(&self, number: u64) -> Option<&'static str> {
+        self.is_value().then(|| Alphabet::Letters.name(Value(number as u8)))
+    }
 }
 
 pub(crate) const fn measure(name: &'static str, unit: &'static str) -> Measure {

@@ -1,6 +1,7 @@
 //! Runs. The result does not depend on the slices in which a run advances.
 
 use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
+use super::limit::Limit;
 use super::monitor::Judgement;
 use super::report::{Report, report};
 use super::{ProtocolReport, Scenario};
@@ -18,7 +19,7 @@ use std::fmt;
 #[derive(Debug)]
 pub struct Run {
     scenario: Scenario,
-    running: Box<dyn ProtocolRun>,
+    running: Box<dyn TracedRun>,
     done: bool,
 }
 
@@ -52,8 +53,16 @@ impl Run {
         if let Some(refusal) = refusal(&scenario, record) {
             return Err(refusal);
         }
+        Ok(match scenario.protocol.start_evaluation(&scenario) {
+            Some(running) => Self { scenario, running, done: false },
+            None => Self::by_engine(scenario, record),
+        })
+    }
+
+    /// Begins the run of a scenario message by message, whatever its size.
+    pub fn by_engine(scenario: Scenario, record: Record) -> Self {
         let running = scenario.protocol.start(&scenario, record);
-        Ok(Self { scenario, running, done: false })
+        Self { scenario, running, done: false }
     }
 
     /// Handles at most `budget` events.
@@ -79,12 +88,12 @@ impl Run {
 
     /// The faults and their effects so far.
     pub fn faults(&self) -> &Faults {
-        self.running.engine().faults()
+        self.running.faults()
     }
 
     /// The trace so far.
     pub fn trace(&self) -> &Trace {
-        self.running.engine().trace()
+        self.running.trace()
     }
 
     /// The names of the values so far, by number.
@@ -100,12 +109,7 @@ impl Run {
     /// The period of each round of a recorded run. Gossip and lotteries have none, nor have
     /// programs that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
-        let trace = self.trace();
-        if trace.keeps_all() {
-            self.scenario.protocol.rounds(&self.scenario, trace)
-        } else {
-            Vec::new()
-        }
+        if self.trace().keeps_all() { self.running.rounds(&self.scenario) } else { Vec::new() }
     }
 
     /// The report on the run.
@@ -133,10 +137,12 @@ pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
     Some(InputError::new(reason, "", &count_text(cost.messages), allowed))
 }
 
-/// A run in progress.
-pub trait ProtocolRun {
-    /// The engine that runs now.
-    fn engine(&self) -> &Engine;
+/// A run in progress that writes a trace, with an engine or without.
+pub trait TracedRun {
+    /// The trace so far.
+    fn trace(&self) -> &Trace;
+    /// The faults and their effects so far.
+    fn faults(&self) -> &Faults;
     /// Handles at most `budget` events and says whether the run is over.
     fn advance(&mut self, budget: u32) -> bool;
     /// What the monitor has found in the finished run; for a program, also before its end.
@@ -147,6 +153,16 @@ pub trait ProtocolRun {
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
     }
+    /// The period of each round, if the trace keeps all events.
+    fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
+        scenario.protocol.rounds(scenario, self.trace())
+    }
+}
+
+/// A run in progress in an engine.
+pub trait ProtocolRun: TracedRun {
+    /// The engine that runs now.
+    fn engine(&self) -> &Engine;
     /// Whether it is known before the end that the run violates safety, or has an error.
     fn has_failed(&self) -> bool {
         false
@@ -181,6 +197,16 @@ impl ProtocolRun for EngineRun {
     fn engine(&self) -> &Engine {
         &self.engine
     }
+}
+
+impl TracedRun for EngineRun {
+    fn trace(&self) -> &Trace {
+        self.engine.trace()
+    }
+
+    fn faults(&self) -> &Faults {
+        self.engine.faults()
+    }
 
     fn advance(&mut self, budget: u32) -> bool {
         self.engine.advance(budget)
@@ -191,12 +217,13 @@ impl ProtocolRun for EngineRun {
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {
-        (self.report)(scenario, &self.engine)
+        let report = (self.report)(scenario, &self.engine);
+        ProtocolReport { limit: Limit::of(scenario, &self.engine).or(report.limit), ..report }
     }
 }
 
-impl fmt::Debug for dyn ProtocolRun {
+impl fmt::Debug for dyn TracedRun {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        fmt::Debug::fmt(self.engine(), f)
+        fmt::Debug::fmt(self.trace(), f)
     }
 }

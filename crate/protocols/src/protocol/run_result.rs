@@ -2,6 +2,7 @@
 //! engine, it does; both results are equal, apart from the duration.
 
 use super::Scenario;
+use super::limit::Limit;
 use super::monitor::{Judgement, Verdicts};
 use super::report::{Measures, Report, RunError};
 use super::run::{Run, refusal};
@@ -15,6 +16,8 @@ pub struct RunResult {
     pub verdict: Verdicts,
     /// Whether all has happened that must happen eventually.
     pub terminated: bool,
+    /// The limit at which it has ended, if there is one.
+    pub limit: Option<Limit>,
     /// The error of the program, or of a property in Python.
     pub error: Option<Box<RunError>>,
     /// How many rounds it took.
@@ -31,7 +34,16 @@ impl RunResult {
     /// The result of a run that an evaluator has computed.
     pub(crate) fn new(judgement: Judgement, rounds: Round, sent: u64, measures: Measures) -> Self {
         let Judgement { verdicts: verdict, terminated, .. } = judgement;
-        Self { verdict, terminated, error: None, rounds, sent, duration: None, measures }
+        Self {
+            verdict,
+            terminated,
+            limit: None,
+            error: None,
+            rounds,
+            sent,
+            duration: None,
+            measures,
+        }
     }
 
     /// The result of one run; `None` for one that costs too much.
@@ -44,15 +56,31 @@ impl RunResult {
 
     /// The same, message by message.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
-        let mut run = Run::of(scenario, Record::SumsOnly).ok()?;
-        while !run.advance(u32::MAX).done {}
-        let report = run.report();
+        if refusal(&scenario, Record::SumsOnly).is_some() {
+            return None;
+        }
+        Some(Self::of_report(Run::by_engine(scenario, Record::SumsOnly).finish().report()))
+    }
+
+    /// The same from the report of a run, which also knows its duration.
+    pub fn with_duration(scenario: Scenario) -> Option<Self> {
+        Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
+    }
+
+    fn of_report(report: Report) -> Self {
         let of_property = report.property_error.as_ref().and_then(|violation| {
             Some(RunError { node: 0, tick: violation.tick, error: violation.error.clone()? })
         });
         let error = report.error().cloned().or(of_property).map(Box::new);
-        let Report { verdict, terminated, rounds, messages, duration, measures, .. } = report;
-        let (sent, duration) = (messages.sent.into(), Some(duration));
-        Some(Self { verdict, terminated, error, rounds, sent, duration, measures })
+        Self {
+            verdict: report.verdict,
+            terminated: report.terminated,
+            limit: report.limit,
+            error,
+            rounds: report.rounds,
+            sent: report.messages.sent.into(),
+            duration: Some(report.duration),
+            measures: report.measures,
+        }
     }
 }

@@ -200,6 +200,10 @@ impl Scenario {
         let is_program = self.has_program();
         self.protocol.derived(self, key).or_else(|| match key {
             "graph_seed" => Some(self.graph_seed.to_string()),
+            "degree" => match self.graph {
+                Graph::Regular { degree } => Some(degree.to_string()),
+                _ => None,
+            },
             "faults" if !is_program => Some("byzantine".into()),
             "timing" if !is_program => Some("sync".into()),
             _ => None,

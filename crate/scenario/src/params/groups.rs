@@ -41,7 +41,7 @@ pub const fn graph(default: &'static str) -> Param {
 #[rustfmt::skip]
 pub const GRAPH_DETAILS: &[Param] = &[
     param("p", Graph, SHARE, Value("0.4")).needs(&[("graph", &["random"])]).overridden_by("edges"),
-    param("degree", Graph, ParamType::Int { min: 0, max: NODES_MAX }, Value("4"))
+    param("degree", Graph, ParamType::Int { min: 0, max: NODES_MAX }, Derived("min(4, n - 1)"))
         .unit("neighbours").needs(&[("graph", &["regular"])]).overridden_by("edges"),
     param("edges", Graph, ParamType::Edges, Nothing),
     param("graph_seed", Graph, SEED, Derived("seed")),

@@ -154,6 +154,7 @@ impl Engine {
             Effect::Toss(value, round) => {
                 trace.note(now, EventKind::TOSS, id, (value, round), cause);
             }
+            Effect::Chance => self.note_chance(id),
             Effect::Decide(value, round) => {
                 let honest = self.faults.is_correct(id);
                 self.decided += u32::from(honest);
@@ -175,7 +176,10 @@ impl Engine {
     /// Whether a node may send. It may not if the trace is full, if it is offline, or if the
     /// run has ended.
     pub(super) fn may_send(&mut self, from: NodeId) -> bool {
-        self.open &= self.trace.tally().sent < self.limit;
+        if self.open && self.trace.tally().sent >= self.limit {
+            self.is_full = true;
+            self.open = false;
+        }
         self.open && self.online(from)
     }
 

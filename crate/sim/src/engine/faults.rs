@@ -148,6 +148,11 @@ impl Faults {
         }
     }
 
+    /// The tick of the next entry that has one.
+    pub fn next_tick(&self) -> Option<Tick> {
+        self.next_action().map(|(tick, _)| tick)
+    }
+
     /// The next entry with a tick.
     #[inline]
     fn next_action(&self) -> Option<(Tick, &Action)> {

@@ -23,8 +23,8 @@ pub struct Observer {
     pub until_decided: bool,
     /// How many rounds to go on after that.
     pub after: Round,
-    /// Whether each round follows from the one before. Then a state that occurs twice occurs again
-    /// and again.
+    /// Whether each round follows from the one before, unless a node has noted chance in it. Then
+    /// a state that occurs twice occurs again and again.
     pub repeats: bool,
     /// Whether faulty nodes send the same in every round. Then rounds still repeat if more nodes
     /// become faulty.
@@ -47,6 +47,8 @@ pub struct Observation {
     /// The period of a state that repeats without unanimity, and the round since which it does: 0
     /// for the start. A period of 1 is a fixed point, 2 a cycle of two.
     pub stuck: Option<(Round, Round)>,
+    /// Whether the limit of rounds has ended the run.
+    pub is_out_of_rounds: bool,
     /// The values after the last two rounds, the latest last.
     past: Vec<Vec<u8>>,
 }
@@ -77,7 +79,7 @@ impl Observer {
     }
 
     /// Forgets the past, because it says nothing about the future any more.
-    pub(crate) fn forget_history(&mut self) {
+    pub fn forget_history(&mut self) {
         self.observation.past.clear();
     }
 
@@ -112,13 +114,11 @@ impl Observer {
         if seen.past.len() > 2 {
             seen.past.remove(0);
         }
-        Look { unanimous: first, again: (!self.over()).then_some(self.every) }
-    }
-
-    fn over(&self) -> bool {
-        let seen = &self.observation;
-        let enough = seen.reached.is_some_and(|reached| seen.rounds >= reached + self.after);
-        enough || seen.stuck.is_some() || seen.rounds >= self.rounds
+        let has_agreed = seen.reached.is_some_and(|reached| round >= reached + self.after);
+        let is_settled = has_agreed || seen.stuck.is_some();
+        seen.is_out_of_rounds = !is_settled && round >= self.rounds;
+        let is_over = is_settled || seen.is_out_of_rounds;
+        Look { unanimous: first, again: (!is_over).then_some(self.every) }
     }
 }
 

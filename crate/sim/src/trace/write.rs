@@ -134,12 +134,20 @@ impl Trace {
         let tally = &mut self.tally;
         match kind {
             EventKind::DECIDE => tally.decided[node as usize] = Some((value, round)),
+            EventKind::HOLD => tally.held[node as usize] = Some(value),
             EventKind::TOSS => tally.tosses[node as usize] += 1,
             _ => {}
         }
         let (value, subject_id) = (value.0, NONE);
         let event = Event { time: now, kind, from: node, to: NONE, value, round, subject_id };
         self.push(&event, node, NONE, NONE, cause);
+    }
+
+    /// A run without an engine has come to the tick `now`, with `sent` messages in `rounds` rounds.
+    pub fn count_messages(&mut self, now: Tick, sent: u32, rounds: Round) {
+        self.ticks = now;
+        self.tally.sent = sent;
+        self.tally.rounds = rounds;
     }
 
     /// Something happens to a node, or to the network.
