@@ -71,9 +71,10 @@ await compare(
   { CPython: () => peer(text, 'votes_queue.py') },
 );
 
-const searches = execFileSync('cargo', ['bench', '--quiet', '--bench', 'stateright'], {
-  encoding: 'utf8',
-});
-for (const line of searches.trim().split('\n')) {
-  add({ table: 'peers', peer: 'stateright', ...JSON.parse(line) });
+for (const [bench, peer] of Object.entries({
+  grid: 'a plain loop in Rust',
+  stateright: 'stateright',
+})) {
+  const lines = execFileSync('cargo', ['bench', '--quiet', '--bench', bench], { encoding: 'utf8' });
+  for (const line of lines.trim().split('\n')) add({ table: 'peers', peer, ...JSON.parse(line) });
 }

@@ -4,6 +4,7 @@
 import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
+import { addressHas } from './support/header.js';
 import { openView } from './support/panel.js';
 
 const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
@@ -50,4 +51,53 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.locator('#panel option:checked')).toHaveText(/^Node 24/);
+});
+
+// Defect 114.
+test('the reader takes the largest grid, and sees the whole number', async ({ page }) => {
+  await page.goto('./#v=2&alg=neighbours&n=25');
+  const nodes = page.getByRole('spinbutton', { name: 'Nodes', exact: true });
+  await nodes.fill('10000');
+  await nodes.press('Enter');
+  const { digest } = run('v=2&alg=neighbours&n=10000').report;
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
+  expect(await nodes.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
+  await expect(page.locator('#panel')).toContainText('records only the values of the nodes');
+  await page.locator('[data-control=n] [data-step=less]').click();
+  await addressHas(page, 'n=6400');
+});
+
+test('dragging paints starting values, and the link keeps them @firefox', async ({ page }) => {
+  const field = 'v=2&alg=neighbours&n=400&shares=1,0';
+  const shown = page.locator('[data-digest]').first();
+  await page.goto(`./#${field}`);
+  await expect(shown).toHaveAttribute('data-digest', run(field).report.digest);
+  await page.locator('.brush [data-input=b]').click();
+  const canvas = await page.locator('.stage-canvas').boundingBox();
+  const nodes = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
+  if (!canvas) throw new Error('there is no stage');
+  await page.mouse.move(canvas.x + nodes[42].x, canvas.y + nodes[42].y);
+  await page.mouse.down();
+  await page.mouse.move(canvas.x + nodes[47].x, canvas.y + nodes[47].y, { steps: 3 });
+  await page.mouse.up();
+  const inputs = Array.from({ length: 400 }, (_, node) => (node >= 42 && node <= 47 ? 'b' : 'a'));
+  const painted = `v=2&alg=neighbours&n=400&inputs=${inputs}`;
+  await expect(shown).toHaveAttribute('data-digest', run(painted).report.digest);
+  await addressHas(page, `inputs=${inputs}`);
+  await expect(page.locator('[data-action=paint]')).toHaveCount(0);
+
+  await page.locator('.stage-canvas').press('ArrowRight');
+  await page.getByRole('button', { name: 'Paint node 0' }).press('Enter');
+  await addressHas(page, `inputs=${inputs.with(0, 'b')}`);
+});
+
+// Defect 116.
+test('Many runs shows which value wins, and with which share', async ({ page }) => {
+  await page.goto('./?view=many-runs#v=2&alg=neighbours&n=9&shares=0,1');
+  const show = page.getByRole('combobox', { name: 'Show' });
+  await show.selectOption('winner=b');
+  await expect(page.locator('[data-figure=runs]')).toHaveText(/100 of 100\s+B is the most common/);
+  await expect(page.locator('.run-squares [data-tone=wrong]')).toHaveCount(0);
+  await show.selectOption('winner_pm');
+  await expect(page.locator('[data-figure=runs]')).toHaveText(/1,000\s+nodes with the most common/);
 });

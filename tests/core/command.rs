@@ -91,7 +91,7 @@ fn a_table_for_people_has_only_the_columns_of_its_algorithm() {
     for (words, heading) in [
         ("om", "general role heard attack heard retreat decides"),
         ("raft", "node last state"),
-        ("majority t=1", "node role heard decides"),
+        ("majority t=1", "node role heard holds decides"),
         ("gossip graph=complete", "payment honest nodes by version verdicts"),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;

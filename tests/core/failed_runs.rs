@@ -57,7 +57,7 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     assert!(
         cells.out.starts_with("runs,refused,errors,at_limit,agreement_held,agreement_held_of,")
     );
-    assert!(cells.out.contains(&format!("\n100,0,{errors},{others},100,")), "{}", cells.out);
+    assert!(cells.out.contains(&format!("\n100,0,{errors},0,{others},100,")), "{}", cells.out);
     let said = format!("{errors} of 100 runs had an error; first: seed={}. At 0 ms", seeds[0]);
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
@@ -98,7 +98,7 @@ def invariant_never(nodes): return False",
     assert_eq!(["invariant_never", "agreement", "rounds"].map(ask), ["violated", "error", "error"]);
     assert!(answer("invariant_nevr", &text).is_err());
     let cells = call(&["sweep", &text, "--seeds=3", "--measures=invariant_never_violated"], "");
-    assert!(cells.out.contains("\n3,0,3,3,3,"), "{}", cells.out);
+    assert!(cells.out.contains("\n3,0,3,0,3,3,"), "{}", cells.out);
 }
 
 #[test]

@@ -283,20 +283,6 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
     }
 }
 
-/// Convergence stays open if a vote ends because it has sent as many messages as a trace can hold.
-/// Its report does not claim that it repeats or that it had all its rounds.
-#[test]
-fn a_vote_out_of_messages_leaves_convergence_open() {
-    let text = "alg=neighbours&n=5000&graph=ring&update=sync&tie=random&rounds=1000";
-    let scenario = Scenario::parse(text).expect("a valid text");
-    let mut run = Run::of(scenario, Record::Sums).expect("a run");
-    while !run.advance(u32::MAX).done {}
-    let report = run.report();
-    assert_eq!((report.messages.sent, report.rounds), (1_000_000, 100), "{text}");
-    assert_eq!(report.verdict["convergence"], Verdict::Open, "{text}");
-    assert!(!report.measures.contains_key("stuck_period"), "{text}");
-}
-
 /// With `tie=own`, a peer keeps its value in every tie, also between other values.
 #[test]
 fn a_node_that_keeps_its_value_in_a_tie_keeps_it() {

@@ -132,15 +132,16 @@ fn a_run_that_waits_for_a_restart_after_until_is_open() {
 }
 
 /// With lost messages the engine runs it, and a ring needs far more rounds than fit.
-const ENDLESS: &str = "alg=neighbours&n=2000&graph=ring&update=sync&tie=random&loss=0.01";
+const ENDLESS: &str = "alg=neighbours&n=2001&graph=ring&update=sync&tie=random&loss=0.01";
 
 /// Defect 113. The limit falls into a round, whose other votes no node may take for silence.
 #[test]
 fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
-    let run = finish(&ENDLESS.replace("n=2000", "n=2001"));
+    let run = finish(ENDLESS);
     let report = run.report();
     assert_eq!(report.limit, Some(Limit::Messages { max: 1_000_000 }));
     assert_eq!(report.verdict["convergence"], Verdict::Open);
+    assert!(!report.measures.contains_key("stuck_period"));
     let last = |kind| run.trace().events_of(&[kind]).last().map(|(_, event)| event);
     assert!(last(EventKind::HOLD) < last(EventKind::SEND));
 }

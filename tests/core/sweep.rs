@@ -124,10 +124,10 @@ fn a_share_counts_only_the_runs_to_which_the_rule_applies() {
     let lines: Vec<&str> = out.lines().collect();
     let head = "t,runs,refused,errors,at_limit,X,X_of,X_share,X_low,X_high";
     assert_eq!(lines[0], head.replace('X', "validity_held"));
-    assert!(lines[1].starts_with("0,200,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
+    assert!(lines[1].starts_with("0,200,0,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
     let never = ["sweep", "v=2&alg=ben-or&n=4&inputs=a,a,b,b", "--seeds", "5"];
     let out = call(&[&never[..], &measures].concat(), "").out;
-    assert_eq!(out.lines().nth(1), Some("5,0,0,0,0,,,"), "no run could be judged");
+    assert_eq!(out.lines().nth(1), Some("5,0,0,0,0,0,,,"), "no run could be judged");
 }
 
 #[test]

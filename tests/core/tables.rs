@@ -44,6 +44,7 @@ fn every_row_equals_the_report_of_its_scenario_and_seed() {
                 assert_eq!(&row[name], verdict, "{name} of {said}");
             }
             assert_eq!(row["messages"], report["messages"]["sent"], "{said}");
+            assert_eq!(row["limit"], report["limit"]["code"], "{said}");
             assert_eq!(row["rounds"], report["rounds"], "{said}");
             if let Some(duration) = row["duration_ms"].as_f64() {
                 assert!(
@@ -52,7 +53,9 @@ fn every_row_equals_the_report_of_its_scenario_and_seed() {
                 );
             }
             for (name, value) in report["measures"].as_object().expect("measures") {
-                assert_eq!(row[name].as_f64(), value.as_f64(), "{name} of {said}");
+                let letter = |letter: &str| f64::from(letter.as_bytes()[0] - b'a');
+                let number = row[name].as_f64().or(row[name].as_str().map(letter));
+                assert_eq!(number, value.as_f64(), "{name} of {said}");
             }
         }
     }

@@ -265,7 +265,8 @@ test('the narration of a log names the leaders, and how many nodes they reach', 
   assert.equal(
     narrationAt(runOf('raft-log', 1), 360_000),
     'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
-      'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed.',
+      'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed. ' +
+      'The run ends at its time limit of 358 ms.',
   );
 });
 

@@ -73,7 +73,7 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       assert.deepEqual([phase, notices], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
-      assert.ok(page.controls().length <= 5, 'the seed is the sixth');
+      assert.ok(page.controls().length <= 7, 'at most seven beside the seed');
     }
   });
 }

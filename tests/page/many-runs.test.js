@@ -55,7 +55,8 @@ test('a vote keeps the reader’s limit of rounds, but not that of the controls'
   const limit = async (/** @type {string} */ text) =>
     paramsOf((await planFor(`v=2&${text}`)).sweep.text).rounds;
   assert.equal(await limit('alg=neighbours&n=9&rounds=7'), '7');
-  assert.equal(await limit('alg=neighbours&n=9&rounds=40'), undefined);
+  assert.equal(await limit('alg=neighbours&n=9&rounds=40'), '40');
+  assert.equal(await limit('alg=majority&n=9&rounds=40'), undefined);
   assert.equal(await limit('alg=ben-or&n=6&rounds=40'), '100');
 });
 

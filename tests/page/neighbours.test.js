@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setInput, toggleEdge } from '../../www/store/fault-schedule.js';
+import { setInputs, toggleEdge } from '../../www/store/fault-schedule.js';
 import { turnAt, turnTicks } from '../../www/families/votes/turns.js';
 import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';
@@ -68,7 +68,10 @@ test('an edit changes one value or one edge, and nothing else', () => {
     const text = `v=2&alg=neighbours&n=7&values=3&seed=5&${graph}`;
     const run = load(text);
     const { inputs, edges, complete } = run.trace.header;
-    assert.deepEqual(load(setInput(run, text, 3, 'c').text).trace.header.inputs, inputs.with(3, 2));
+    assert.deepEqual(
+      load(setInputs(run, text, [3], 'c').text).trace.header.inputs,
+      inputs.with(3, 2),
+    );
     const once = toggleEdge(run, text, 4, 1);
     assert.deepEqual(parse(once.text).errors, []);
     const changed = load(once.text);

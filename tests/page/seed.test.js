@@ -76,7 +76,7 @@ test('a run ends with its last message, a time-out loses what is still under way
   assert.ok(header.ticks >= last && events.time[events.length - 1] === header.ticks);
   assert.equal(reportOf('v=2&alg=om&n=7&t=2').messages.dropped, 0);
   const early = reportOf('v=2&alg=om&n=7&t=2&until=200ms');
-  assert.ok(early.messages.dropped > 0 && early.messages.delivered > 0);
+  assert.ok(early.messages.dropped && early.messages.delivered);
   assert.equal(early.duration_ms, 200);
   assert.equal(early.verdict.termination, 'held', 'everybody decides on what it has');
 });

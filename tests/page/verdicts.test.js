@@ -188,7 +188,10 @@ test('a mere limit leaves termination open, and a deadline after the last event 
     open(program(waits, `n=2&${limit}`)),
   );
   assert.equal(limited.shown(limited.end).termination, 'open');
-  assert.match(limited.ending, /^Still open: .*termination\.$/);
+  assert.match(
+    limited.ending,
+    /^The run ends at its time limit of 1,200 ms\. Still open: .*termination\.$/,
+  );
   assert.equal(late.shown(late.end).termination, 'violated');
   assert.match(late.ending, /^Violated: termination\. .* 0, 1\. The run ends at its deadline/);
 });

@@ -174,7 +174,8 @@ export function styleOf(name) {
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
   const swap = (/** @type {string | undefined} */ tick) => (tick === 'value' ? token : tick);
-  const made = { ...style, fill: swap(style.fill), stroke: swap(style.stroke) };
+  const colours = { fill: swap(style.fill), stroke: swap(style.stroke), halo: swap(style.halo) };
+  const made = { ...style, ...colours };
   resolved.set(name, made);
   return made;
 }

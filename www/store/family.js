@@ -21,7 +21,7 @@
  * @typedef {object} Family
  * @property {import('../pkg/types.js').Family} name
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
- *   controls above the stage: five at most, because the seed is the sixth
+ *   controls above the stage: seven at most beside the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(scene: Scene, size: Size) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for

@@ -23,8 +23,8 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 /**
  * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
- *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string }}
- *   FaultEdit
+ *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string,
+ *   count?: number }} FaultEdit
  */
 /** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
 
@@ -133,14 +133,15 @@ export function toggleFaulty(moment, node) {
   return { text, edit: { kind, node, tick: now } };
 }
 
-/** Gives a node of a vote another value at the start.
- * @param {Run} run @param {string} scenario @param {number} node @param {string} value its letter
+/** Gives some nodes of a vote another value at the start.
+ * @param {Run} run @param {string} scenario @param {number[]} nodes @param {string} value its letter
  * @returns {EditedRun} */
-export function setInput({ trace: { header } }, scenario, node, value) {
-  const inputs = header.inputs.map((input) => header.values[input]).with(node, value);
+export function setInputs({ trace: { header } }, scenario, nodes, value) {
+  const inputs = header.inputs.map((input) => header.values[input]);
+  for (const node of nodes) inputs[node] = value;
   return {
     text: withParams(scenario, { inputs, shares: null }),
-    edit: { kind: 'input', node, value, tick: 0 },
+    edit: { kind: 'input', node: nodes[0], count: nodes.length, value, tick: 0 },
   };
 }
 

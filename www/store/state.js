@@ -17,8 +17,13 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /** @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}`
  *   | null} DialogName a term is the glossary, opened at this entry */
-/** @typedef {{ layout?: string, follow?: string }} StageOptions what the reader has chosen in the
- *   toolbar of the stage. A link holds it, and the family says what it means. */
+/**
+ * What the reader has chosen in the toolbar of the stage. The family says what it means.
+ * @typedef {object} StageOptions
+ * @property {string} [layout] a link holds it
+ * @property {string} [follow] a link holds it
+ * @property {{ nodes: number[], value: string }} [stroke] the inputs that the reader is painting
+ */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**

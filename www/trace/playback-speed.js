@@ -24,6 +24,8 @@ const LEAST_MS = 6000;
 const WHOLE_MS = 90000;
 /** The length of the time in which nodes only connect. */
 const PRELUDE_MS = 4000;
+/** The length of the first round of a run without messages. */
+const FIRST_ROUND_MS = 1500;
 const SAMPLE = 2000;
 /** The longest wait for the next event: if no message is on its way, and if only late ones are. */
 const [IDLE_MS, WAITING_MS] = [700, 2500];
@@ -60,6 +62,21 @@ function section(trace, from, to) {
   return { from, to, pace: Math.min(usual, Math.max(span / LEAST_MS, transit / LONG_TRANSIT_MS)) };
 }
 
+/** Regions grow fast at first, and then ever more slowly. So each section has as many rounds as all
+ * before it, and takes little longer than the last one. @param {Trace} trace */
+function sectionsOfRounds({ header: { round_spans: spans } }) {
+  /** @type {PlaybackSection[]} */
+  const sections = [];
+  for (let first = 0; first < spans.length; first = Math.max(1, 2 * first)) {
+    const rounds = spans.slice(first, Math.max(1, 2 * first));
+    const { from } = rounds[0];
+    const { to } = rounds[rounds.length - 1];
+    const ms = (FIRST_ROUND_MS * rounds.length) / Math.max(first, 1) ** (2 / 3);
+    sections.push({ from, to, pace: Math.max(1, to - from) / ms });
+  }
+  return sections;
+}
+
 /** The ticks that a message usually needs. */
 const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { regions, settings } = trace.header;
@@ -69,6 +86,7 @@ const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
 /** The sections of a run, from 0 to the end. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks } = trace.header;
+  if (!trace.header.has_messages) return sectionsOfRounds(trace);
   // Timers may go on for any time, and a fault may change that time. The speed must not change.
   if (trace.header.program?.wake) {
     return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];

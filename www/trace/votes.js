@@ -42,7 +42,8 @@ export function reportedValue({ values }, value) {
   return value === UNSURE ? 'u' : (values[value ?? -1] ?? null);
 }
 
-const LETTERS = 'abcdefgh';
+/** The names of values in a scenario. */
+export const LETTERS = 'abcdefgh';
 
 /**
  * The name by which views know a value. It is a letter, or for a literal of Python the letter whose

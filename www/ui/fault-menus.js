@@ -45,7 +45,7 @@ const BUTTONS_MAX = 8;
  * @returns {Menu | null} */
 function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
-  if (!valid) return null;
+  if (!valid || !run.trace.header.has_messages) return null;
   const { name } = nodeNamesOf(run.trace.header);
   const isOver = now > 0 && now >= ticks;
   return { run, scenario, valid, now, dispatch, openEdited, name, isOver };
@@ -88,11 +88,12 @@ function valueText(run, value) {
 }
 
 /** Says what an edit has changed. @param {FaultEdit} edit @param {Run} run */
-export function editText({ kind, node = 0, peer = 0, value }, run) {
+export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
   const { name } = nodeNamesOf(run.trace.header);
   return tFor(run.trace.header, `fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),
+    count,
     value: kind === 'alter' || kind === 'input' ? valueText(run, String(value)) : value,
     ms: Number(value) / MS,
   });

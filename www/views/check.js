@@ -44,11 +44,13 @@ export function result({ report, message }) {
 }
 
 /** One button starts and stops, so that it keeps the focus. @type {Mount<Commands>} */
-export const mount = defineView((_, { check, stopCheck }) => ({
-  reads: ['check', 'preview', 'lesson'],
+export const mount = defineView(({ store }, { check, stopCheck }) => ({
+  reads: ['check', 'preview', 'lesson', 'phase'],
   render(state) {
     const { isBusy } = state.check;
-    if (state.lesson || !state.preview?.valid) return nothing;
+    // A search adds faults, and a run without messages can have none.
+    const isTooLarge = store.run()?.trace.header.has_messages === false;
+    if (state.lesson || !state.preview?.valid || isTooLarge) return nothing;
     return html`<div class="check-result" role="status">${
       !isBusy && isChecked(state) ? result(state.check) : nothing
     }</div>${progress(state.check)}

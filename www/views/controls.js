@@ -22,24 +22,27 @@ import { defineView, inputValue } from '../ui/view.js';
 
 /** @typedef {(control: Control, move: (position: string) => void) => unknown} Form */
 
-/** A typed number that is out of range becomes the nearest one within it. @type {Form} */
+/** The buttons go to the next position. A typed number may be between two positions; if it is out
+ * of range, it becomes the nearest one within it. @type {Form} */
 function stepper({ name, label, value, positions }, move) {
   const [least, most] = [Number(positions[0]), Number(positions.at(-1))];
   const within = (/** @type {number} */ number) => String(Math.min(Math.max(number, least), most));
-  /** A disabled button would lose the focus. @param {'less' | 'more'} way @param {boolean} isEnd */
-  const button = (way, isEnd) => html`<button class="ghost" data-step=${way} tabindex="-1"
-    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${isEnd}
-    @click=${() => isEnd || move(within(+value + (way === 'less' ? -1 : 1)))}
+  const less = positions.findLast((position) => +position < +value);
+  const more = positions.find((position) => +position > +value);
+  /** A disabled button would lose the focus. @param {'less' | 'more'} way @param {string} [next] */
+  const button = (way, next) => html`<button class="ghost" data-step=${way} tabindex="-1"
+    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!next}
+    @click=${() => next && move(next)}
     >${way === 'less' ? icons.minus : icons.plus}</button>`;
   const typed = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
     field.value = field.value === '' ? value : within(Math.round(field.valueAsNumber));
     if (field.value !== value) move(field.value);
   };
-  return html`<span class="field counter">${button('less', +value <= least)}
+  return html`<span class="field counter">${button('less', less)}
     <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
-      title=${t('control-range', { least, most })} @change=${typed}>
-    ${button('more', +value >= most)}</span>`;
+      data-digits=${value.length} title=${t('control-range', { least, most })} @change=${typed}>
+    ${button('more', more)}</span>`;
 }
 
 /** @type {Form} */

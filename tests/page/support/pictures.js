@@ -54,6 +54,13 @@ export const KEPT = [
     change: { selection: { kind: 'node', id: 3 } },
   },
   {
+    name: 'stage-field',
+    scenario: 'neighbours-field',
+    view: stage.picture,
+    size: [920, 530],
+    share: 0.1,
+  },
+  {
     name: 'stage-votes',
     scenario: 'neighbours-sync',
     view: stage.picture,

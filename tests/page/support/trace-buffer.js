@@ -154,6 +154,7 @@ export function encode({ header = {}, events, messages, hops, carried }) {
       n: 4,
       algorithm: 'om',
       clients: 0,
+      has_messages: true,
       family: 'generals',
       edges: [],
       faulty: [],

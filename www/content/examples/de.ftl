@@ -25,6 +25,9 @@ example-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
 example-neighbours-ring = Ein Ring, der sich nie einigt
     .text = Zwölf Knoten stehen in einem Ring und stimmen gleichzeitig ab. Niemand lügt, und doch
         halten sie nie denselben Wert.
+example-neighbours-field = Gebiete wachsen auf einem großen Gitter
+    .text = Jeder von 4.096 Knoten folgt den vier neben sich und wirft bei Gleichstand eine Münze.
+        Sieh zu, wie Gebiete entstehen und wachsen.
 example-three-miners = Drei ehrliche Miner
     .text = Der Zufall entscheidet, wer von drei Minern den nächsten Block findet. Alle bauen auf der
         längsten Kette weiter.

@@ -24,6 +24,9 @@ example-neighbours-sync = Majority of neighbours: all at once
 example-neighbours-ring = A ring that never agrees
     .text = Twelve nodes stand in a ring, and all vote at the same time. Nobody lies, and yet they
         never hold the same value.
+example-neighbours-field = Regions grow on a large grid
+    .text = Each of 4,096 nodes follows the four beside it, and tosses a coin in a tie. Watch how
+        regions form and grow.
 example-three-miners = Three honest miners
     .text = Chance decides which of three miners finds the next block. All build on the longest
         chain.

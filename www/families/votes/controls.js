@@ -9,7 +9,10 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 
 const NODES_MAX = 36;
 const BEN_OR_NODES_MAX = 25;
-/** A vote that never ends would go on for a thousand rounds, and not be there at once. */
+/** Beyond `NODES_MAX`, the control of a grid or a ring steps through the squares of these sides. */
+const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
+const FIELD_GRAPHS = ['grid', 'ring'];
+/** A vote among all that never ends would go on for a thousand rounds, and not be there at once. */
 export const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
@@ -25,14 +28,25 @@ const valuesControl = (valid) => ({
 });
 
 /** @param {Valid} valid @returns {Control} */
-const graphControl = ({ values }) => ({
+const graphControl = ({ n, values, faulty }) => ({
   name: 'graph',
   form: 'select',
   label: t('control-graph'),
   value: values.edges ? 'edges' : values.graph,
   positions: ['ring', 'grid', 'random', 'complete'],
   textOf: (graph) => t(`control-graph.${graph}`),
-  change: (graph) => ({ graph, edges: null }),
+  change: (graph) => ({
+    graph,
+    edges: null,
+    // Thousands of nodes with hundreds of neighbours each would take long.
+    ...(!FIELD_GRAPHS.includes(graph) &&
+      FIELD_GRAPHS.includes(values.graph) &&
+      n > NODES_MAX && {
+        n: NODES_MAX,
+        t: Math.round((faulty.length * NODES_MAX) / n) || null,
+        faulty: null,
+      }),
+  }),
 });
 
 /** @param {Valid} valid @returns {Control} */
@@ -43,7 +57,7 @@ const strategyControl = (valid) => ({
 });
 
 /** @param {Valid} valid @returns {Control[]} */
-function controlsOf(valid) {
+function controlsAmongAll(valid) {
   if (valid.algorithm === 'ben-or') {
     return [
       ...sizeControls(valid, { most: BEN_OR_NODES_MAX }),
@@ -52,29 +66,52 @@ function controlsOf(valid) {
       choiceControl(valid, 'coin', ['local', 'common']),
     ];
   }
-  if (valid.algorithm === 'majority') {
-    return [
-      ...sizeControls(valid, { most: NODES_MAX }),
-      strategyControl(valid),
-      valuesControl(valid),
-      choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
-    ];
-  }
-  const [nodes, liars] = sizeControls(valid, { most: NODES_MAX });
-  const update = choiceControl(valid, 'update', ['in_place', 'sync']);
   return [
-    nodes,
-    graphControl(valid),
-    { ...liars, label: t('control-liars') },
+    ...sizeControls(valid, { most: NODES_MAX }),
+    strategyControl(valid),
     valuesControl(valid),
-    update,
+    choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
   ];
 }
 
 /** @param {Valid} valid @returns {Control[]} */
+function controlsAmongNeighbours(valid) {
+  const { n, faulty, values } = valid;
+  const isLarge = n > NODES_MAX;
+  const [nodes, liars] = sizeControls(valid, {
+    most: NODES_MAX,
+    faultyMost: Math.max(n, NODES_MAX) - 1,
+  });
+  const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
+  const all = [
+    { ...nodes, positions: [...nodes.positions, ...squares.map(String)] },
+    graphControl(valid),
+    valuesControl(valid),
+    values.rule === 'plurality' && {
+      ...choiceControl(valid, 'tie', ['first', 'own', 'random', 'lowest']),
+      textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
+      label: t('control-tie'),
+    },
+    choiceControl(valid, 'update', ['in_place', 'sync']),
+    {
+      ...liars,
+      label: t('control-liars'),
+      // The last nodes of a field would all be in its last row.
+      change: (/** @type {string} */ count) => ({
+        ...liars.change(count),
+        ...(isLarge && count !== '0' && { faulty: 'random' }),
+      }),
+    },
+    faulty.length > 0 && strategyControl(valid),
+  ];
+  return all.filter((control) => control !== false);
+}
+
+/** @param {Valid} valid @returns {Control[]} */
 export function controls(valid) {
+  if (valid.algorithm === 'neighbours') return controlsAmongNeighbours(valid);
   const rounds = Math.min(Number(valid.values.rounds), ROUNDS_MAX);
-  return controlsOf(valid).map((control) => ({
+  return controlsAmongAll(valid).map((control) => ({
     ...control,
     change: (position) => ({ ...control.change(position), rounds }),
   }));

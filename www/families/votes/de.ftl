@@ -3,6 +3,10 @@
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
 runs-setting-values = Werte
 runs-setting-degree = Nachbarn
+runs-fact-winner = der häufigste Wert am Ende
+    .is = { $value } ist am Ende der häufigste Wert
+    .is-vacuous = mehrere Werte sind am Ende gleich häufig
+runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 runs-fact-tosses = geworfene Münzen
 runs-bound-n-5f-1 = mehr als fünf Knoten je Lügner
 runs-bound-n-2f-1 = mehr als zwei Knoten je Absturz
@@ -14,11 +18,19 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
         haben. Klicke auf ein Feld, um dorthin zu springen.
+    .without-counts =
+        Der Wert jedes Knotens nach jeder Runde. Klicke auf ein Feld, um dorthin zu springen.
+    .some = Es ist nur Platz für { $count } der { $n } Knoten.
 
 ## The controls above the stage.
 
 control-liars = Lügner
 control-strategy = Was sie tun
+control-tie = Bei Gleichstand
+    .first = erster Nachbar
+    .own = Wert behalten
+    .random = Münze werfen
+    .lowest = erster Buchstabe
 control-graph = Graph
     .ring = Ring
     .grid = Gitter
@@ -41,6 +53,9 @@ details-vote =
         Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
         Wert halten.
     .heard = Zuletzt gehört
+    .no-messages =
+        Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
+        Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
 neighbours-hears = Runde { $round }: Knoten { $name } hört
 neighbours-nothing = nichts
@@ -67,6 +82,28 @@ neighbours-input = Knoten { $name } beginnt mit
 neighbours-edge = Kante ändern
     .other = Kante von { $name } zu welchem Knoten? Klicke ihn an, oder nimm Pfeile und Enter.
     .cancel = Abbrechen
+
+field-shares = Anteil jedes Werts
+    .short = Anteile
+field-hears = Er hört { $votes }.
+    .faulty =
+        { $count ->
+            [one] 1 fehlerhaften Knoten
+           *[other] { $count } fehlerhafte Knoten
+        }
+field-caption =
+    .square = { $columns } × { $columns } Knoten, je ein Quadrat
+    .grid = jeder hört die neben sich
+    .ring = der Ring wendet am Ende jeder Zeile
+    .other = Nachbarn stehen nicht nebeneinander
+field-brush = Ziehen malt Anfangswerte:
+    .node = { CAPITALIZE($node) } bemalen
+field-round =
+    In Runde { $round } { $changed ->
+        [0] hat kein ehrlicher Knoten seinen Wert geändert.
+        [one] hat 1 ehrlicher Knoten seinen Wert geändert.
+       *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
+    }
 
 narration-broadcast =
     { $complete ->

@@ -1,19 +1,19 @@
 // What votes add to Details: the values that a node has received, its proposal and its coin.
 
 import { t } from '../../i18n/index.js';
-import { latestVotes } from '../../trace/votes.js';
 import { coloredText, countsText, valueLabel } from '../../ui/values.js';
 import { fact, note } from '../../views/details/parts.js';
 import { messageRound, valueFacts } from '../../views/details/values.js';
+import { heardBy } from './field/hearing.js';
 
 /** @type {import('../../views/details/parts.js').Details} */
 export const details = {
   node(context, node) {
     const { state, run } = context;
-    const { header, messages } = run.trace;
+    const { header } = run.trace;
     const { phases, roundAt, proposal, toss } = run.index.votes;
     const round = roundAt(state.now);
-    const heard = latestVotes(run, state.now, node).map((id) => messages.value[id]);
+    const heard = heardBy(run, state.now, node).flatMap(({ value }) => value ?? []);
     const hasObserver = phases === 1 && header.settings.stop !== 'decided';
     return {
       facts: [
@@ -24,7 +24,10 @@ export const details = {
           fact(t('details-vote.coin'), valueLabel(header, toss(round, node))),
         ],
       ],
-      sections: note(run.index.faults.faulty(state.now, node) && t('details-vote.faulty')),
+      sections: [
+        note(run.index.faults.faulty(state.now, node) && t('details-vote.faulty')),
+        note(!header.has_messages && t('details-vote.no-messages')),
+      ],
     };
   },
   message: messageRound,

@@ -3,8 +3,10 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { sentences } from '../../ui/events.js';
 import { defineView, paint } from '../../ui/view.js';
 import { sceneOf } from '../../views/stage/scene.js';
+import { isField } from './form.js';
 import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from './table.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -21,12 +23,14 @@ const COLUMN_MIN = 4;
 export function layOutDiagram(run, width) {
   const [{ n }, { rounds }] = [run.trace.header, run.index.votes];
   const left = labelWidth(rounds);
-  const free = Math.max(60, width - left - COUNTS - 6);
+  const free = Math.max(60, width - left - (isField(run) ? 14 : COUNTS + 6));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
   const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
   const cell = { width: Math.min(42, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, ROWS_MAX);
-  return { nodes, rows, cell, left, top: TOP, width, beside: 'counts', showsLater: true };
+  // The stage of a field has the counts as a chart.
+  const beside = isField(run) ? null : 'counts';
+  return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
 }
 
 /** @param {Store} store @param {Size} size of which the width counts @returns {Picture | null} */
@@ -52,10 +56,20 @@ export const mount = defineView(({ el, store, query }) => {
     if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
   }
+  function noteText() {
+    const run = store.run();
+    if (!run) return '';
+    const { nodes, beside } = layOutDiagram(run, el.clientWidth);
+    const { n } = run.trace.header;
+    return sentences(
+      t(beside ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+      nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
+    );
+  }
   return {
     responsive: true,
     render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
-      @click=${onClick}></svg><p class="quiet small pad">${t('votes-diagram.note')}</p>`,
+      @click=${onClick}></svg><p class="quiet small pad">${noteText()}</p>`,
     updated: () => paint(query('svg'), picture(store, { width: el.clientWidth, height: 0 })),
   };
 });

@@ -3,6 +3,10 @@
 runs-question-votes = How many rounds do the nodes need to agree?
 runs-setting-values = values
 runs-setting-degree = neighbours
+runs-fact-winner = the most common value at the end
+    .is = { $value } is the most common value at the end
+    .is-vacuous = several values are equally common at the end
+runs-fact-winner_pm = nodes with the most common value, per mille
 runs-fact-tosses = coins tossed
 runs-bound-n-5f-1 = more than five nodes for each liar
 runs-bound-n-2f-1 = more than two nodes for each crash
@@ -14,11 +18,18 @@ votes-diagram = The value of each node after each round
     .note =
         The value of each node after each round, and how many honest nodes hold the most common
         values. Click a cell to go there.
+    .without-counts = The value of each node after each round. Click a cell to go there.
+    .some = There is room for only { $count } of the { $n } nodes.
 
 ## The controls above the stage.
 
 control-liars = Liars
 control-strategy = What they do
+control-tie = In a tie
+    .first = first neighbour
+    .own = keep the value
+    .random = toss a coin
+    .lowest = first letter
 control-graph = Graph
     .ring = ring
     .grid = grid
@@ -40,6 +51,9 @@ details-vote =
     .faulty =
         This node is faulty, so its value does not count. An honest node would hold this value.
     .heard = Heard last
+    .no-messages =
+        So large a run records only the values of the nodes. To see messages and lies, or to add
+        faults and search for them, choose at most 256 nodes.
 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
@@ -68,6 +82,30 @@ neighbours-input = Node { $name } starts with
 neighbours-edge = Change an edge
     .other = Add or remove an edge from { $name }: click a node, or use arrows and Enter.
     .cancel = Cancel
+
+## The field
+
+field-shares = Share of each value
+    .short = Shares
+field-hears = It hears { $votes }.
+    .faulty =
+        { $count ->
+            [one] 1 faulty node
+           *[other] { $count } faulty nodes
+        }
+field-caption =
+    .square = { $columns } × { $columns } nodes, one square each
+    .grid = each hears those beside it
+    .ring = the ring turns at the end of each row
+    .other = neighbours do not stand beside each other
+field-brush = Drag to paint starting values:
+    .node = Paint { $node }
+field-round =
+    In round { $round }, { $changed ->
+        [0] no honest node changed its value.
+        [one] 1 honest node changed its value.
+       *[other] { $changed } honest nodes changed their value.
+    }
 
 ## Narration and events
 

@@ -5,9 +5,12 @@ import { describeValues } from '../../views/stage/frame.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
 import * as diagram from './diagram.js';
+import { hearingText } from './field/hearing.js';
+import { field } from './field/skin.js';
+import { hasRoundTable, isField } from './form.js';
 import { manyRuns } from './many-runs.js';
 import { event, narration } from './narrate.js';
-import { describeTurn, hasRoundTable, neighbours } from './neighbours/skin.js';
+import { describeTurn, neighbours } from './neighbours/skin.js';
 import * as tools from './neighbours/tools.js';
 import './pen-styles.js';
 
@@ -36,6 +39,8 @@ export default {
         'applications. Discrete Applied Mathematics 3, 1981.',
       'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
         'Computer Science 282(2), 2002.',
+      'Barros, Krapivsky, Redner: Freezing into stripe states in two-dimensional ferromagnets ' +
+        'and crossing probabilities in critical percolation. Physical Review E 80, 2009.',
     ],
     'ben-or': [
       'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
@@ -46,8 +51,11 @@ export default {
   },
   manyRuns,
   controls,
-  skin: (scene) => (hasRoundTable(scene) ? neighbours : dots),
-  describe: (scene, node) => [...describeValues(scene, node), describeTurn(scene, node)],
+  skin: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
+  describe: (scene, node) => [
+    ...describeValues(scene, node),
+    isField(scene) ? hearingText(scene.run, scene.now, node) : describeTurn(scene, node),
+  ],
   narration,
   event,
   details,

@@ -1,6 +1,7 @@
 // What Many runs offers for votes. It begins with: how many rounds do the nodes need?
 
 import { t } from '../../i18n/index.js';
+import { LETTERS } from '../../trace/votes.js';
 import { ROUNDS_MAX } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
@@ -8,18 +9,27 @@ import { ROUNDS_MAX } from './controls.js';
 
 /** Without a limit, a run of Ben-Or's algorithm beyond its bound takes a thousand rounds. */
 const ROUNDS = 100;
+const SIZES = [4, 6, 8, 11, 16, 21];
+/** Of a grid or a ring that is larger than those. */
+const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /** @param {Valid} valid @returns {ManyRuns} */
 export function manyRuns({ algorithm, n, given, values }) {
   const tosses = algorithm === 'ben-or';
   // The limit that the controls set is meant for one run, and would cut off the chart.
-  const hasOwnLimit = given.includes('rounds') && Number(values.rounds) !== ROUNDS_MAX;
+  const isByControls = algorithm !== 'neighbours' && Number(values.rounds) === ROUNDS_MAX;
+  const hasOwnLimit = given.includes('rounds') && !isByControls;
+  const winners = [
+    ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
+    'winner_pm',
+  ];
   const step = Math.ceil(n / 15);
   const faulty = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
+  const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
     { key: 't', label: t('runs-setting-t'), values: faulty },
-    { key: 'n', label: t('runs-setting-n'), values: [4, 6, 8, 11, 16, 21] },
+    { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
     !tosses && {
       key: 'values',
       label: t('runs-setting-values'),
@@ -37,7 +47,7 @@ export function manyRuns({ algorithm, n, given, values }) {
   return {
     question: t('runs-question-votes'),
     first: { show: 'rounds', keys: ['t'] },
-    measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : [])],
+    measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : winners)],
     axes: axes.filter((axis) => axis !== false),
     fixed: hasOwnLimit ? {} : { rounds: tosses ? ROUNDS : null },
     runs: n > (tosses ? 16 : 100) ? 20 : 100,

@@ -8,6 +8,8 @@ import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { agreementText, holdingsText, inputsText, newsText } from '../../views/narration/values.js';
+import { censusOf } from './field/shares.js';
+import { isField } from './form.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -15,6 +17,7 @@ import { agreementText, holdingsText, inputsText, newsText } from '../../views/n
 export const narration = {
   start: inputsText,
   during: (run, tick) =>
+    fieldText(run, tick) ??
     newsText(run, tick) ??
     turnText(run, tick) ??
     proposalsText(run, tick) ??
@@ -29,6 +32,14 @@ export const event = ({ trace }, { message, letter }) => ({
     trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
   ],
 });
+
+/** In a field, single nodes are not told. @param {Run} run @param {number} tick */
+function fieldText(run, tick) {
+  if (!isField(run)) return null;
+  const round = run.index.votes.roundAt(tick);
+  if (round === 0) return t('narration-broadcast', { complete: run.trace.header.complete });
+  return t('field-round', { round, changed: censusOf(run)[round].changed });
+}
 
 /** By round, when its first proposal departs. */
 const firstProposals = memoizeWeak((/** @type {Run} */ { trace: { messages } }) => {

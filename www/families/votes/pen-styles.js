@@ -11,4 +11,8 @@ addStyles({
   'share-text': { fill: 'value', size: 12, weight: 700, anchor: 'start' },
   // what a node hears from its neighbours
   veil: { fill: 'paper', opacity: 0.6 },
+  // the field
+  'field-liar': { fill: 'ink' },
+  'field-focus': { stroke: 'paper', width: 2.5 },
+  'field-share': { fill: 'surface', size: 12.5, weight: 700, anchor: 'end', halo: 'value' },
 });

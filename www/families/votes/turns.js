@@ -25,8 +25,10 @@ export const turnTicks = memoizeWeak(
     const last = Array.from({ length: rounds }, (_, i) => endOf(i + 1) - Number(!isInTurn));
     if (!isInTurn && rounds > 0)
       last[rounds - 1] = lastChange > endOf(rounds - 1) ? lastChange : endOf(rounds);
-    const ticks = Array.from({ length: header.n }, () => (isInTurn ? [...last] : last));
-    for (let id = 0; isInTurn && id < messages.length; id++) {
+    // Only messages show the turns. Without them, all nodes share one list.
+    const hasTurns = isInTurn && header.has_messages;
+    const ticks = Array.from({ length: header.n }, () => (hasTurns ? [...last] : last));
+    for (let id = 0; hasTurns && id < messages.length; id++) {
       const [own, i] = [ticks[messages.from[id]], messages.round[id] - 2];
       if (i >= 0 && i < rounds && !index.faults.isExtra(id))
         own[i] = Math.min(own[i], messages.queued[id]);

@@ -7,6 +7,7 @@ details-not-yet = noch nicht
 details-never = nie
 
 details-choice = Wessen Details gezeigt werden
+    .number = Knoten
 details-role =
     .honest = Ehrlich
     .faulty = Fehlerhaft

@@ -67,7 +67,11 @@ fault-edited =
     .timeout = Ein Timer { INFLECT($node, "von") } läuft ab
     .request = { CAPITALIZE($node) } erhält eine Anfrage
     .cut = Keine Verbindung zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
-    .input = { CAPITALIZE($node) } beginnt mit { $value }
+    .input =
+        { $count ->
+            [one] { CAPITALIZE($node) } beginnt
+           *[other] { $count } bemalte Knoten beginnen
+        } mit { $value }
     .link = Neue Kante zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
     .unlink = Keine Kante zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
     .drop = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } verloren

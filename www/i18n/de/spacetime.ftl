@@ -34,3 +34,5 @@ spacetime-failures =
     .rejected = nicht gültig
 spacetime-lie = müsste { $held } sagen, sagt { $value }
 spacetime-round = Runde { $round }
+spacetime-no-messages =
+    Ein so großer Lauf zeichnet nur die Werte der Knoten auf, keine Nachrichten.

@@ -11,6 +11,7 @@ details-never = never
 ## A node.
 
 details-choice = Whose details to show
+    .number = Node
 details-role =
     .honest = Honest
     .faulty = Faulty

@@ -68,7 +68,11 @@ fault-edited =
     .timeout = A timer of { $node } fires
     .request = { CAPITALIZE($node) } gets a request
     .cut = No connection between { $node } and { $peer }
-    .input = { CAPITALIZE($node) } starts with { $value }
+    .input =
+        { $count ->
+            [one] { CAPITALIZE($node) } starts
+           *[other] { $count } painted nodes start
+        } with { $value }
     .link = New edge between { $node } and { $peer }
     .unlink = No edge between { $node } and { $peer }
     .drop = Message from { $node } to { $peer } lost

@@ -34,3 +34,4 @@ spacetime-failures =
     .rejected = not valid
 spacetime-lie = should say { $held }, says { $value }
 spacetime-round = round { $round }
+spacetime-no-messages = So large a run records only the values of the nodes, and no messages.

@@ -1,7 +1,7 @@
 // Applies the change of a control and shows its run. The core says what no longer fits the changed
 // scenario, and that is removed or moved. So a control never leads to an error or a warning.
 
-import { paramsOf, withoutLies, withParams } from '../../trace/scenario.js';
+import { withoutLies, withParams } from '../../trace/scenario.js';
 import { nextSeed } from '../controls.js';
 import { baseScenario } from '../fault-model.js';
 import { withoutStaleLabels } from '../history.js';
@@ -25,13 +25,11 @@ function connect(valid, tries) {
   return { ...nextSeed(valid), graph_seed: null };
 }
 
-/** @param {string} text @param {Preview} preview of it @param {Changes} wanted by the reader
+/** @param {Preview} preview of the changed scenario @param {Changes} wanted by the reader
  * @param {number} tries so far @returns {Changes | null} null if the core has no objection, or
  *   nothing helps */
-function repairOf(text, { errors, notices, valid }, wanted, tries) {
+function repairOf({ errors, notices, valid }, wanted, tries) {
   const error = errors.find(({ code }) => code !== 'E_COST');
-  // There are too few nodes even for the usual number of neighbours.
-  if (error?.key === 'degree' && !paramsOf(text).degree) return { graph: 'complete' };
   if (error) return { [error.key]: null };
   if (valid?.cost.band === 'refuse') {
     const smaller = valid.cost.nearest.find(({ key }) => !(key in wanted)) ?? valid.cost.nearest[0];
@@ -57,7 +55,7 @@ export function createChangeControl(store, client, openRun) {
     const lies = LIARS.some((key) => key in wanted) ? withoutLies(valid.scenario) : {};
     let text = withoutStaleLabels(history, withParams(valid.scenario, { ...lies, ...wanted }));
     for (let tries = 0; tries < REPAIRS_MAX; tries++) {
-      const repair = repairOf(text, await client.parse(text, true), wanted, tries);
+      const repair = repairOf(await client.parse(text, true), wanted, tries);
       if (!repair) break;
       text = withParams(text, repair);
     }

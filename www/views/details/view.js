@@ -16,6 +16,7 @@ import {
   valueFieldOf,
 } from '../../trace/fields.js';
 import { hasStates, stateAt } from '../../trace/node-state.js';
+import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
@@ -37,13 +38,23 @@ const [NEIGHBOURS_MAX, TIMERS_MAX, MESSAGES_MAX] = [40, 8, 8];
 /** The most characters of a field's name and value. */
 const [NAME_MAX, VALUE_MAX] = [32, 1000];
 
+/** Among more nodes, the reader types a number: so long a list would take a second to build. */
+const LISTED_NODES_MAX = 1000;
+
 /** The list from which the reader chooses a node. @param {Context} context @param {number} node */
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const { name } = nodeNamesOf(header);
   /** @param {Event} event */
-  const choose = (event) =>
-    store.dispatch({ type: 'select', target: { kind: 'node', id: Number(inputValue(event)) } });
+  const choose = (event) => {
+    const id = Math.min(Math.max(Math.round(Number(inputValue(event))), 0), header.n - 1);
+    store.dispatch({ type: 'select', target: { kind: 'node', id } });
+  };
+  if (header.n > LISTED_NODES_MAX) {
+    return html`<label class="node-choice">${t('details-choice.number')}
+      <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}
+        @change=${choose}></label>`;
+  }
   /** @param {number} id */
   const option = (id) =>
     html`<option value=${id} .selected=${id === node}>${capitalize(name(id))}</option>`;
@@ -80,9 +91,7 @@ function neighbours(
   node,
 ) {
   if (header.complete) return null;
-  const all = header.edges
-    .flatMap(([a, b]) => (a === node ? b : b === node ? a : []))
-    .sort((a, b) => a - b);
+  const all = neighboursOf(header, node);
   const listed = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeName(namesIn(header), other));
   const names = listed.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));

@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { formatNumber, formatPercent, t } from '../../i18n/index.js';
 import { withParams } from '../../trace/scenario.js';
 import { figure, radio, steps } from './figure.js';
-import { expectedText, factName, resultText, summaryOf } from './texts.js';
+import { expectedText, factName, letterOf, resultText, summaryOf } from './texts.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 
@@ -28,7 +28,7 @@ const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error:
 /** @param {RunSet} runs @param {string} value @returns {boolean} whether something went wrong */
 export const isWrong = ({ statistic, marked }, value) =>
   ['violated', 'error'].includes(value) ||
-  (statistic === 'percent' && value === marked && !SIGNS[value]);
+  (statistic === 'percent' && value === marked && Number.isFinite(Number(value)));
 
 /** @param {RunSet} runs @param {number} index */
 const scenarioOf = ({ scenario, seeds }, index) => withParams(scenario, { seed: seeds[index] });
@@ -39,9 +39,10 @@ function squares(runs, { name, shown, open }) {
     const scenario = scenarioOf(runs, i);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
     const tone = isWrong(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
+    const sign = SIGNS[value] ?? (tone === 'wrong' ? SIGNS.violated : letterOf(value));
     return html`<label data-tone=${tone}>
       ${radio(name, { label, isChosen: scenario === shown, choose: () => open(scenario) })}
-      <span aria-hidden="true">${SIGNS[value] ?? (tone === 'wrong' ? SIGNS.violated : '')}</span>
+      <span aria-hidden="true">${sign}</span>
     </label>`;
   });
   const label = t('runs-heading', { count: all.length });

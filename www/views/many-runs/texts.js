@@ -13,9 +13,13 @@ export const decimal = (value) => formatNumber(rounded(value, 1), { maximumFract
 export const factName = (fact) =>
   has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
 
+/** @param {string} value of a fact @returns {string} empty unless it is a value that nodes hold */
+export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
+
 /** @param {string} fact @param {string} value @returns {string} what happened in a run */
 export function resultText(fact, value) {
   if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
+  if (letterOf(value)) return t(`runs-fact-${fact}.is`, { value: letterOf(value) });
   const isWord = has(`runs-value.${value}`);
   return t('runs-result', {
     fact: factName(fact),

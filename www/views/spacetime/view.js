@@ -158,6 +158,8 @@ export const mount = defineView((host, { commands }) => {
     responsive: true,
     render(state) {
       const run = store.run();
+      if (run && !run.trace.header.has_messages)
+        return html`<p class="quiet pad">${t('spacetime-no-messages')}</p>`;
       const steps = stepsOf(state, run);
       const violation = steps.length > 0 && state.check.report?.violation;
       return html`<div class="spacetime">
@@ -170,7 +172,7 @@ export const mount = defineView((host, { commands }) => {
     },
     updated(state, previous) {
       const run = store.run();
-      if (!run || box().clientWidth < 40) return;
+      if (!run?.trace.header.has_messages || box().clientWidth < 40) return;
       query('.canvas-tall').style.setProperty('block-size', `${viewport(run).scrollHeight}px`);
       follow(viewport(run), run, state, previous, isHovered(box()));
       const { layout } = viewport(run);

@@ -51,7 +51,7 @@ export function drawLegend(pen, frame) {
   if (!legend) return;
   const own = frame.skin.legend(frame);
   const available = size.width - 2 * MARGIN;
-  const captions = [...captionsOf(frame), ...own.captions].filter(Boolean);
+  const captions = [...(own.isWhole ? [] : captionsOf(frame)), ...own.captions].filter(Boolean);
   const [caption] = wrapText(captions.join(' · '), available + 12, 12, ' · ');
   const beside = available - (caption ? 0.9 * textWidth(caption, 12) + 24 : 0);
   const all = [...own.entries, ...faultEntries(frame)].flatMap((one) => one || []);
@@ -129,7 +129,7 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
-function faultEntries({ run, index, trace, skin, now }) {
+function faultEntries({ run, index, trace, skin, layout, now }) {
   const { crashes, lies, withheld } = faultsIn(run);
   /** @param {string} id @param {Entry['draw']} draw */
   const fault = (id, draw, width = 26) => {
@@ -141,12 +141,13 @@ function faultEntries({ run, index, trace, skin, now }) {
     line(pen).paint('link-cut');
     crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   };
+  const hasLines = !layout.nodesOnly;
   return [
     crashes &&
       !skin.showsFaults &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
-    index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
-    lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
-    withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
+    hasLines && index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
+    hasLines && lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
+    hasLines && withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
   ];
 }

@@ -19,6 +19,7 @@ import { namesIn } from '../../ui/names.js';
  * @typedef {object} Layout
  * @property {Size} size
  * @property {Point[]} nodes by id
+ * @property {number} [columns] if the nodes stand in rows by their ids
  * @property {Ellipse & {isBox?: boolean}} outline of a node, relative to its position
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
@@ -53,7 +54,8 @@ import { namesIn } from '../../ui/names.js';
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
- *   false)[]}} legend explains what only this skin draws
+ *   false)[], isWhole?: boolean}} legend explains what only this skin draws. With `isWhole`, its
+ *   captions replace the usual ones.
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
  *   only this skin draws
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a

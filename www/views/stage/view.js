@@ -19,8 +19,8 @@ import { sceneOf } from './scene.js';
 /** @import { Host, Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** @type {Record<string, number>} */
-const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+/** Among more nodes, the list box has only the option that is selected. */
+const OPTIONS_MAX = 256;
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((host, { commands }) => {
@@ -48,11 +48,12 @@ export const mount = defineView((host, { commands }) => {
   const targetAt = ({ target, offsetX, offsetY }) =>
     frame && target === query('.stage-canvas') ? hitTest(frame, offsetX, offsetY) : null;
   trackHover(host, targetAt);
+  const columns = () => frame?.layout.columns ?? 1;
 
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => [listBox(store, targetAt), actions(store, commands, query)],
+    render: () => [listBox(store, targetAt, columns), actions(store, commands, query)],
     // A responsive view is rendered again before its first frame, once its size is known.
     updated(_, previous) {
       if (previous) repaint();
@@ -65,7 +66,8 @@ export const mount = defineView((host, { commands }) => {
 function actions(store, commands, query) {
   const [state, run] = [store.state(), store.run()];
   const isAllowed = !state.lesson || invitesActions(state);
-  if (!run || state.selection?.kind !== 'node' || !isAllowed) return nothing;
+  if (!run?.trace.header.has_messages || state.selection?.kind !== 'node' || !isAllowed)
+    return nothing;
   const onKey = (/** @type {KeyboardEvent} */ { key }) =>
     key === 'Escape' && query('canvas').focus();
   return html`<div class="node-actions" @keydown=${onKey}>
@@ -104,8 +106,9 @@ function layoutCache() {
 /**
  * @param {Store} store
  * @param {(event: MouseEvent) => State['selection']} targetAt
+ * @param {() => number} columns of the nodes
  */
-function listBox(store, targetAt) {
+function listBox(store, targetAt, columns) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection } = store.state();
@@ -115,30 +118,32 @@ function listBox(store, targetAt) {
   const select = (target) => store.dispatch({ type: 'select', target });
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
-    const next = selectionAfter(event.key, n, store.state().selection);
+    const next = selectionAfter(event.key, n, store.state().selection, columns());
     if (next === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
     select(next);
   };
   /** @param {number} id */
-  const option = (id) => html`<div id="stage-node-${id}" role="option"
-    aria-selected=${id === active}>${id === active ? description : id}</div>`;
+  const option = (id) => html`<div id="stage-node-${id}" role="option" aria-setsize=${n}
+    aria-posinset=${id + 1} aria-selected=${id === active}>${id === active ? description : id}</div>`;
+  const options = () => (n > OPTIONS_MAX ? [active ?? 0] : [...Array(n).keys()]).map(option);
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
-    ${guard([n, active, description], () => Array.from(Array(n).keys(), option))}
+    ${guard([n, active, description], options)}
   </canvas>`;
 }
 
 /**
  * @param {string} key @param {number} n @param {State['selection']} selection
+ * @param {number} [columns] how many nodes the keys up and down go on
  * @returns {State['selection'] | undefined} undefined if the key does nothing
  */
-export function selectionAfter(key, n, selection) {
+export function selectionAfter(key, n, selection, columns = 1) {
   if (key === 'Escape') return selection === null ? undefined : null;
-  const step = KEY_STEPS[key];
+  const step = { ArrowRight: 1, ArrowDown: columns, ArrowLeft: -1, ArrowUp: -columns }[key];
   if (step === undefined || n === 0) return undefined;
   if (selection?.kind !== 'node') return { kind: 'node', id: step > 0 ? 0 : n - 1 };
   return { kind: 'node', id: (selection.id + step + n) % n };

@@ -25,7 +25,7 @@ pub struct RunSet {
     pub seeds: Vec<String>,
     /// The name of the fact: a property, `all` for all of them, `rounds`, `messages` or a measure.
     pub fact: String,
-    /// Its value in each run: a verdict, a number or `error`.
+    /// Its value in each run: a verdict, a number, a letter or `error`.
     pub values: Vec<String>,
     /// What is asked about the values: `percent`, `greatest` or `mean`.
     pub statistic: &'static str,
@@ -112,13 +112,16 @@ pub(crate) fn fact(result: &RunResult, name: &str) -> Option<String> {
     if let Some(verdict) = result.verdict.get(name) {
         return Some(value_of(verdict, result));
     }
-    let number = match name {
-        "rounds" => Some(result.rounds.into()),
-        "messages" => Some(result.sent),
-        _ if MEASURES.iter().any(|it| it.name == name) => result.measures.get(name).copied(),
-        _ => return None,
+    let text = match name {
+        "rounds" => Some(result.rounds.to_string()),
+        "messages" => Some(result.sent.to_string()),
+        _ => {
+            let measure = MEASURES.iter().find(|it| it.name == name)?;
+            let text = |&number| measure.letter(number).map_or(number.to_string(), String::from);
+            result.measures.get(name).map(text)
+        }
     };
-    if result.error.is_some() { Some(ERROR.into()) } else { number.map(|it: u64| it.to_string()) }
+    if result.error.is_some() { Some(ERROR.into()) } else { text }
 }
 
 /// After an error, only a violation is known.

@@ -3,7 +3,7 @@
 use super::limit::Limit;
 use super::monitor::{Verdict, Verdicts};
 use super::violation::{Reason, Violation};
-use super::{Scenario, TracedRun};
+use super::{Family, Scenario, TracedRun};
 use crate::ledger::PaymentId;
 use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
@@ -180,7 +180,7 @@ pub struct NodeReport {
     pub correct: bool,
     /// What it decided.
     pub decision: Option<ValueName>,
-    /// What it holds at the end, in an algorithm whose nodes hold values.
+    /// What it holds at the end, in a vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub holds: Option<ValueName>,
@@ -295,12 +295,12 @@ fn nodes(
         let counts = trace.tally().heard_by(id as NodeId).filter(|_| trace.has_messages());
         counts.filter_map(entry).collect()
     };
-    let held = &trace.tally().held;
+    let held = |id: usize| trace.tally().held[id].filter(|_| scenario.family() == Family::Votes);
     let node = |id: usize| NodeReport {
         id: id as NodeId,
         correct: scenario.is_honest(id as NodeId),
         decision: decisions[id].map(|value| scenario.value_name(names, value)),
-        holds: held[id].map(|value| scenario.value_name(names, value)),
+        holds: held(id).map(|value| scenario.value_name(names, value)),
         heard: heard(id),
     };
     (0..decisions.len()).map(node).collect()

@@ -17,6 +17,7 @@ import { dots } from '../../../views/stage/dots/skin.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
+import { drawArrow, drawVote } from './figures.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -74,12 +75,6 @@ export const neighbours = {
     return id === null ? null : { kind: 'node', id };
   },
 };
-
-/** With more nodes, the columns of the table of rounds would be too narrow. */
-const COLUMNS_MAX = 60;
-
-/** Whether the stage has the table of nodes by rounds. @param {Pick<Scene, 'trace'>} run */
-export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
 
 /** What a node hears, for screen readers. @param {Scene} scene @param {number} node */
 export function describeTurn(scene, node) {
@@ -184,12 +179,6 @@ function sentenceOf(scene, focus) {
   return `${heading} ${votes}${result && `: ${result}`}${reason && ` (${reason})`}`;
 }
 
-/** @param {Pen} pen @param {string} value @param {number} x @param {number} y @param {number} r */
-function drawVote(pen, value, x, y, r) {
-  pen.ellipse(x, y, r).paint(`decided.${value}`);
-  if (r >= 6) pen.text(valueStyle(value).letter, x, y + 0.42 * r, 'disc-letter', { size: 1.2 * r });
-}
-
 /** An arrow from each neighbour, with the value that it sent.
  * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
 function drawHeard(pen, frame, { node, turn: { heard } }) {
@@ -199,23 +188,12 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   const head = Math.min(14, Math.max(7, r * (heard.length <= FEW ? 0.6 : 0.4)));
   for (const id of heard) {
     const [name, start] = [nameOf(frame, value[id]), nodes[from[id]]];
-    const length = Math.hypot(start.x - to.x, start.y - to.y);
-    const [dx, dy] = [(start.x - to.x) / length, (start.y - to.y) / length];
-    /** @param {number} back from the receiver @returns {[number, number]} */
-    const at = (back, aside = 0) => [to.x + dx * back - dy * aside, to.y + dy * back + dx * aside];
-    const tip = 1.3 * r + 3;
+    const isLie = frame.index.isLie(id);
+    const isLong = Math.hypot(start.x - to.x, start.y - to.y) > 5 * r;
     pen.group({ data: { heard: from[id] } }, () => {
-      pen
-        .move(start.x, start.y)
-        .line(...at(tip + head))
-        .paint(frame.index.isLie(id) ? 'lie-strong' : `ripple.${name}`, { width: head / 3.5 });
-      pen
-        .move(...at(tip))
-        .line(...at(tip + head, head / 2))
-        .line(...at(tip + head, -head / 2));
-      pen.close().paint(`dot.${name}`);
-      if (heard.length <= FEW && length > 5 * r)
-        drawVote(pen, name, ...at(length * 0.6), Math.min(11, r * 0.6));
+      drawArrow(pen, start, to, { value: name, gap: 1.3 * r + 3, head, isLie });
+      const [x, y] = [to.x + 0.6 * (start.x - to.x), to.y + 0.6 * (start.y - to.y)];
+      if (heard.length <= FEW && isLong) drawVote(pen, name, x, y, Math.min(11, r * 0.6));
     });
   }
 }

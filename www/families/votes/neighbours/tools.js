@@ -1,17 +1,18 @@
 // The buttons over a majority among neighbours. They change the first value of the selected node,
-// or one of its edges. Each change makes a new scenario, so it has an undo and a link.
+// or one of its edges. Each change makes a new scenario, so it has an undo and a link. A field has
+// a brush in their place.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
-import { setInput, toggleEdge } from '../../../store/fault-schedule.js';
+import { setInputs, toggleEdge } from '../../../store/fault-schedule.js';
 import { invitesActions } from '../../../store/lesson-state.js';
 import { valueNames } from '../../../trace/votes.js';
 import { namesIn, nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
 import { defineView } from '../../../ui/view.js';
-import { hasRoundTable } from './skin.js';
+import { createBrush } from '../field/brush.js';
+import { hasRoundTable, isField } from '../form.js';
 
-/** @import { Commands } from '../../../store/commands/index.js' */
 /** @import { EditedRun } from '../../../store/fault-schedule.js' */
 /** @import { Target } from '../../../store/state.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -22,18 +23,12 @@ const nodeIn = ({ trace: { header } }, target) =>
   target?.kind === 'node' && target.id < header.n ? target.id : null;
 
 /** @param {Host} host of the toolbar, which is inside the stage
- * @param {Pick<Commands, 'openEdited'>} commands @returns {(run: Run) => unknown} renders them */
-function createTools({ el, store, update, signal }, commands) {
+ * @param {(edited: EditedRun) => void} open @returns {(run: Run) => unknown} renders them */
+function createTools({ el, store, update, signal }, open) {
   /** The first end of an edge, while the reader chooses the other one.
    * @type {{run: Run, node: number} | null} */
   let start = null;
   const canvas = () => el.parentElement?.querySelector('canvas');
-
-  /** The change is at the start, so the run is shown from there. @param {EditedRun} edited */
-  function open(edited) {
-    store.dispatch({ type: 'seek', now: 0 });
-    commands.openEdited(edited);
-  }
 
   /** The stage has selected the other end by now. @param {Event} event */
   function finishEdge(event) {
@@ -60,7 +55,7 @@ function createTools({ el, store, update, signal }, commands) {
     const values = valueNames(header).map(
       (value, i) => html`<button class="layout-choice" data-input=${value}
         aria-pressed=${header.inputs[node] === i}
-        @click=${() => header.inputs[node] !== i && open(setInput(run, scenario, node, value))}
+        @click=${() => header.inputs[node] !== i && open(setInputs(run, scenario, [node], value))}
         >${letterLabel(value)}</button>`,
     );
     const chooseEdge = () => {
@@ -79,15 +74,21 @@ function createTools({ el, store, update, signal }, commands) {
 
 /** @type {import('../../../store/family.js').FamilyView} */
 export const mount = defineView((host, { commands }) => {
-  const tools = createTools(host, commands);
+  /** The change is at the start, so the run is shown from there. @param {EditedRun} edited */
+  function open(edited) {
+    host.store.dispatch({ type: 'seek', now: 0 });
+    commands.openEdited(edited);
+  }
+  const tools = createTools(host, open);
+  const brush = createBrush(host, open);
   return {
     reads: ['phase', 'scenario', 'selection', 'lesson'],
     render(state) {
       const run = host.store.run();
       const isAllowed = !state.lesson || invitesActions(state);
-      return run?.trace.header.algorithm === 'neighbours' && hasRoundTable(run) && isAllowed
-        ? tools(run)
-        : nothing;
+      if (run?.trace.header.algorithm !== 'neighbours' || !isAllowed) return nothing;
+      if (isField(run)) return brush(run);
+      return hasRoundTable(run) ? tools(run) : nothing;
     },
   };
 });

@@ -70,10 +70,13 @@ function byForces(n, edges) {
   return normalize(nodes);
 }
 
+/** The number of columns of a grid is the id of the node under node 0.
+ * @param {number} n @param {[number, number][]} edges */
+export const gridWidth = (n, edges) => edges.find(([one, two]) => one === 0 && two > 1)?.[1] ?? n;
+
 /** @param {number} n @param {[number, number][]} edges @returns {Point[]} row by row */
 function lattice(n, edges) {
-  const below = edges.find(([one, two]) => one === 0 && two > 1);
-  const width = below ? below[1] : n;
+  const width = gridWidth(n, edges);
   return normalize(
     Array.from({ length: n }, (_, id) => ({ x: id % width, y: Math.floor(id / width) })),
   );

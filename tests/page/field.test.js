@@ -1,0 +1,182 @@
+// The field of a large vote among neighbours. What it shows is compared with the graph, with the
+// core's report, and with a full trace of the same run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { nodesUnder } from '../../www/families/votes/field/brush.js';
+import { heardBy, hearingText } from '../../www/families/votes/field/hearing.js';
+import { censusOf } from '../../www/families/votes/field/shares.js';
+import { field } from '../../www/families/votes/field/skin.js';
+import { setInputs } from '../../www/store/fault-schedule.js';
+import { playedFor } from '../../www/trace/playback-speed.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { selectionAfter } from '../../www/views/stage/view.js';
+import { parse, sample } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { families, load, narrationAt } from './support/store.js';
+
+const GRID = 'v=2&alg=neighbours&n=400&tie=random';
+/** Stages of a desktop, a tablet, and a phone upright and sideways. */
+const SIZES = [
+  { width: 920, height: 530 },
+  { width: 655, height: 340 },
+  { width: 390, height: 400 },
+  { width: 390, height: 600 },
+  { width: 400, height: 200 },
+];
+
+/** @param {string} text */
+function controlsOf(text) {
+  const { valid } = parse(text);
+  assert.ok(valid, text);
+  return new Map(families.votes.controls(valid).map((control) => [control.name, control]));
+}
+
+// Defect 114.
+test('on a grid and on a ring, the squares of neighbours touch', () => {
+  for (const keys of ['n=2500&update=sync', 'n=64', 'n=300', 'n=300&graph=ring']) {
+    const run = load(`v=2&alg=neighbours&${keys}`);
+    for (const size of SIZES) {
+      const { nodes, outline } = draw(sceneAt(run), size).layout;
+      const apart = run.trace.header.edges.filter(([one, other]) => {
+        const distance = Math.hypot(nodes[one].x - nodes[other].x, nodes[one].y - nodes[other].y);
+        return Math.abs(distance - 2 * outline.rx) > 1e-6;
+      });
+      assert.deepEqual(apart, keys.includes('ring') ? [[0, 299]] : [], keys);
+    }
+  }
+});
+
+test('the field and its panels are inside the stage, and do not cover each other', () => {
+  for (const size of SIZES) {
+    const { square, shares, hearing } = field.layOut(sceneAt(load(GRID)), size);
+    const boxes = [square, shares, hearing];
+    boxes.forEach((box, i) => {
+      assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
+      for (const { x, y } of boxes.slice(i + 1))
+        assert.ok(x >= box.x + box.width || y >= box.y + box.height);
+    });
+    assert.ok(square.width >= (2 / 3) * Math.min(size.width, size.height));
+  }
+});
+
+test('the rectangles of the field have the value of each node', () => {
+  const run = load('v=2&alg=neighbours&n=1600&tie=random&values=3');
+  const now = run.index.votes.endOf(5);
+  const frame = draw(sceneAt(run, { now }), SIZES[1]);
+  /** @type {{ x: number, y: number, width: number, height: number, style?: string }[]} */
+  const rectangles = [];
+  const pen = {
+    /** @type {(...sides: number[]) => void} */
+    rect: (x, y, width, height) => void rectangles.push({ x, y, width, height }),
+    paint: (/** @type {string} */ style) => rectangles.forEach((one) => (one.style ??= style)),
+  };
+  frame.skin.drawNodes(/** @type {any} */ (pen), frame);
+  frame.layout.nodes.forEach(({ x, y }, node) => {
+    const over = rectangles.filter(
+      (box) => box.x < x && x < box.x + box.width && box.y < y && y < box.y + box.height,
+    );
+    const styles = over.map(({ style }) => style);
+    assert.deepEqual(styles, [`cell.${'abc'[run.index.votes.held(now, node) ?? -1]}`]);
+  });
+});
+
+test('the shares count the correct nodes after each round, and end as the report says', () => {
+  for (const keys of ['', '&update=sync', '&t=30&faulty=random&values=3&rounds=30']) {
+    const run = load(GRID + keys);
+    const { correct, heldAfter } = run.index.votes;
+    censusOf(run).forEach(({ counts, changed }, round) => {
+      const holders = (/** @type {number} */ value) =>
+        correct.filter((node) => heldAfter(round, node) === value).length;
+      assert.deepEqual(counts, [...counts.keys()].map(holders), `${keys} round ${round}`);
+      const others = correct.filter((id) => heldAfter(round, id) !== heldAfter(round - 1, id));
+      assert.equal(changed, others.length);
+    });
+    const most = Math.max(...(censusOf(run).at(-1)?.counts ?? []));
+    assert.equal(Math.round((1000 * most) / correct.length), run.report.measures.winner_pm);
+  }
+});
+
+// An entry that comes too late makes the engine run the same vote.
+test('a node hears what a full trace delivers to it, apart from lies', () => {
+  const text = `${GRID}&t=40&faulty=random&rounds=6`;
+  const [large, full] = [load(text), load(`${text}&schedule=heal-at-1000s`)];
+  assert.deepEqual([large.trace.messages.length, full.trace.header.has_messages], [0, true]);
+  const { faulty, ticks } = large.trace.header;
+  const bySender = (/** @type {ReturnType<typeof heardBy>} */ heard) =>
+    heard.toSorted((one, other) => one.from - other.from);
+  for (let node = 0; node < 400; node++) {
+    const delivered = bySender(heardBy(full, ticks, node));
+    const known = delivered.map((vote) => ({
+      ...vote,
+      value: faulty.includes(vote.from) ? null : vote.value,
+    }));
+    assert.deepEqual(heardBy(large, ticks, node), known, `node ${node}`);
+  }
+  const corner = load('v=2&alg=neighbours&n=400&faulty=1&shares=1,0');
+  assert.equal(hearingText(corner, 0, 0), 'It hears 1 × A, 1 faulty node.');
+});
+
+test('a stroke changes the starting values under it, and no others', () => {
+  const run = load(GRID);
+  const layout = field.layOut(sceneAt(run), SIZES[0]);
+  const row = Array.from({ length: 11 }, (_, i) => 105 + i);
+  const painted = nodesUnder(layout, layout.nodes[105], layout.nodes[115]);
+  assert.deepEqual(painted, row);
+  const { inputs } = load(setInputs(run, GRID, painted, 'b').text).trace.header;
+  const expected = run.trace.header.inputs.map((input, node) => (row.includes(node) ? 1 : input));
+  assert.deepEqual(inputs, expected);
+});
+
+test('the keys up and down go to the next row of a field', () => {
+  assert.equal(selectionAfter('ArrowDown', 400, { kind: 'node', id: 5 }, 20)?.id, 25);
+  assert.equal(selectionAfter('ArrowUp', 400, { kind: 'node', id: 5 }, 20)?.id, 385);
+});
+
+test('the first rounds play slowly enough to see, and a thousand take about a minute', () => {
+  const run = load('v=2&alg=neighbours&n=4096&tie=random&seed=7');
+  const { roundAt, rounds } = run.index.votes;
+  const roundAfter = [];
+  for (let tick = 0; tick < run.trace.header.ticks; tick = playedFor(run, tick, 100))
+    roundAfter.push(roundAt(tick));
+  assert.ok(rounds > 1000 && roundAfter[30] <= 2, `${roundAfter[30]} rounds after 3 s`);
+  assert.ok(roundAfter.length > 300 && roundAfter.length < 900, `${roundAfter.length / 10} s`);
+});
+
+// Defect 113.
+test('the last sentence names the limit that has ended the run', () => {
+  const flipping = 'v=2&alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000';
+  for (const [text, words] of [
+    [flipping, 'The run ends at the limit of 1,000,000 changes of values.'],
+    [`${GRID}&until=1s`, 'The run ends at its time limit of 1,000 ms. Still open:'],
+    [`${GRID}&rounds=3`, 'Not within 3 rounds.'],
+    ['v=2&alg=ben-or&n=6&until=1ms', 'The run ends at its time limit of 1 ms.'],
+  ]) {
+    const run = load(text);
+    const sentence = narrationAt(run, run.trace.header.ticks);
+    assert.ok(sentence.includes(words), `${text}: ${sentence}`);
+  }
+});
+
+test('the control of nodes goes up to 10,000 on a grid or a ring, and sets no limit', () => {
+  for (const [graph, most] of Object.entries({ grid: '10000', ring: '10000', random: '36' })) {
+    const nodes = controlsOf(`v=2&alg=neighbours&n=25&graph=${graph}`).get('n');
+    assert.equal(nodes?.positions.at(-1), most);
+    assert.deepEqual(nodes?.change(most), { n: most });
+  }
+});
+
+// Defect 117. The lesson's liars tell different neighbours different values.
+test('a control says how liars lie, and with it seven of them spoil half of the runs', () => {
+  const text = 'v=2&alg=neighbours&n=25&graph=random&t=7';
+  assert.ok(!controlsOf(withParams(text, { t: 0 })).has('strategy'));
+  const control = controlsOf(text).get('strategy');
+  assert.ok(control && control.value === 'random' && control.positions.includes('split'));
+  const { values } = sample(withParams(text, control.change('split')), 'convergence', 100);
+  assert.ok(values.filter((verdict) => verdict === 'violated').length >= 50);
+});
+
+test('the tie has a control only where it has an effect', () => {
+  assert.equal(controlsOf(GRID).get('tie')?.value, 'random');
+  assert.ok(!controlsOf('v=2&alg=neighbours&n=9&rule=strict').has('tie'));
+});

@@ -1,0 +1,81 @@
+// The share of each value among the correct nodes, by round, as a stacked area chart.
+
+import { textWidth } from '../../../draw/pen.js';
+import { valueStyle } from '../../../draw/values.js';
+import { formatShortPercent, t } from '../../../i18n/index.js';
+import { byKind } from '../../../trace/events-by-kind.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { valueNames } from '../../../trace/votes.js';
+import { sum } from '../../../views/stage/scene.js';
+
+/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+
+/** The room for the title above the chart, and for the rounds under it, in px. */
+const TITLE_HEIGHT = 20;
+const AXIS_HEIGHT = 16;
+/** The chart has a point in at most so many rounds. */
+const POINTS_MAX = 100;
+/** A band that is lower at its end has no label. */
+const LABEL_HEIGHT_MIN = 14;
+
+/** For the start and for each round: how many correct nodes hold each value after it, and how many
+ * have changed in it. */
+export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
+  const { header, events } = trace;
+  const faulty = new Set(header.faulty);
+  const holds = byKind(trace).events('hold');
+  const held = new Int8Array(header.n).fill(-1);
+  const counts = header.values.map(() => 0);
+  let next = 0;
+  return Array.from({ length: index.votes.rounds + 1 }, (_, round) => {
+    let changed = 0;
+    for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
+      const node = events.node[holds[next]];
+      if (faulty.has(node)) continue;
+      if (held[node] >= 0) counts[held[node]] -= 1;
+      held[node] = events.value[holds[next]];
+      counts[held[node]] += 1;
+      changed += 1;
+    }
+    return { counts: [...counts], changed };
+  });
+});
+
+/** The rounds up to the last one that is over. @param {Pen} pen @param {Scene} scene
+ * @param {Box} box */
+export function drawShares(pen, { run, trace, index, now }, box) {
+  const census = censusOf(run);
+  const round = index.votes.roundAt(now);
+  const total = sum(census[round].counts);
+  if (total === 0) return;
+  const steps = Math.min(Math.max(round, 1), POINTS_MAX);
+  const points = Array.from({ length: steps + 1 }, (_, step) => ({
+    x: box.x + (box.width * step) / steps,
+    counts: census[Math.round((round * step) / steps)].counts,
+  }));
+  const height = box.height - TITLE_HEIGHT - AXIS_HEIGHT;
+  const bottom = box.y + TITLE_HEIGHT + height;
+  const right = box.x + box.width;
+  /** The upper edge of the band of a value. @param {number[]} counts @param {number} value */
+  const edge = (counts, value) => bottom - (height * sum(counts.slice(0, value + 1))) / total;
+  const bands = [...valueNames(trace.header).entries()].reverse();
+  for (const [value, name] of bands) {
+    pen.move(box.x, bottom);
+    for (const { x, counts } of points) pen.line(x, edge(counts, value));
+    pen.line(right, bottom).close().paint(`cell.${name}`);
+  }
+  const { counts } = census[round];
+  for (const [value, name] of bands) {
+    const share = counts[value] / total;
+    if (height * share < LABEL_HEIGHT_MIN) continue;
+    const text = `${valueStyle(name).letter} ${formatShortPercent(share)}`;
+    const middle = edge(counts, value) + (height * share) / 2;
+    pen.text(text, right - 6, middle + 4, `field-share.${name}`);
+  }
+  const fits = textWidth(t('field-shares'), 13, 650) <= box.width;
+  pen.text(t(fits ? 'field-shares' : 'field-shares.short'), box.x, box.y + 13, 'heading');
+  pen.text('0', box.x, bottom + 13, 'note');
+  if (round > 0) pen.text(t('neighbours-round', { round }), right, bottom + 13, 'axis-end');
+}
