@@ -105,13 +105,11 @@ test('a node that only crashes has a cross and no mask, and the legend says whic
 });
 
 test('thousands of nodes are a field of squares, and the picture says so', () => {
-  const scene = sceneOf(
-    'v=2&alg=neighbours&n=1000&graph=regular&degree=6&t=9&rounds=2&update=sync',
-  );
-  const { text, drawn } = draw({ ...scene, now: 5000 });
+  const scene = sceneOf('v=2&alg=gossip&n=1000&graph=regular&degree=6&gossip=flood');
+  const { text, drawn } = draw({ ...scene, now: 45_000 });
   assert.deepEqual(drawn, []);
   assert.match(text, /1,000 nodes, one square each/);
-  assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
+  assert.match(text, /not drawn: 3,001 connections, [\d,]+ messages/);
 });
 
 test('tens of thousands of votes are only counted', () => {

@@ -283,7 +283,8 @@ impl Engine {
             self.forget_history();
         }
         let Some(observer) = &mut self.observer else { return };
-        let Look { unanimous, again } = observer.look(&self.nodes.held(), self.decided);
+        let held = self.nodes.held().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
+        let Look { unanimous, again } = observer.look(&held.collect::<Vec<_>>(), self.decided);
         if let Some(value_and_round) = unanimous {
             self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value_and_round, NONE);
         }

@@ -49,7 +49,7 @@ pub(super) struct Evaluation {
     changes: u32,
     correct_decided: u32,
     /// What each node holds.
-    pub(super) held: Vec<Option<Value>>,
+    held: Vec<Value>,
     /// What each node decided by itself, and in which round.
     pub(super) decided: Vec<Option<(Value, Round)>>,
     /// How many messages were sent. Silence is not a message.
@@ -64,6 +64,9 @@ pub(super) struct Evaluation {
 struct VoterState {
     /// Its index in the order of votes.
     turn: u32,
+    /// How many neighbours it has, and from how many it has heard its own value last.
+    degree: u32,
+    agreeing: u32,
     /// The round in which its value has changed last.
     changed_in: Round,
     is_crashed: bool,
@@ -79,8 +82,8 @@ struct Links {
     neighbour: Vec<NodeId>,
     /// By link, the index of the other link of its edge.
     opposite: Vec<u32>,
-    /// By link, the last vote of the neighbour.
-    heard: Vec<Option<Value>>,
+    /// By link, the last vote of the neighbour; [`NOTHING`] if there is none.
+    heard: Vec<Value>,
 }
 
 impl Links {
@@ -97,7 +100,7 @@ impl Links {
             opposite.push(next[node as usize]);
             next[node as usize] += 1;
         }
-        Self { first, heard: vec![None; neighbour.len()], neighbour, opposite }
+        Self { first, heard: vec![NOTHING; neighbour.len()], neighbour, opposite }
     }
 
     fn of(&self, node: NodeId) -> Range<usize> {
@@ -117,7 +120,12 @@ impl BitSet {
     }
 
     fn insert(&mut self, number: u32) {
-        self.0[(number / u64::BITS) as usize] |= 1 << (number % u64::BITS);
+        self.insert_if(true, number);
+    }
+
+    /// Without a branch, which a random `condition` would make slow.
+    fn insert_if(&mut self, condition: bool, number: u32) {
+        self.0[(number / u64::BITS) as usize] |= u64::from(condition) << (number % u64::BITS);
     }
 
     /// Removes the least number that is at least `from`, and returns it.
@@ -141,9 +149,12 @@ impl Evaluation {
             Update::InPlace => turn_order(scenario),
             Update::Sync => (0..scenario.n).collect(),
         };
+        let links = Links::new(&scenario.neighbours());
         let tie_draw = DrawState::new(scenario.seed, purposes::TIE_BREAK.0);
         let voter = |node: NodeId| VoterState {
             turn: 0,
+            degree: links.of(node).len() as u32,
+            agreeing: 0,
             changed_in: 0,
             is_crashed: false,
             tie_draw: tie_draw.then(Counter::new(node.into())),
@@ -158,7 +169,7 @@ impl Evaluation {
             observer: observer(scenario),
             slot: slot(scenario),
             until: scenario.until.unwrap_or(Tick::MAX),
-            links: Links::new(&scenario.neighbours()),
+            links,
             order,
             voters,
             due: BitSet::full(scenario.n),
@@ -167,7 +178,7 @@ impl Evaluation {
             honest_links: 0,
             changes: 0,
             correct_decided: 0,
-            held: scenario.inputs.iter().copied().map(Some).collect(),
+            held: scenario.inputs.clone(),
             decided: vec![None; scenario.n as usize],
             sent: 0,
             limit: None,
@@ -185,6 +196,11 @@ impl Evaluation {
     /// What the observer has seen.
     pub(super) fn observation(&self) -> &Observation {
         &self.observer.observation
+    }
+
+    /// What each node holds, in the form in which an engine gives it.
+    pub(super) fn held_by_nodes(&self) -> Vec<Option<Value>> {
+        self.held.iter().copied().map(Some).collect()
     }
 
     /// The period of each round so far.
@@ -285,14 +301,17 @@ impl Evaluation {
     fn vote(&mut self, node: NodeId) -> bool {
         let index = node as usize;
         let voter = &mut self.voters[index];
-        let has_stopped = voter.is_crashed || self.decided[index].is_some();
-        let Some(own) = self.held[index].filter(|_| !has_stopped) else { return false };
-        let mut counts =
-            VoteCounts::of(self.links.heard[self.links.of(node)].iter().flatten().copied());
+        if voter.is_crashed || self.decided[index].is_some() {
+            return false;
+        }
+        let own = self.held[index];
+        let mut is_random = false;
+        let heard = &self.links.heard[self.links.of(node)];
+        let mut counts = VoteCounts::default();
+        heard.iter().filter(|&&vote| vote != NOTHING).for_each(|&vote| counts.add(vote));
         if self.voting.own_vote {
             counts.add(own);
         }
-        let mut is_random = false;
         let winner = counts.winner(&self.voting, || {
             is_random = true;
             voter.tie_draw.then(Counter::new(self.round.into())).bits()
@@ -301,6 +320,7 @@ impl Evaluation {
         let has_changed = value != own;
         if has_changed {
             voter.changed_in = self.round;
+            voter.agreeing = counts.count(value);
         }
         let may_decide = self.voting.stop == Stop::Decided;
         let decides = may_decide && self.round - voter.changed_in >= self.voting.stable;
@@ -312,7 +332,7 @@ impl Evaluation {
             self.observer.forget_history();
         }
         if has_changed {
-            self.held[index] = Some(value);
+            self.held[index] = value;
             self.changes += 1;
             self.note(EventKind::HOLD, node, value);
         }
@@ -329,7 +349,7 @@ impl Evaluation {
         let held = self.held[from as usize];
         if self.adversary.is_honest(from) {
             self.links.of(from).for_each(|link| self.deliver(link, held));
-        } else if let Some(held) = held {
+        } else {
             self.send_lies(from, held);
         }
     }
@@ -342,7 +362,7 @@ impl Evaluation {
             self.sent += u64::from(vote.is_some());
             // Where nodes vote one after another, silence leaves the last vote in force.
             if vote.is_some() || self.voting.update == Update::Sync {
-                self.deliver(link, vote);
+                self.deliver(link, vote.unwrap_or(NOTHING));
             }
             let voter = &mut self.voters[from as usize];
             if vote.is_none() && self.adversary.crashes() && !voter.is_crashed {
@@ -357,11 +377,17 @@ impl Evaluation {
     }
 
     /// The node at the other end of `link` hears this vote.
-    fn deliver(&mut self, link: usize, vote: Option<Value>) {
-        let heard = &mut self.links.heard[self.links.opposite[link] as usize];
-        if std::mem::replace(heard, vote) != vote {
-            self.due.insert(self.voters[self.links.neighbour[link] as usize].turn);
-        }
+    #[inline]
+    fn deliver(&mut self, link: usize, vote: Value) {
+        let before =
+            std::mem::replace(&mut self.links.heard[self.links.opposite[link] as usize], vote);
+        let receiver = self.links.neighbour[link] as usize;
+        let own = self.held[receiver];
+        let voter = &mut self.voters[receiver];
+        voter.agreeing = voter.agreeing + u32::from(vote == own) - u32::from(before == own);
+        // A node that agrees with most of its neighbours keeps its value, by every rule.
+        let may_change = 2 * voter.agreeing <= voter.degree;
+        self.due.insert_if(may_change && vote != before, voter.turn);
     }
 
     fn note(&mut self, kind: EventKind, node: NodeId, value: Value) {

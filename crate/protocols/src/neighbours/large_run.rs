@@ -36,7 +36,7 @@ impl TracedRun for LargeRun {
 
     /// A round counts as one event for each node.
     fn advance(&mut self, budget: u32) -> bool {
-        let rounds = budget.div_ceil(self.vote.held.len() as u32);
+        let rounds = budget.div_ceil(self.vote.decided.len() as u32);
         (0..rounds).any(|_| self.vote.next_round())
     }
 

@@ -90,7 +90,7 @@ pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation
 /// The judgement on a vote that was evaluated without a trace.
 pub(super) fn judge_evaluation(scenario: &Scenario, vote: &Evaluation) -> Judgement {
     let end = end(scenario, vote.observation());
-    let held = Nodes::of(scenario).with(vote.held.iter().copied());
+    let held = Nodes::of(scenario).with(vote.held_by_nodes());
     let decided = of_decisions(scenario).map(|list| {
         let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
         judge_last(list, &Nodes::of(scenario).with(decisions), end)

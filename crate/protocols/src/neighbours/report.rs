@@ -28,7 +28,7 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
 
 /// The report on a vote that was evaluated.
 pub(super) fn of_evaluation(scenario: &Scenario, vote: &Evaluation) -> ProtocolReport {
-    let report = of_end(scenario, vote.observation(), &vote.held, &vote.decided);
+    let report = of_end(scenario, vote.observation(), &vote.held_by_nodes(), &vote.decided);
     ProtocolReport { limit: vote.limit.or(report.limit), ..report }
 }
 

@@ -4,7 +4,7 @@
 use crate::{NodeId, Round, Tick, Value};
 
 /// Stands for no value. No value has this number.
-const ABSENT: u8 = 252;
+pub(super) const ABSENT: Value = Value(252);
 
 /// An observer: what it waits for, and what it has seen so far.
 #[derive(Clone, Debug)]
@@ -84,14 +84,18 @@ impl Observer {
     }
 
     /// Looks at what all nodes hold at the end of a round.
-    pub fn look(&mut self, held: &[Option<Value>], decided: u32) -> Look {
-        let value = |&node: &NodeId| held[node as usize].map_or(ABSENT, |value| value.0);
-        let state: Vec<u8> = self.honest.iter().map(value).collect();
+    pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
+        // Without indices this is a plain copy. Sweeps of large votes depend on that.
+        let state: Vec<u8> = if self.honest.len() == held.len() {
+            held.iter().map(|value| value.0).collect()
+        } else {
+            self.honest.iter().map(|&node| held[node as usize].0).collect()
+        };
         let seen = &mut self.observation;
         seen.rounds += 1;
         let round = seen.rounds;
         let one =
-            state.first().filter(|&&one| one != ABSENT && state.iter().all(|&held| held == one));
+            state.first().filter(|&&one| one != ABSENT.0 && state.iter().all(|&held| held == one));
         let one = one.map(|&one| Value(one));
         let first = one.filter(|_| seen.unanimous.is_none()).map(|value| (value, round));
         match (seen.unanimous, one) {
