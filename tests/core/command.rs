@@ -327,7 +327,7 @@ fn an_unknown_key_and_a_wrong_checksum_are_errors() {
     let apart = "v=2&alg=lottery&n=3&edges=0-1&client=none&blocks=3";
     let answer = call(&["run", apart], "");
     assert_eq!(answer.code, 0, "{}", answer.err);
-    assert!(answer.err.contains("only when the chain of node 2"), "{}", answer.err);
+    assert!(answer.err.contains("2 groups with no connection"), "{}", answer.err);
 }
 
 /// The valid part of a cut link opens, with a notice that the link was cut.

@@ -130,6 +130,8 @@ fn an_estimate_is_near_what_is_sent() {
         "alg=lottery&n=3",
         "alg=lottery&n=3&gossip=push&ttl=6",
         "alg=neighbours&n=250&graph=random&t=0",
+        "alg=lottery&n=16&schedule=isolate-1-at-1s",
+        "alg=lottery&n=3&schedule=isolate-1-at-1s,heal-at-1000s",
         "alg=gossip&n=100&gossip=push",
         "alg=gossip&n=50&gossip=flood",
         "alg=gossip&n=128",

@@ -5,7 +5,6 @@
 
 use serde_json::Value;
 
-use crate::support::command;
 use crate::support::long;
 use crate::support::sweeps::cell;
 
@@ -146,32 +145,4 @@ fn leaders_are_chosen_as_the_scenario_says() {
     let slots = "v=2&alg=lottery&n=10&draw=slots&block_time=1s&until=30.5s";
     assert!(mean(&cell(slots, 10), "forks").abs() < 1e-9, "one winner never forks the chain");
     assert!(mean(&cell(&format!("{slots}&winners=2"), 10), "forks") > 20.0, "two nearly always do");
-}
-
-/// Peers without links never agree, and send no messages that would count. Such a run still ends:
-/// as soon as each peer has drawn its share of the lots, or before a peer has no numbers left for
-/// blocks.
-#[test]
-fn a_lottery_without_agreement_ends() {
-    let alone = format!("power=1{}", ",0".repeat(999));
-    for (keys, blocks) in [
-        ("n=3&faulty=2&strategy=private&power=0,0,1&block_time=1ms&blocks=2", 65_534.0),
-        (&format!("n=1000&{alone}&block_time=0.001ms"), 4_000.0),
-    ] {
-        let scenario = format!("v=2&alg=lottery&{keys}&edges=0-1&until=1000000s");
-        let made = mean(&cell(&scenario, 1), "blocks");
-        assert!((made - blocks).abs() < 1e-9, "{made} blocks: {keys}");
-    }
-}
-
-/// A block that arrives before its parent is kept and not flooded again. So flooding ends, and all
-/// peers have the same chain again after a partition, however long it was.
-#[test]
-fn nodes_recover_from_a_partition() {
-    let base = "alg=lottery&n=10&blocks=60&schedule=isolate-6-7-8-9-at-1s";
-    let short = command::reports(&[format!("{base},heal-at-1.5s")]).remove(0);
-    assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");
-    assert!(short["measures"]["height"].as_u64() > Some(50), "{short}");
-    let long = cell(&format!("{base},heal-at-6s"), 40);
-    assert_eq!(long["verdicts"]["same_chain_held"]["count"], 40, "{long}");
 }

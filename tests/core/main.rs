@@ -22,6 +22,7 @@ mod library;
 mod limits;
 mod links;
 mod lottery;
+mod lottery_ending;
 mod model;
 mod mutants;
 mod network;

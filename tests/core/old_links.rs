@@ -198,12 +198,23 @@ fn schedule(pick: &mut Pick, algorithm: &str, has_lies: bool) -> String {
     (0..3).map(entry).collect::<Vec<_>>().join(".")
 }
 
+/// With these settings a miner stopped at `blocks`, or may have to ask for a block.
+const CHANGED_IN_LOTTERIES: &[&str] =
+    &["blocks=", "do=", "loss", "gossip=direct", "adv=selfish", "mine=normal"];
+
 #[test]
 fn random_links_have_the_runs_that_they_had() {
     for algorithm in ALGORITHMS {
         let links: Vec<String> = (0..COUNT).map(|seed| random_link(algorithm, seed)).collect();
         let cases = links.par_iter().zip(then(algorithm, &links)).take(long::cases(COUNT) as usize);
-        cases.for_each(|(link, expected)| assert_eq!(now(link), (expected, false), "{link}"));
+        cases.for_each(|(link, expected)| {
+            let (summary, is_noticed) = now(link);
+            let is_lottery = algorithm == "lottery";
+            assert_eq!(is_noticed, is_lottery, "{link}");
+            if !(is_lottery && CHANGED_IN_LOTTERIES.iter().any(|it| link.contains(it))) {
+                assert_eq!(summary, expected, "{link}");
+            }
+        });
     }
 }
 
@@ -231,7 +242,7 @@ fn a_notice_names_what_has_no_successor() {
         (
             "lottery&n=4&clients=0&topo=complete&gossip=flood&valid=any",
             "lottery&n=4&block_time=1.5s&until=60s",
-            &["bandwidth=50", "validate=on", "valid=any"],
+            &["bandwidth=50", "validate=on", "alg=lottery", "valid=any"],
         ),
     ] {
         let reading = Scenario::read(&format!("v=1&alg={settings}"), Source::Link);

@@ -115,7 +115,7 @@ test('for a node without a decision the question is why it holds its value now',
 });
 
 test('there is no question about a node that ends without a value', () => {
-  const known = load('v=2&alg=lottery&n=4&blocks=8');
+  const known = load('v=2&alg=gossip&n=4');
   const event = decisionEvent(known, 0, known.trace.header.ticks) ?? assert.fail();
   assert.equal(whyButton(/** @type {any} */ (null), known, event), null);
 });

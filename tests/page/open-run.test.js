@@ -68,8 +68,8 @@ test('a truncated link opens with its valid part and a warning', async () => {
 test('a valid link with a title and a moment still opens the shared run', async () => {
   const text = 'v=2&alg=lottery&n=3&edges=0-1&power=1,1,0&client=none&blocks=3';
   const { phase, codes, notices, matchesLink } = await opened({ text });
-  assert.deepEqual([phase, codes, matchesLink], ['ready', ['NO_BLOCKS'], true]);
-  assert.match(notices[0]?.message ?? '', /^blocks: node 2 can neither mine nor receive a block/);
+  assert.deepEqual([phase, codes, matchesLink], ['ready', ['GROUPS'], true]);
+  assert.match(notices[0]?.message ?? '', /^edges: the honest nodes form 2 groups/);
 });
 
 test('of two scenarios that are opened at once the second is shown', async () => {

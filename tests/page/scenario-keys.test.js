@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { allowedText, helpOf } from '../../www/i18n/core.js';
-import { describe } from './support/core.js';
+import { describe, parse } from './support/core.js';
 
 /** A table in Markdown. @param {string[]} heads @param {string[][]} rows */
 const table = (heads, rows) =>
@@ -82,4 +82,17 @@ test('the documentation lists every key of a scenario', () => {
   const made = `${text.split('<!-- tables -->')[0]}<!-- tables -->\n${tables.join('')}`;
   if (process.env.BLESS) writeFileSync(DOCS, made);
   else assert.equal(text, made, 'BLESS=1 writes it anew');
+});
+
+test('the guide gives each default of `blocks`', () => {
+  const line = readFileSync(DOCS, 'utf8').match(/^\| `blocks` \| `lottery` .*/m)?.[0] ?? '';
+  const blocksOf = (/** @type {string} */ keys) =>
+    Number(parse(`v=2&alg=lottery&n=3&t=1&confirmations=2&${keys}`).valid?.values.blocks);
+  for (const expected of [
+    `\`confirmations + ${blocksOf('strategy=withhold') - 2}\``,
+    `confirmations + ${blocksOf('strategy=private') - 2} with strategy=private`,
+    `${blocksOf('strategy=selfish')} with strategy=selfish`,
+    `${blocksOf('until=9s').toLocaleString('en')} if until is given`,
+  ])
+    assert.ok(line.includes(expected), expected);
 });

@@ -121,9 +121,8 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost);
     // Nodes that cannot reach each other explain a violation without faults.
-    let matters = |notice: &&Notice| {
-        matches!(notice, Notice::Groups { .. } | Notice::Apart { .. } | Notice::Converted { .. })
-    };
+    let matters =
+        |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
     for notice in notices.iter().filter(matters) {
         eprintln!("bivouac: {}", sentences::notice(notice));
     }

@@ -7,14 +7,15 @@
 
 mod chain;
 mod conditions;
+mod ending;
 mod merchant;
 mod miner;
 mod params;
 pub(crate) mod properties;
-
 mod time;
 
-pub(super) use conditions::{conditions, notice};
+pub(super) use conditions::conditions;
+pub(super) use ending::{Ending, leading_secret_chain};
 pub(super) use miner::{GossipNode, Miner, SharedLottery};
-pub(super) use params::{GIVE_UP, PARAMS, configure};
 pub use params::{Leader, LotteryConfig, Mining};
+pub(super) use params::{PARAMS, configure};

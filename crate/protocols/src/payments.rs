@@ -21,7 +21,7 @@ use crate::protocol::{
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Alphabet, Notice, ParamReader, units};
+use bivouac_scenario::{Alphabet, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Record};
 pub(crate) use config::PaymentsConfig;
@@ -94,10 +94,10 @@ impl Protocol for Gossip {
 }
 
 fn derived(scenario: &Scenario, key: &str) -> Option<String> {
-    let PaymentsConfig { lottery, until, .. } = scenario.config();
+    let config: &PaymentsConfig = scenario.config();
     match key {
-        "until" => Some(units::time_text(*until)),
-        "blocks" => Some(lottery.as_ref()?.blocks.to_string()),
+        "until" => Some(units::time_text(config.until(&scenario.schedule))),
+        "blocks" => Some(config.lottery.as_ref()?.blocks.to_string()),
         _ => None,
     }
 }
@@ -186,10 +186,6 @@ impl Protocol for Lottery {
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         let lottery = &scenario.config::<PaymentsConfig>().lottery;
         lottery.as_ref().map_or_else(Vec::new, |lottery| lottery::conditions(scenario, lottery))
-    }
-
-    fn notice(&self, scenario: &Scenario) -> Option<Notice> {
-        lottery::notice(scenario, scenario.config::<PaymentsConfig>().lottery.as_ref()?)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -181,8 +181,7 @@ fn cost(scenario: &Scenario) -> Cost {
 
 /// The notices about a run.
 fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    let own = scenario.protocol.notice(scenario).or_else(|| separate(scenario));
-    own.into_iter().chain(unused(scenario)).chain(overridden(scenario)).collect()
+    separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario)).collect()
 }
 
 /// The settings that were given, but have no effect without another one.

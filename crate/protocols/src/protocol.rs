@@ -26,7 +26,7 @@ use crate::protocol::cost::Cost;
 use crate::protocol::monitor::PropertyInfo;
 use crate::protocol::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, Notice, ParamReader};
+use bivouac_scenario::{Allowed, ParamReader};
 use bivouac_sim::NodeId;
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
@@ -65,11 +65,6 @@ pub trait Protocol: Sync {
     /// The conditions under which a theorem guarantees its properties.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
         Vec::new()
-    }
-
-    /// Something worth saying about a scenario that runs.
-    fn notice(&self, _scenario: &Scenario) -> Option<Notice> {
-        None
     }
 
     /// The value of a key that was not given and follows from others.

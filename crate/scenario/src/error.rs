@@ -3,7 +3,6 @@
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};
-use bivouac_sim::NodeId;
 use serde::Serialize;
 
 /// One thing that is wrong with a scenario.
@@ -141,21 +140,6 @@ pub enum Notice {
     Cut,
     /// The link was damaged by another program, and has been repaired.
     Repaired,
-    /// The run ends at a certain height of the chain, and this node has no links to most others.
-    Apart {
-        /// The key that sets the height.
-        key: &'static str,
-        /// The node.
-        node: NodeId,
-    },
-    /// The run ends at a certain height of the chain, which this node never reaches: it gets no
-    /// block.
-    NoBlocks {
-        /// The key that sets the height.
-        key: &'static str,
-        /// The node.
-        node: NodeId,
-    },
     /// Some honest nodes cannot reach each other, so they may decide differently.
     Groups {
         /// The key of the graph.

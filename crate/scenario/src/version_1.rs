@@ -333,6 +333,8 @@ impl<'a> Old<'a> {
     }
 
     fn lottery(&mut self, service: &str, has_client: bool) {
+        // Miners stopped at `blocks`, and caught up in another way.
+        self.differences.push("alg=lottery".into());
         self.keep("mine_mean", "1500000");
         if self.get("mine") == Some("normal") {
             let fifth = self.number("mine_mean").map(|mean| (mean / 5).to_string());

@@ -52,6 +52,11 @@ impl Omissions {
         (self.loss > 0 && below(MILLION, bits()) < self.loss) || self.misses(key, to)
     }
 
+    /// Whether every message is lost.
+    pub(crate) fn loses_all(&self) -> bool {
+        self.loss == MILLION
+    }
+
     /// Whether the message is one of the `miss` messages that never reach `to` in its phase. Their
     /// senders are drawn for each receiver, round and phase (Floyd's sampling).
     pub fn misses(&self, key: &MessageKey, to: NodeId) -> bool {

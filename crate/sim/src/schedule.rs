@@ -175,3 +175,17 @@ impl ScheduleEntry {
         matches!(self, Self::On(Selector { which: Which::Period(_, Tick::MAX), .. }, _))
     }
 }
+
+/// The latest tick that some entries name; 0 if none names any. A period without an end counts with
+/// its beginning.
+pub fn last_tick(entries: &[ScheduleEntry]) -> Tick {
+    let tick = |entry: &ScheduleEntry| match *entry {
+        ScheduleEntry::At(tick, _) => tick,
+        ScheduleEntry::On(Selector { which, .. }, _) => match which {
+            Which::Period(from, Tick::MAX) => from,
+            Which::Period(_, until) => until,
+            _ => 0,
+        },
+    };
+    entries.iter().map(tick).max().unwrap_or(0)
+}

@@ -21,8 +21,6 @@ import { listOf } from '../../trace/scenario.js';
  * @property {(tick: number, node: number) => number} tip the block that it extends
  */
 
-/** A private chain is given up when it is this many blocks behind, as in the core. */
-const GIVE_UP = 60;
 const SECRETIVE = ['private', 'selfish', 'withhold', 'silent'];
 
 /** @type {(run: Run) => Miners} of a run with blocks */
@@ -58,8 +56,7 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
     if (strategy !== 'private' || !hides(now, node)) return head;
     const last = own.get(node)?.findLast(({ tick }) => tick <= now);
     if (last ? !isSecret(now, last.position) : !hides(0, node)) return head;
-    const hasGivenUp = chain.heightOf(head) >= (last?.height ?? 0) + GIVE_UP;
-    return hasGivenUp ? head : (last?.position ?? GENESIS);
+    return last?.position ?? GENESIS;
   }
   return { shares: power.map((one) => one / total), hides, isSecret, tip };
 });

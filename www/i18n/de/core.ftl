@@ -30,13 +30,9 @@ core-notices =
     .CONVERTED = Dieses Szenario stammt aus Version 1, und sein Lauf kann jetzt anders sein.
         Geändert
         oder entfallen ist: { $differences }.
-    .APART = { $key }: Knoten { $node } hat keine Verbindung zu den meisten anderen Knoten. Der Lauf
-        endet bei dieser Höhe erst, wenn auch die Kette von Knoten { $node } sie erreicht hat.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
         und einigen sich deshalb vielleicht nicht. Wähle einen anderen Graphen oder einen anderen
         graph_seed.
-    .NO_BLOCKS = { $key }: Knoten { $node } kann keinen Block schürfen und keinen bekommen. Deshalb
-        kann der Lauf nicht bei dieser Höhe enden.
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
 
@@ -363,7 +359,10 @@ core-help =
         mitgezählt. Dann liefert der Händler, der erste ehrliche Knoten, die Ware.
     .gamma = Der Anteil der ehrlichen Miner, die mit einem Block der fehlerhaften Knoten
         weitermachen, wenn zwei Ketten gleich lang sind.
-    .blocks = Der Lauf endet, wenn die Kette jedes ehrlichen Knotens so viele Blöcke hat.
+    .blocks = Der Lauf endet, wenn die Kette jedes korrekten Knotens, der Blöcke bekommen kann, so
+        viele hat, aber frühestens confirmations Blöcke nach dem letzten Fehler. Ohne Angabe gilt
+        confirmations + 34 mit strategy=private, 100 mit strategy=selfish, und 60.000, wenn until
+        angegeben ist.
     .network = ideal hat überall dieselbe Laufzeit. p2psimpy hat gemessene Laufzeiten zwischen Ohio,
         Irland und Tokio. Damit grüßen die Knoten von Gossip und Blockchain einander auch, pingen
         und brauchen Zeit, um Zahlungen zu prüfen.
@@ -374,7 +373,6 @@ core-help =
     .churn = Der Anteil der Zeit, in dem ein Knoten offline ist, zu zufälligen Zeitpunkten.
     .gossip-until = Wann der Lauf endet. Ohne Angabe endet er, wenn alle korrekten Knoten alle
         Zahlungen haben oder nichts mehr zu tun ist.
-    .lottery-until = Zu dieser Zeit endet der Lauf spätestens.
     .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
     .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Knoten
         beginnen mit recover.
@@ -481,7 +479,8 @@ core-measures =
     .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
     .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
     .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Knoten enden.
-    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften.
+    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften. Liegt ein
+        eigennütziger Miner am Ende vorn, zählt seine Kette, bis zur Höhe der öffentlichen.
     .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
     .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
     .settled = Bei wie vielen Zahlungen alle korrekten Knoten am Ende dieselbe Version haben.
@@ -705,3 +704,7 @@ core-limit =
     .messages = Der Lauf endet an der Grenze von { $max } Nachrichten.
     .changes = Der Lauf endet an der Grenze von { $max } Wertänderungen.
     .churn = Der Lauf endet an der Grenze dafür, wie oft Knoten offline gehen dürfen.
+    .blocks = Der Lauf endet an seiner Grenze für die Zahl der Blöcke.
+    .race = Der Lauf endet an seiner Grenze für die Zahl der Blöcke. Die geheime Kette des Angreifers
+        kann bestätigte Blöcke noch ersetzen.
+    .draws = Der Lauf endet an der Grenze dafür, wie oft ein Miner an der Lotterie teilnehmen darf.

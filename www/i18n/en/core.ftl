@@ -27,12 +27,8 @@ core-notices =
     .REPAIRED = This link was repaired: another program had added or changed characters in it.
     .CONVERTED = This scenario is from version 1, and its run may differ now. What has
         changed or is gone: { $differences }.
-    .APART = { $key }: node { $node } has no connection to most other nodes. The run ends at this
-        height only when the chain of node { $node } has reached it, too.
     .GROUPS = { $key }: the honest nodes form { $groups } groups with no connection between them, so
         they may not agree. Choose another graph or another graph_seed.
-    .NO_BLOCKS = { $key }: node { $node } can neither mine nor receive a block, so the run cannot
-        end at this height.
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
 
@@ -337,7 +333,9 @@ core-help =
         the merchant, who is the first honest node, delivers the goods.
     .gamma = The share of the honest miners that go on with a block of the faulty nodes when two
         chains are equally long.
-    .blocks = The run ends when the chain of every honest node has this many blocks.
+    .blocks = The run ends when the chain of every correct node that can get blocks has this many,
+        but not before confirmations blocks after the last fault. The default is confirmations + 34
+        with strategy=private, 100 with strategy=selfish, and 60,000 if until is given.
     .network = ideal has the same delay everywhere. p2psimpy has measured delays between Ohio,
         Ireland and Tokyo. With it, the nodes of gossip and of a blockchain also greet each other,
         ping, and need time to check payments.
@@ -348,7 +346,6 @@ core-help =
     .churn = The share of the time for which a node is offline, at random moments.
     .gossip-until = When the run ends. Without it, the run ends when all correct nodes have all
         payments, or when nothing is left to do.
-    .lottery-until = At this time the run ends at the latest.
     .seed = The seed of all random numbers. The same seed gives the same run.
     .disk = What me.disk is at the start: a dictionary of Python, by id. These nodes begin with
         recover.
@@ -450,7 +447,8 @@ core-measures =
     .forks = At how many heights there are two or more blocks, the last height excluded.
     .stale = How many blocks are not part of the longest chain, the last height excluded.
     .heads = In how many different blocks the chains of the honest nodes end.
-    .faulty_blocks = How many blocks of the longest chain faulty nodes mined.
+    .faulty_blocks = How many blocks of the longest chain faulty nodes mined. If a selfish miner
+        is ahead in the end, its chain counts, up to the height of the public one.
     .shipped = For how many payments the merchant delivered the goods.
     .shipped_lost = How many of these payments are not in the merchant's chain in the end.
     .settled = For how many payments all correct nodes end with the same version.
@@ -668,3 +666,7 @@ core-limit =
     .messages = The run ends at the limit of { $max } messages.
     .changes = The run ends at the limit of { $max } changes of values.
     .churn = The run ends at the limit of how often nodes may go offline.
+    .blocks = The run ends at its limit of blocks.
+    .race = The run ends at its limit of blocks. The attacker’s secret chain may still replace
+        confirmed blocks.
+    .draws = The run ends at the limit of how often a miner may take part in the lottery.

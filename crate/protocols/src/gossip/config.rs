@@ -34,6 +34,9 @@ pub(crate) struct GossipConfig {
     /// Whether nodes behave as in the course's network. They make links by a hello and check them
     /// by pings. A list of payments in a message still grows on its way, because it is no copy.
     pub is_course: bool,
+    /// Whether nodes go on pinging a neighbour whose link they have given up, and link to it again.
+    /// Miners do. In the course's gossip a link that was given up is lost for good.
+    pub restores_links: bool,
     /// What receivers check.
     pub validation: Validation,
     /// What the client does.
@@ -125,6 +128,7 @@ pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
         ttl: reader.int("ttl") as u32,
         interval: reader.settings.time("interval").expect("the table has a default"),
         is_course,
+        restores_links: false,
         validation: Validation { rejects, takes_time: is_course },
         client: ClientConfig {
             kind,

@@ -40,8 +40,10 @@ pub(crate) enum Content {
     Response(Rc<[Payment]>),
     /// A block, and how many more times it is sent on.
     Block(Rc<Block>, u32),
-    /// "Send me this block."
-    BlockRequest(BlockId),
+    /// "Send me this block and its ancestors. My chain has the blocks of this locator."
+    BlockRequest(BlockId, Rc<[BlockId]>),
+    /// The block that was asked for, and then the ancestors that the receiver may lack.
+    Blocks(Rc<[Rc<Block>]>),
 }
 
 /// The list of payments that a sender has.
@@ -67,6 +69,8 @@ impl KnownIds {
 const BASE: u32 = 20;
 const PAYMENT: u32 = 250;
 const BLOCK: u32 = 100;
+/// The size of a block's id.
+const BLOCK_ID: u32 = 8;
 /// The size of a payment's data as text, without the digits of its balance: a hash of twenty
 /// letters, the names of the fields, and one digit of the amount.
 const DATA: u32 = 68;
@@ -96,8 +100,8 @@ impl GossipMessage {
             Content::News(_) => ("news", "control"),
             Content::Request(_) => ("request", "control"),
             Content::Response(_) => ("response", "data"),
-            Content::Block(..) => ("block", "data"),
-            Content::BlockRequest(_) => ("block_request", "control"),
+            Content::Block(..) | Content::Blocks(_) => ("block", "data"),
+            Content::BlockRequest(..) => ("block_request", "control"),
         };
         MessageKind { name: name.into(), class: Some(class) }
     }
@@ -131,7 +135,8 @@ impl Message for GossipMessage {
         let subject_id = match &self.content {
             Content::Payment(payment, _) => Some(payment.id),
             Content::Block(block, _) => Some(block.id),
-            Content::BlockRequest(id) => Some(*id),
+            Content::BlockRequest(id, _) => Some(*id),
+            Content::Blocks(blocks) => Some(blocks[0].id),
             _ => None,
         };
         MessageMeta {
@@ -143,7 +148,7 @@ impl Message for GossipMessage {
             },
             validated: match &self.content {
                 Content::Payment(payment, _) if payment.is_plain() => Validated::Signature,
-                Content::Payment(..) | Content::Block(..) => Validated::Data,
+                Content::Payment(..) | Content::Block(..) | Content::Blocks(_) => Validated::Data,
                 _ => Validated::Nothing,
             },
             invalid: matches!(&self.content, Content::Payment(payment, _) if payment.balance < 0),
@@ -170,7 +175,12 @@ impl Message for GossipMessage {
                 .with("height", block.height)
                 .with("payments", names(&block.payments))
                 .with("ttl", ttl),
-            Content::BlockRequest(id) => Fields::of("block", name_of(*id)),
+            Content::BlockRequest(id, locator) => {
+                Fields::of("block", name_of(*id)).with("locator", ids(locator))
+            }
+            Content::Blocks(blocks) => Fields::of("block", name_of(blocks[0].id))
+                .with("height", blocks[0].height)
+                .with("ancestors", blocks.len() - 1),
         }
     }
 
@@ -201,10 +211,9 @@ impl Content {
                 let each = |one: &Payment| id_bytes(one.id) + payment_bytes(one);
                 BASE + payments.iter().map(each).sum::<u32>()
             }
-            Self::Block(block, _) => {
-                PAYMENT + BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
-            }
-            Self::BlockRequest(_) => BASE + 8,
+            Self::Block(block, _) => block_bytes(block),
+            Self::BlockRequest(_, locator) => BASE + BLOCK_ID * (1 + locator.len() as u32),
+            Self::Blocks(blocks) => blocks.iter().map(|block| block_bytes(block)).sum(),
         }
     }
 }
@@ -216,6 +225,10 @@ fn digits(number: u32) -> u32 {
 /// The size of a payment's id as text: client and number, joined and quoted.
 fn id_bytes(id: PaymentId) -> u32 {
     digits(creator(id)) + digits(sequence_of(id)) + 3
+}
+
+fn block_bytes(block: &Block) -> u32 {
+    PAYMENT + BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
 }
 
 fn payment_bytes(payment: &Payment) -> u32 {

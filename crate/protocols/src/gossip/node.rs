@@ -29,8 +29,9 @@ pub(crate) trait BlockProducer: Sized {
     fn start(&mut self, cx: &mut Context<GossipMessage>);
     /// Its node becomes Byzantine, or honest.
     fn set_byzantine(&mut self, byzantine: bool);
-    /// A block that another node asks for.
-    fn block(&self, id: BlockId) -> Option<Rc<Block>>;
+    /// The block `id` and its ancestors, the newest first, back to a block of `locator`, which is
+    /// left out. Empty if it does not have them.
+    fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]>;
     /// The height of its chain.
     fn height(&self) -> u32;
     /// The timer [`WIN`] has expired.
@@ -41,6 +42,13 @@ pub(crate) trait BlockProducer: Sized {
         from: NodeId,
         block: &Rc<Block>,
         hops: (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    );
+    /// The blocks arrive that it has asked for.
+    fn receive_missing(
+        node: &mut GossipNode<Self>,
+        from: NodeId,
+        blocks: &[Rc<Block>],
         cx: &mut Context<GossipMessage>,
     );
 }
@@ -128,7 +136,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
     }
 
     fn listens(&self, from: NodeId) -> bool {
-        self.links.has(from)
+        self.gossip.restores_links || self.links.has(from)
     }
 
     fn receive(&mut self, from: NodeId, message: GossipMessage, cx: &mut Context<GossipMessage>) {
@@ -136,14 +144,16 @@ impl<M: BlockProducer> Node for GossipNode<M> {
         let hop = message.hop();
         match message.content() {
             Content::Hello => {
-                if self.links.add(from, cx.now) {
-                    cx.report(NodeEvent::new(ledger::LINK).peer(from));
+                if self.link(from, cx) {
                     self.send(&[from], 1, &Content::Hello, cx);
                 }
             }
             Content::Bye => self.unlink(from, cx),
-            Content::Ping => self.send(&[from], 1, &Content::Pong, cx),
-            Content::Pong => {}
+            Content::Ping => {
+                self.restore_link(from, cx);
+                self.send(&[from], 1, &Content::Pong, cx);
+            }
+            Content::Pong => self.restore_link(from, cx),
             Content::Payment(payment, ttl) => self.receive_payment(from, payment, (hop, ttl), cx),
             Content::KnownIds(known) if self.gossip.service.has_rounds() => {
                 self.answer(from, &known.ids(), cx);
@@ -157,11 +167,13 @@ impl<M: BlockProducer> Node for GossipNode<M> {
                 }
             }
             Content::Block(block, ttl) => M::receive(self, from, &block, (hop, ttl), cx),
-            Content::BlockRequest(id) => {
-                if let Some(block) = self.miner.as_ref().and_then(|miner| miner.block(id)) {
-                    self.send(&[from], hop.saturating_add(1), &Content::Block(block, 0), cx);
+            Content::BlockRequest(id, locator) => {
+                let blocks = self.miner.as_ref().map(|miner| miner.missing(id, &locator));
+                if let Some(blocks) = blocks.filter(|blocks| !blocks.is_empty()) {
+                    self.send(&[from], hop.saturating_add(1), &Content::Blocks(blocks), cx);
                 }
             }
+            Content::Blocks(blocks) => M::receive_missing(self, from, &blocks, cx),
         }
     }
 
@@ -190,8 +202,10 @@ impl<M: BlockProducer> Node for GossipNode<M> {
     }
 
     fn recover(&mut self, cx: &mut Context<GossipMessage>) {
-        let linked = self.links.neighbours().to_vec();
-        self.send(&linked, 1, &Content::Hello, cx);
+        if !self.gossip.restores_links {
+            let linked = self.links.neighbours().to_vec();
+            self.send(&linked, 1, &Content::Hello, cx);
+        }
     }
 
     fn reconnect(&mut self, cx: &mut Context<GossipMessage>) {
@@ -233,9 +247,27 @@ impl<M> GossipNode<M> {
         for neighbour in given_up {
             self.unlink(neighbour, cx);
         }
-        let silent = self.links.silent_for(PING_EVERY, cx.now);
+        let mut silent = self.links.silent_for(PING_EVERY, cx.now);
+        if self.gossip.restores_links {
+            silent.extend(self.neighbours.iter().filter(|&&neighbour| !self.links.has(neighbour)));
+        }
         self.send(&silent, 1, &Content::Ping, cx);
         cx.wake_in(PING_EVERY, PING);
+    }
+
+    /// Makes a link, and says whether it is new.
+    fn link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) -> bool {
+        let is_new = self.links.add(neighbour, cx.now);
+        if is_new {
+            cx.report(NodeEvent::new(ledger::LINK).peer(neighbour));
+        }
+        is_new
+    }
+
+    fn restore_link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
+        if self.gossip.restores_links {
+            self.link(neighbour, cx);
+        }
     }
 
     fn unlink(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
@@ -407,6 +439,11 @@ impl<M> GossipNode<M> {
             self.sent += 1;
             cx.send(receiver, GossipMessage::new(key, bytes, content.clone()));
         }
+    }
+
+    /// The nodes that it can reach, ascending. The client may be among them.
+    pub(crate) fn neighbours(&self) -> &[NodeId] {
+        &self.neighbours
     }
 
     /// Its part in a lottery.

@@ -17,8 +17,8 @@ pub(crate) struct Chain {
     waiting: BTreeMap<BlockId, Vec<Rc<Block>>>,
     /// The ids of all blocks that arrived, also of those that wait or are invalid.
     heard: BTreeSet<BlockId>,
-    head: BlockId,
-    height: u32,
+    /// The ids of the chain that counts, from height 1 on.
+    main: Vec<BlockId>,
     /// The payments in the chain that counts: their versions, and the heights of their blocks.
     decided: BTreeMap<PaymentId, (Value, u32)>,
 }
@@ -43,20 +43,19 @@ impl Chain {
             blocks: Vec::new(),
             waiting: BTreeMap::new(),
             heard: BTreeSet::new(),
-            head: GENESIS,
-            height: 0,
+            main: Vec::new(),
             decided: BTreeMap::new(),
         }
     }
 
     /// The last block of the chain that counts.
     pub(crate) fn head(&self) -> BlockId {
-        self.head
+        self.main.last().copied().unwrap_or(GENESIS)
     }
 
     /// How many blocks it has after the first.
     pub(crate) fn height(&self) -> u32 {
-        self.height
+        self.main.len() as u32
     }
 
     /// A block.
@@ -69,13 +68,22 @@ impl Chain {
         self.heard.contains(&id)
     }
 
-    /// The block that has to arrive first so that this one can be added, if there is one.
-    pub(crate) fn missing_before(&self, block: &Block) -> Option<BlockId> {
-        let mut parent = block.parent;
-        while let Some(next) = self.waiting.values().flatten().find(|other| other.id == parent) {
-            parent = next.parent;
-        }
-        (parent != GENESIS && self.block(parent).is_none()).then_some(parent)
+    /// Whether `block` is in the chain that counts.
+    pub(crate) fn counts(&self, block: &Block) -> bool {
+        self.main.get(block.height as usize - 1) == Some(&block.id)
+    }
+
+    /// Whether the parent of `block` is not in the tree.
+    pub(crate) fn lacks_parent(&self, block: &Block) -> bool {
+        block.parent != GENESIS && self.block(block.parent).is_none()
+    }
+
+    /// Its block locator, as in Bitcoin: the blocks 1, 2, 4, 8, ... from the end of the chain that
+    /// counts. From these another node sees about where the two chains fork.
+    pub(crate) fn locator(&self) -> Rc<[BlockId]> {
+        let depths = std::iter::successors(Some(1), |depth| Some(2 * depth));
+        let indices = depths.map_while(|depth| self.main.len().checked_sub(depth));
+        indices.map(|index| self.main[index]).collect()
     }
 
     /// How many blocks come before it, the first one included.
@@ -96,7 +104,7 @@ impl Chain {
     /// The version of a payment in the chain that counts, if it is this many blocks deep.
     pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
         let &(version, height) = self.decided.get(&id)?;
-        (self.height + 1 >= height + deep).then_some(version)
+        (self.height() + 1 >= height + deep).then_some(version)
     }
 
     /// The blocks from `id` back to the first, without it.
@@ -110,14 +118,15 @@ impl Chain {
         if self.block(block.id).is_some() {
             return Added::Nothing;
         }
-        if block.parent != GENESIS && self.block(block.parent).is_none() {
+        if self.lacks_parent(block) {
             let waiting = self.waiting.entry(block.parent).or_default();
             if !waiting.contains(block) {
                 waiting.push(Rc::clone(block));
             }
             return Added::Waits;
         }
-        let (old, mut grown) = (self.head, false);
+        let old = self.head();
+        let mut grown = false;
         let mut ready = vec![Rc::clone(block)];
         while let Some(next) = ready.pop() {
             if self.attach(&next) {
@@ -128,13 +137,13 @@ impl Chain {
         if !grown {
             return Added::Nothing;
         }
-        Added::Grown((self.head != old).then(|| self.left(old)))
+        Added::Grown((self.head() != old).then(|| self.left(old)))
     }
 
     /// Makes the chain up to a block count, which is as long as the one that counted.
     pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
-        let old = std::mem::replace(&mut self.head, id);
-        self.recount();
+        let old = self.head();
+        self.recount(id);
         Added::Grown(Some(self.left(old)))
     }
 
@@ -144,15 +153,10 @@ impl Chain {
             return false;
         }
         self.keep(block);
-        if block.height > self.height {
-            let extends = block.parent == self.head;
-            self.head = block.id;
-            self.height = block.height;
-            if extends {
-                self.enter(block);
-            } else {
-                self.recount();
-            }
+        if block.parent == self.head() {
+            self.enter(block);
+        } else if block.height > self.height() {
+            self.recount(block.id);
         }
         true
     }
@@ -171,7 +175,7 @@ impl Chain {
         let twice = (1..payments.len())
             .any(|index| payments[..index].iter().any(|other| same(other, &payments[index])));
         let before = |payment: &Payment| {
-            if block.parent == self.head {
+            if block.parent == self.head() {
                 return self.has(payment);
             }
             let mut earlier = self.back(block.parent).flat_map(|block| &block.payments);
@@ -180,15 +184,19 @@ impl Chain {
         !twice && !payments.iter().any(before)
     }
 
+    /// Appends a block to the chain that counts.
     fn enter(&mut self, block: &Block) {
+        self.main.push(block.id);
         for payment in &block.payments {
             self.decided.insert(payment.id, (payment.version, block.height));
         }
     }
 
-    fn recount(&mut self) {
+    /// Makes the chain that ends in `head` the one that counts.
+    fn recount(&mut self, head: BlockId) {
+        self.main.clear();
         self.decided.clear();
-        let mut chain: Vec<Rc<Block>> = self.back(self.head).cloned().collect();
+        let mut chain: Vec<Rc<Block>> = self.back(head).cloned().collect();
         chain.reverse();
         for block in &chain {
             self.enter(block);
@@ -197,17 +205,7 @@ impl Chain {
 
     /// How many blocks up to `old` are not in the chain that counts.
     fn left(&self, old: BlockId) -> u32 {
-        let mut new = self.head;
-        while self.height_of(new) > self.height_of(old) {
-            new = self.block(new).map_or(GENESIS, |block| block.parent);
-        }
-        let (mut left, mut old) = (0, old);
-        while old != new {
-            left += 1;
-            old = self.block(old).map_or(GENESIS, |block| block.parent);
-            new = self.block(new).map_or(GENESIS, |block| block.parent);
-        }
-        left
+        self.back(old).take_while(|block| !self.counts(block)).count() as u32
     }
 }
 

@@ -8,7 +8,7 @@ mod selfish;
 
 use super::chain::{Added, Chain};
 use super::merchant::Merchant;
-use super::params::{BLOCK_MAX, GIVE_UP, Mining};
+use super::params::{BLOCK_MAX, Mining};
 use super::time;
 use crate::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
 use crate::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
@@ -16,21 +16,24 @@ use crate::lottery::params::{Leader, LotteryConfig};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{Scenario, purposes};
 use bivouac_sim::node::{Context, NodeEvent};
-use bivouac_sim::{NOTHING, NodeId, Round, Value};
+use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
 use std::rc::Rc;
 
-/// How many times all nodes together may draw. Every run that ends by itself draws far less often.
+/// How many times all nodes together may draw. A run ends when one has used up its equal share.
 const DRAWS_MAX: u64 = 4_000_000;
 
 /// What a winner does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Policy {
+pub(super) enum Policy {
     /// It makes a block and sends it.
     Publish,
+    /// It acts as an honest node, but the adversary withholds all that it sends.
+    Silent,
     /// It makes a block and sends it to nobody.
     Withhold,
     /// It makes a private chain with the other version of each payment. When the merchant has
-    /// shipped and the private chain is longer than the public one, it publishes the chain.
+    /// shipped and the private chain is longer than the public one, it publishes the chain. It
+    /// never gives up.
     Private,
     /// It keeps its blocks secret until others find one.
     Selfish,
@@ -58,13 +61,15 @@ pub(crate) struct Miner {
     made: u32,
     /// How many times it has drawn.
     drawn: u64,
-    done: bool,
+    /// When its timer for the current draw expires.
+    due: Tick,
 }
 
 impl Miner {
     /// The part of `me` at the start.
     pub(crate) fn new(scenario: &Scenario, lottery: &Rc<SharedLottery>, me: NodeId) -> Self {
         let byzantine_policy = match scenario.strategy {
+            Strategy::Silent => Policy::Silent,
             Strategy::Withhold => Policy::Withhold,
             Strategy::Private => Policy::Private,
             Strategy::Selfish => Policy::Selfish,
@@ -85,7 +90,7 @@ impl Miner {
             race: None,
             made: 0,
             drawn: 0,
-            done: false,
+            due: 0,
         }
     }
 
@@ -99,10 +104,25 @@ impl Miner {
         &self.merchant
     }
 
+    /// What it does with its blocks now.
+    pub(super) fn policy(&self) -> Policy {
+        self.policy
+    }
+
+    /// Its weight in the lottery.
+    pub(super) fn power(&self) -> u64 {
+        self.lottery.power[self.me as usize]
+    }
+
+    /// The height of the last block that it has not published yet; 0 if there is none.
+    pub(super) fn private_height(&self) -> u32 {
+        self.private.last().map_or(0, |block| block.height)
+    }
+
     /// Draws when to win next, or waits for the next slot.
     fn wait(&mut self, cx: &mut Context<GossipMessage>) {
-        let power = self.lottery.power.get(self.me as usize).copied().unwrap_or(0);
-        if power == 0 || self.done || self.is_exhausted() {
+        let power = self.power();
+        if power == 0 {
             return;
         }
         let mut draws = cx.draws(purposes::LOTTERY, &[u64::from(self.me), self.drawn]);
@@ -120,16 +140,20 @@ impl Miner {
                 &mut draws,
             ),
         };
+        self.due = cx.now + waits;
         cx.wake_in(waits, WIN);
     }
 
-    /// Whether it may not draw any more, or has no ids left for further blocks.
-    fn is_exhausted(&self) -> bool {
-        self.drawn >= DRAWS_MAX / self.lottery.power.len() as u64 || self.made + 2 > NTH_MAX
+    /// Whether the run has to end, because it has drawn too often or has no id for a further block.
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.drawn * self.lottery.power.len() as u64 > DRAWS_MAX || self.made >= NTH_MAX
     }
 
-    /// Whether it wins now.
+    /// Whether it wins now. A timer that is late has expired while the node was crashed.
     fn wins(&self, cx: &Context<GossipMessage>) -> bool {
+        if cx.now > self.due {
+            return false;
+        }
         self.lottery.config.mining != Mining::Slots || {
             let slot = cx.now / self.lottery.config.block_time;
             let seed = cx.draw(purposes::LOTTERY, &[]);
@@ -195,16 +219,11 @@ impl Miner {
             let number = if left > 0 { left } else { self.chain.height() };
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
             self.merchant.check(&self.chain, cx);
-            let high = self.chain.height() >= self.lottery.config.blocks;
-            if !self.done && high {
-                self.done = true;
-                cx.decide(NOTHING, 0);
-            }
         }
     }
 
     /// The blocks of the private chain that it publishes now: all, if the chain is longer than the
-    /// public one and the merchant has shipped. If it is too far behind, it is given up.
+    /// public one and the merchant has shipped.
     fn release(&mut self) -> Vec<Rc<Block>> {
         if self.policy == Policy::Selfish {
             return self.release_selfish();
@@ -212,13 +231,8 @@ impl Miner {
         if self.policy != Policy::Private {
             return Vec::new();
         }
-        let private = self.private.last().map_or(0, |block| block.height);
+        let private = self.private_height();
         let public = self.chain.height();
-        if public >= private + GIVE_UP {
-            self.policy = Policy::Publish;
-            self.private.clear();
-            return Vec::new();
-        }
         let paid = self.chain.decided().map(|(_, _, height)| height).min();
         let shipped =
             paid.is_some_and(|height| public + 1 >= height + self.lottery.config.confirmations);
@@ -250,7 +264,7 @@ impl GossipNode {
                     miner.add(&block, cx);
                     miner.private.push(block);
                 }
-                Policy::Publish => {
+                Policy::Publish | Policy::Silent => {
                     miner.add(&block, cx);
                     let receivers = self.block_receivers(None, cx);
                     self.send_block(&receivers, &block, cx);
@@ -262,7 +276,7 @@ impl GossipNode {
         self.miner = Some(miner);
     }
 
-    /// Adds a block to the chain, sends it on, and asks for the block before it if that is missing.
+    /// Adds a block to the chain, sends it on, and asks for its ancestors if they are missing.
     /// Most blocks are known already; then only a private chain may react.
     pub(crate) fn receive_block(
         &mut self,
@@ -287,14 +301,33 @@ impl GossipNode {
         if new {
             miner.add(block, cx);
         }
-        let missing = if attached { None } else { miner.chain.missing_before(block) };
-        if let Some(missing) = missing {
-            self.send(&[from], 1, &Content::BlockRequest(missing), cx);
+        if miner.chain.lacks_parent(block) {
+            let request = Content::BlockRequest(block.parent, miner.chain.locator());
+            self.send(&[from], 1, &request, cx);
         }
         if onward {
             let receivers = self.block_receivers(Some(from), cx);
             let content = Content::Block(Rc::clone(block), ttl.saturating_sub(1));
             self.send(&receivers, hop.saturating_add(1), &content, cx);
+        }
+        self.release_blocks(&mut miner, cx);
+        self.miner = Some(miner);
+    }
+
+    /// Adds the blocks that it has asked for, the newest first. If it changes to another chain, it
+    /// passes the last block on, because its neighbours may have missed the same blocks.
+    fn catch_up(&mut self, from: NodeId, blocks: &[Rc<Block>], cx: &mut Context<GossipMessage>) {
+        let Some(mut miner) = self.miner.take() else { return };
+        let old_head = miner.chain.head();
+        for block in blocks {
+            miner.add(block, cx);
+        }
+        if let Some(head) = miner.chain.block(miner.chain.head())
+            && head.id != old_head
+            && self.gossip().service != Service::Direct
+        {
+            let receivers = self.block_receivers(Some(from), cx);
+            self.send(&receivers, 1, &Content::Block(Rc::clone(head), 0), cx);
         }
         self.release_blocks(&mut miner, cx);
         self.miner = Some(miner);
@@ -367,10 +400,12 @@ impl BlockProducer for Miner {
         self.base = self.chain.head();
     }
 
-    /// A block of its chain, unless it is secret.
-    fn block(&self, id: BlockId) -> Option<Rc<Block>> {
-        let secret = self.private.iter().any(|block| block.id == id);
-        self.chain.block(id).filter(|_| !secret).cloned()
+    /// It reveals no secret block.
+    fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]> {
+        if self.private.iter().any(|block| block.id == id) {
+            return Rc::default();
+        }
+        self.chain.back(id).take_while(|block| !locator.contains(&block.id)).cloned().collect()
     }
 
     fn height(&self) -> u32 {
@@ -389,5 +424,14 @@ impl BlockProducer for Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         node.receive_block(from, block, hops, cx);
+    }
+
+    fn receive_missing(
+        node: &mut GossipNode,
+        from: NodeId,
+        blocks: &[Rc<Block>],
+        cx: &mut Context<GossipMessage>,
+    ) {
+        node.catch_up(from, blocks, cx);
     }
 }

@@ -11,10 +11,8 @@ use bivouac_sim::{MILLION, NodeId, Tick};
 
 /// The most payments in a block.
 pub(super) const BLOCK_MAX: usize = 100;
-/// How many blocks a private chain may be behind before it is given up.
-pub(crate) const GIVE_UP: u32 = 60;
 /// The most blocks of a chain.
-const BLOCKS_MAX: u64 = 60_000;
+pub(super) const BLOCKS_MAX: u64 = 60_000;
 
 /// The parameters of a lottery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +35,7 @@ pub struct LotteryConfig {
     /// The share of the honest miners that go on with a faulty miner's block if two chains are
     /// equally long, in millionths.
     pub gamma: u64,
-    /// The height at which a run ends.
+    /// The height at which a run without faults ends.
     pub blocks: u32,
 }
 
@@ -89,7 +87,7 @@ pub(crate) const PARAMS: &[Param] = &[
     param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
     param("fanout", Size, SOME, Value("6")).unit("nodes").needs(PUSHES),
     param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops").needs(PUSHES),
-    Param { default: Derived("100 * blocks * block_time"), ..UNTIL },
+    Param { default: Derived("the last fault + 100 * blocks * block_time"), ..UNTIL },
 ];
 
 /// Reads the parameters.

@@ -1,15 +1,23 @@
 //! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is
 //! spent twice (Nakamoto 2008, sections 2 and 11).
 
-use super::LotteryConfig;
+use super::ending::{Miners, Race};
+use super::miner::Miner;
+use super::params::{BLOCKS_MAX, LotteryConfig};
 use crate::ledger::{self, Block, BlockId, PaymentId};
 use crate::protocol::Scenario;
-use crate::protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
+use crate::protocol::limit::Limit;
+use crate::protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, Verdict, listed};
 use crate::protocol::properties::{Change, Nodes, Replay};
 use crate::protocol::violation::{Reason, Violation};
 use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 use std::collections::BTreeMap;
+
+const SAME_CHAIN: &str = "same_chain";
+const FINALITY: &str = "finality";
+const NO_DOUBLE_SPEND: &str = "no_double_spend";
 
 /// The chain of a node.
 #[derive(Clone, Copy, PartialEq)]
@@ -37,10 +45,14 @@ impl Tree {
     }
 }
 
-/// A block is confirmed when it is `confirm` blocks deep.
-fn properties(tree: Tree, confirm: u32) -> Vec<Property<Nodes<Head>>> {
+/// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
+/// nodes `can_agree` later.
+fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
     let none_has = |fault: fn(Head) -> Option<Reason>| {
         move |nodes: &Nodes<Head>, _| {
+            if nodes.honest().next().is_none() {
+                return Outcome::Vacuous;
+            }
             let violation = |(node, head): (_, Option<Head>)| {
                 Some(Violation::new(fault(head?)?, vec![node], Vec::new()))
             };
@@ -48,16 +60,19 @@ fn properties(tree: Tree, confirm: u32) -> Vec<Property<Nodes<Head>>> {
         }
     };
     vec![
-        Property::eventually("same_chain", "same-chain", move |nodes, is_over| {
-            same_chain(nodes, &tree, confirm, is_over)
+        Property::eventually(SAME_CHAIN, "same-chain", move |nodes, is_over| {
+            match same_chain(nodes, &tree, confirm, is_over) {
+                Outcome::Fails(_) if can_agree => Outcome::Open,
+                outcome => outcome,
+            }
         }),
         Property::always(
-            "finality",
+            FINALITY,
             "finality",
             none_has(|it| it.reverses.then_some(Reason::Reversed)),
         ),
         Property::always(
-            "no_double_spend",
+            NO_DOUBLE_SPEND,
             "no-double-spend",
             none_has(|it| it.double_spend.then_some(Reason::Merchant)),
         ),
@@ -83,15 +98,48 @@ fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> 
 }
 
 pub(crate) fn list() -> Vec<PropertyInfo> {
-    listed(properties(Tree::default(), 0))
+    listed(properties(Tree::default(), 0, false))
+}
+
+/// The limit that has ended a run before its last block, if there is one.
+pub(crate) fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
+    let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
+    Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
 }
 
 /// The judgement on a finished run.
 pub(crate) fn judge(
     scenario: &Scenario,
     lottery: &LotteryConfig,
+    engine: &Engine,
+    replay: &Replay,
+) -> Judgement {
+    let trace = engine.trace();
+    let miners = Miners { engine };
+    let mut judgement = judge_chains(scenario, lottery, trace, replay, miners.can_agree());
+    let races = miners.races();
+    let may_reverse = races.iter().any(|race| race.may_reverse(lottery.confirmations));
+    if may_reverse {
+        judgement.leave_open(FINALITY, trace.ticks());
+    }
+    if races.iter().any(Race::may_spend_twice) {
+        judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
+    }
+    let is_too_long = miners.all().any(|miner| miner.chain().height() >= BLOCKS_MAX as u32);
+    let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
+    judgement.limit = early_limit(scenario, engine)
+        .or(may_reverse.then_some(Limit::Race))
+        .or(is_cut_off.then_some(Limit::Blocks));
+    judgement
+}
+
+/// The judgement on the chains that the nodes have had.
+fn judge_chains(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
     trace: &Trace,
     replay: &Replay,
+    can_agree: bool,
 ) -> Judgement {
     let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
     let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
@@ -121,5 +169,6 @@ pub(crate) fn judge(
         let reverses = replaced >= lottery.confirmations;
         heads.push((event, node, Some(Head { block, reverses, double_spend })));
     }
-    replay.judge(properties(tree, lottery.confirmations), Nodes::of(scenario), heads)
+    let properties = properties(tree, lottery.confirmations, can_agree);
+    replay.judge(properties, Nodes::of(scenario), heads)
 }

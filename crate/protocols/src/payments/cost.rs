@@ -5,7 +5,9 @@ use super::config::PaymentsConfig;
 use crate::gossip::{BALANCE, Client, GossipConfig, PAY_EVERY, PING_EVERY, Service};
 use crate::lottery::{LotteryConfig, Mining};
 use crate::protocol::Scenario;
-use bivouac_sim::Tick;
+use crate::protocol::scenario::Strategy;
+use bivouac_sim::schedule::{self, Action, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
 
 /// How many timers of a node cost as much as a message.
 const TIMERS_A_MESSAGE: u128 = 4;
@@ -14,18 +16,48 @@ const USUAL_INTERVALS: Tick = 20;
 
 /// About how many messages a run sends; `None` if they are too many to count.
 pub(crate) fn messages(scenario: &Scenario) -> Option<u128> {
-    let config @ PaymentsConfig { gossip, lottery, until, .. } = scenario.config();
+    let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config();
+    let until = config.until(&scenario.schedule);
     let usual = match lottery {
-        Some(lottery) => Tick::from(lottery.blocks).saturating_mul(lottery.block_time),
+        Some(lottery) => lottery_duration(scenario, lottery),
         None if config.ends_when_delivered => {
             Tick::from(gossip.client.count) * PAY_EVERY + USUAL_INTERVALS * gossip.interval
         }
-        None => *until,
+        None => until,
     };
-    let duration = usual.min(*until);
-    let blocks = lottery.as_ref().map_or(0, |lottery| blocks(scenario, gossip, lottery, *until));
+    let duration = usual.min(until);
+    let blocks = lottery.as_ref().map_or(0, |lottery| blocks(scenario, gossip, lottery, duration));
     let all = payment_messages(scenario, gossip, duration).saturating_add(blocks);
     (all < u128::MAX).then_some(all)
+}
+
+/// About how long a lottery takes: until the slowest side of a partition that does not heal has
+/// mined its blocks, and at least until `confirmations` blocks after the last fault.
+fn lottery_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
+    let publishes =
+        |&node: &NodeId| scenario.is_honest(node) || scenario.strategy == Strategy::Honest;
+    let power = |node: NodeId| lottery.power.get(node as usize).copied().unwrap_or(0);
+    let public: u64 = (0..scenario.n).filter(publishes).map(power).sum();
+    let mut slowest = public;
+    for entry in &scenario.schedule {
+        match entry {
+            ScheduleEntry::At(_, Action::Heal) => slowest = public,
+            ScheduleEntry::At(_, Action::Isolate(side)) => {
+                let inside: u64 = side.iter().copied().filter(publishes).map(power).sum();
+                let sides = [inside, public - inside].into_iter().filter(|&power| power > 0);
+                slowest = sides.fold(slowest, u64::min);
+            }
+            _ => {}
+        }
+    }
+    let total: u64 = lottery.power.iter().sum();
+    let block_time = lottery.block_time as f64 * total as f64 / slowest.max(1) as f64;
+    let time = |blocks: u32| (f64::from(blocks) * block_time) as Tick;
+    let after_faults = match schedule::last_tick(&scenario.schedule) {
+        0 => 0,
+        tick => tick.saturating_add(time(lottery.confirmations)),
+    };
+    if slowest == 0 { after_faults } else { time(lottery.blocks).max(after_faults) }
 }
 
 /// A payment is this large on average.
@@ -104,13 +136,13 @@ fn blocks(
     scenario: &Scenario,
     gossip: &GossipConfig,
     lottery: &LotteryConfig,
-    until: Tick,
+    duration: Tick,
 ) -> u128 {
     let rate = match lottery.mining {
         Mining::Normal => u128::from(scenario.n),
         Mining::Slots => u128::from(lottery.winners),
         Mining::Exponential => 1,
     };
-    let blocks = (u128::from(until / lottery.block_time) * rate).min(u128::from(lottery.blocks));
+    let blocks = u128::from(duration / lottery.block_time) * rate;
     blocks.saturating_mul(block_copies(scenario, gossip))
 }

@@ -3,7 +3,7 @@
 
 use super::config::PaymentsConfig;
 use crate::gossip::{Client, Service};
-use crate::lottery::{GIVE_UP, Leader, LotteryConfig, Mining};
+use crate::lottery::{Leader, LotteryConfig, Mining};
 use crate::protocol::Scenario;
 use crate::protocol::scenario::Strategy;
 use bivouac_sim::MILLION;
@@ -31,7 +31,8 @@ pub struct Formula {
 /// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
 /// one faulty miner, and a complete network without faults and with short delays.
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
-    let PaymentsConfig { gossip, lottery, until, .. } = scenario.config.get()?;
+    let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
+    let until = config.until(&scenario.schedule);
     let (lottery, &[attacker]) = (lottery.as_ref()?, &scenario.faulty[..]) else { return None };
     let n = scenario.n as usize;
     let neighbours = scenario.neighbours();
@@ -42,7 +43,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let q = lottery.power[attacker as usize] as f64 / total;
     let blocks = f64::from(lottery.blocks);
     // The honest miners alone reach the last block in half of the time.
-    let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * *until as f64;
+    let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
     let is_fast = lottery.block_time >= DELAYS * scenario.network.delay;
     let is_ideal = scenario.is_reliable() && !gossip.is_course && gossip.service == Service::Flood;
     let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
@@ -68,13 +69,13 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 }
 
 /// A bound on the chance that an attacker with share `q` would win only after the last block
-/// (Chernoff), or after it has given up (gambler's ruin).
+/// (Chernoff).
 fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
     if lottery.confirmations > lottery.blocks {
         return 1.0;
     }
     let p = 1.0 - q;
-    libm::pow(4.0 * p * q, lottery.blocks.into()) + libm::pow(q / p, GIVE_UP.into())
+    libm::pow(4.0 * p * q, lottery.blocks.into())
 }
 
 /// The chance that an attacker with share `q` < 1/2 and one block mined in advance reverses a

@@ -2,10 +2,11 @@
 
 use super::config::PaymentsConfig;
 use crate::gossip::StoredPayment;
-use crate::ledger::{self, Block, BlockId, GENESIS, PaymentId, PaymentVersions, creator};
-use crate::lottery::{GossipNode, Miner};
+use crate::ledger::{self, Block, BlockId, PaymentId, PaymentVersions, creator};
+use crate::lottery::{GossipNode, Miner, leading_secret_chain};
 use crate::protocol::report::{Measure, Measures, measure};
 use crate::protocol::{Scenario, rounding};
+use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +50,8 @@ pub(super) const OF_CHAINS: &[Measure] = &[
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) -> Measures {
+pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) -> Measures {
+    let trace = engine.trace();
     let mut measures = Measures::new();
     let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
@@ -57,11 +59,12 @@ pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace)
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
         let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
         shares(&mut measures, &honest, &ledger::payments(trace));
-        spreading(&mut measures, config.until, &honest, &ledger::payments(trace));
+        let until = config.until(&scenario.schedule);
+        spreading(&mut measures, until, &honest, &ledger::payments(trace));
         money(&mut measures, &ledger::payments(trace));
     }
     if let Some(lottery) = &config.lottery {
-        chains(&mut measures, scenario, nodes, trace);
+        chains(&mut measures, scenario, nodes, engine);
         let merchant = nodes.get(lottery.merchant as usize).and_then(GossipNode::miner);
         if let Some(merchant) = merchant {
             let lost = merchant.merchant().shipped().iter();
@@ -178,13 +181,12 @@ fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
 }
 
 /// Counts blocks and forks. The longest chain of an honest node is the main chain.
-fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) {
+fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) {
     let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
     let chains: Vec<_> = honest.filter_map(|(node, _)| node.miner()).map(Miner::chain).collect();
     let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
-    let all = ledger::blocks(trace).into_iter();
+    let all = ledger::blocks(engine.trace()).into_iter();
     let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
-    let main: BTreeSet<BlockId> = best.back(best.head()).map(|block| block.id).collect();
     // Another block may still win at the last height.
     let settled = best.height().saturating_sub(1);
     let mut at = vec![0_usize; settled as usize + 1];
@@ -199,6 +201,9 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], tr
     measures.insert("stale", (made - settled as usize) as u64);
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
     measures.insert("heads", heads.len() as u64);
-    let faulty = main.iter().filter(|&&id| id != GENESIS && !scenario.is_honest(creator(id)));
+    // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
+    let winner = leading_secret_chain(engine).unwrap_or(best);
+    let main = winner.back(winner.head()).filter(|block| block.height <= best.height());
+    let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
     measures.insert("faulty_blocks", faulty.count() as u64);
 }

@@ -5,7 +5,7 @@ use super::config::PaymentsConfig;
 use crate::ledger::{self, PaymentId};
 use crate::lottery;
 use crate::protocol::Scenario;
-use crate::protocol::cost::limit;
+use crate::protocol::limit::Limit;
 use crate::protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
 use crate::protocol::properties::{Change, Nodes, Replay};
 use crate::protocol::violation::{End, Reason};
@@ -56,18 +56,19 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
 /// The judgement on a finished run.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
-    let is_cut_short = u128::from(trace.tally().sent) >= limit(scenario)
-        || engine.faults().omissions.is_exhausted();
-    let end = (!is_cut_short).then_some(End::Stop);
-    let replay = Replay::new(scenario, trace, end);
     let Some(lottery) = &scenario.config::<PaymentsConfig>().lottery else {
+        // In gossip, `until` is a deadline.
+        let is_judged = matches!(Limit::of(scenario, engine), None | Some(Limit::Until { .. }));
+        let replay = Replay::new(scenario, trace, is_judged.then_some(End::Stop));
         let each = each_payment(scenario, &replay, changes(trace, &[ledger::STORE]), of_gossip);
         return Judgement::of_all(list(scenario), each);
     };
+    let is_judged = lottery::properties::early_limit(scenario, engine).is_none();
+    let replay = Replay::new(scenario, trace, is_judged.then_some(End::Stop));
     // Only readers ask about single payments. In a sweep that would be a sixth of the time.
     let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     let each = each_payment(scenario, &replay, confirmed.unwrap_or_default(), of_confirmations);
-    lottery::properties::judge(scenario, lottery, trace, &replay).with_subjects(each)
+    lottery::properties::judge(scenario, lottery, engine, &replay).with_subjects(each)
 }
 
 /// The changes that the events of some kinds make, for each payment that was made.

@@ -16,7 +16,7 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
     let (nodes, trace) = (&engine.nodes()[..scenario.n as usize], engine.trace());
     let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
     let versions: Vec<Versions> = ids.map(|id| Versions::of(scenario, nodes, id)).collect();
-    let mut measures = measures(scenario, nodes, trace);
+    let mut measures = measures(scenario, nodes, engine);
     add_counts(&mut measures, scenario, &versions);
     let payments: Vec<_> =
         versions.iter().map(|it| it.report(scenario, trace.keeps_all())).collect();
@@ -44,7 +44,8 @@ impl Versions {
             let chains = || nodes.iter().filter_map(GossipNode::miner).map(Miner::chain);
             let decided = chains().map(|chain| chain.version(id, lottery.confirmations));
             let with_it = chains().filter(|it| it.version(id, lottery.confirmations).is_some());
-            let rounds = with_it.map(|chain| chain.height() as Round).max().unwrap_or(0);
+            let height = with_it.fold(0, |height, chain| chain.height().max(height));
+            let rounds = Round::try_from(height).unwrap_or(Round::MAX);
             return Self { id, held, decided: decided.collect(), rounds };
         }
         // The rounds of gossip count from the first node that has the payment.

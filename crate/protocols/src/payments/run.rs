@@ -3,7 +3,7 @@
 use super::config::PaymentsConfig;
 use super::{properties::judge, report::report};
 use crate::gossip;
-use crate::lottery::{Miner, SharedLottery};
+use crate::lottery::{Ending, Miner, SharedLottery};
 use crate::protocol::{EngineRun, ProtocolRun, Scenario};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Record;
@@ -17,8 +17,15 @@ pub(super) fn start(scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>
     let payments = config.gossip.client.count as usize + requests;
     let expected = config.ends_when_delivered.then_some(payments);
     let nodes = gossip::nodes(scenario, &config.gossip, expected, miner);
-    let mut engine = Engine::new(scenario.setup(record), nodes);
-    if lottery.is_some() || expected.is_some() {
+    let mut setup = scenario.setup(record);
+    if let Some(lottery) = &config.lottery {
+        setup.supervisor = Some(Box::new(Ending::new(lottery)));
+    }
+    let mut engine = Engine::new(setup, nodes);
+    if lottery.is_some() {
+        engine.end_at_message_limit();
+    }
+    if expected.is_some() {
         engine.end_when_all_decided(scenario.n);
     }
     Box::new(EngineRun { engine, judge, report })

@@ -35,6 +35,13 @@ pub enum Limit {
     },
     /// The number of times that nodes go offline or come back.
     Churn,
+    /// The height at which a lottery ends, while connected nodes still have different chains; or
+    /// the greatest height that a chain may have.
+    Blocks,
+    /// The height at which a lottery ends, while an attacker may still replace confirmed blocks.
+    Race,
+    /// The number of times that one miner may take part in the lottery.
+    Draws,
 }
 
 impl Limit {
@@ -60,6 +67,9 @@ impl Limit {
             Self::Messages { .. } => "messages",
             Self::Changes { .. } => "changes",
             Self::Churn => "churn",
+            Self::Blocks => "blocks",
+            Self::Race => "race",
+            Self::Draws => "draws",
         }
     }
 }

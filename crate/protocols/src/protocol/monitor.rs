@@ -1,6 +1,7 @@
 //! The one judge of a run. A [`Monitor`] has the list of its properties, is shown each state, and
 //! notes each change of a verdict. It knows no protocol, and it cannot change the run.
 
+use super::limit::Limit;
 use super::violation::{End, Violation};
 use bivouac_sim::{SubjectId, Tick};
 use serde::{Serialize, Serializer};
@@ -167,6 +168,8 @@ pub struct Judgement {
     pub terminated: bool,
     /// The error of the program or, if it has none, of a property in Python.
     pub error: Option<Violation>,
+    /// The limit at which the run has ended, where only the verdicts show that it was one.
+    pub limit: Option<Limit>,
 }
 
 impl Judgement {
@@ -234,6 +237,14 @@ impl Judgement {
             }
         }
         all.with_subjects(parts)
+    }
+
+    /// The run has ended at `tick`, too early to say that the property `name` holds.
+    pub(crate) fn leave_open(&mut self, name: &str, tick: Tick) {
+        let has_held = |(known, verdict): &(Name, _)| known == name && *verdict == Verdict::Held;
+        if let Some(index) = self.verdicts.0.iter().position(has_held) {
+            self.note(tick, index, Verdict::Open, None);
+        }
     }
 
     /// The program has failed. What was violated before that counts, and all else is unknown.

@@ -236,7 +236,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         messages: counts(trace),
         rounds,
         duration: trace.ticks(),
-        limit,
+        limit: limit.or(judgement.limit),
         violations: judgement.violations().cloned().collect(),
         verdict: judgement.verdicts,
         terminated: judgement.terminated,

@@ -362,10 +362,10 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let nodes = n + u32::from(client_links > 0);
     let mut network = reader.network(n, nodes - n, seed);
     network.validation = payments.map(|it| it.gossip.validation);
-    let until = payments.map(|it| it.until).or(reader.settings.time("until"));
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
     let schedule =
         reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
+    let until = payments.map(|it| it.until(&schedule)).or(reader.settings.time("until"));
     let strategy = reader.settings.word("strategy").map_or(Strategy::Honest, Strategy::named);
     let graph = reader.graph(n);
     reader.check_model(n);

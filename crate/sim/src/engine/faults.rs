@@ -8,7 +8,7 @@ use crate::message_key::MessageKey;
 use crate::network::Route;
 use crate::node::Effect;
 use crate::omissions::Omissions;
-use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry, Selector};
+use crate::schedule::{self, Action, MessageFault, MessageId, ScheduleEntry, Selector};
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,6 +42,10 @@ pub struct Faults {
     partitions: Vec<Vec<NodeId>>,
     /// See [`Self::stable`].
     stable: Tick,
+    /// The latest tick that an entry names.
+    last_tick: Tick,
+    /// See [`Self::applied`].
+    applied: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -81,6 +85,7 @@ impl Faults {
         omissions: Omissions,
     ) -> Self {
         let mut new = Self { omissions, all, initially_byzantine, ..Self::default() };
+        new.last_tick = schedule::last_tick(&new.all);
         for entry in &new.all {
             if let ScheduleEntry::On(message, _) = entry {
                 new.counts.insert((message.from, message.to), 0);
@@ -96,6 +101,7 @@ impl Faults {
     /// if the other entries are there from the start.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
         let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
+        self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
         for entry in entries {
             let later = &self.all[self.next..];
             let index = self.next + later.partition_point(|other| order(other) <= order(&entry));
@@ -119,6 +125,30 @@ impl Faults {
     /// Byzantine nodes do does not count.
     pub fn stable(&self) -> Tick {
         self.stable
+    }
+
+    /// The tick from which on the schedule has nothing left to do, as far as that is known now.
+    /// An entry on a numbered message counts only once that message is sent.
+    pub fn quiet_from(&self) -> Tick {
+        self.last_tick.max(self.stable)
+    }
+
+    /// How often entries have been applied so far. An entry without an end counts once.
+    pub fn applied(&self) -> u32 {
+        self.applied
+    }
+
+    /// Whether all messages from one node to another are lost, if the schedule does nothing more.
+    pub fn loses_all(&self, from: NodeId, to: NodeId) -> bool {
+        let drops_all = |entry: &ScheduleEntry| match entry {
+            ScheduleEntry::On(link, MessageFault::Drop) => {
+                (link.from, link.to) == (from, to) && entry.is_endless()
+            }
+            _ => false,
+        };
+        self.is_cut(from, to)
+            || self.omissions.loses_all()
+            || (self.counts.contains_key(&(from, to)) && self.all.iter().any(drops_all))
     }
 
     /// Whether the schedule has made a node change sides.
@@ -308,6 +338,7 @@ impl Engine {
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
         if event.is_ok() && (is_first || !faults.all[index].is_endless()) {
             faults.stable = faults.stable.max(faults.disturbs_until(&faults.all[index], self.now));
+            faults.applied += 1;
             self.forget_history();
         }
     }
