@@ -22,7 +22,7 @@ const DOUBLE_SPEND = scenarios().get('double-spend') ?? '';
 const RUNS = {
   'a selfish miner': SELFISH,
   'a double spend': DOUBLE_SPEND,
-  'an attacker that gives up': `${PRIVATE.replace('blocks=30', 'blocks=90')}&power=45,45,10`,
+  'an attacker that is far behind': `${PRIVATE.replace('blocks=30', 'blocks=90')}&power=45,45,10`,
   'an attacker with a share of the power': `${PRIVATE}&power=0.2`,
   'a miner that withholds': `${ALL}&n=4&faulty=3&client=none&blocks=15`,
   'honest forks': scenarios().get('lottery-forks') ?? '',
@@ -97,6 +97,13 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const mined = readersOf(run).chain?.blocks ?? [];
   const found = mined.filter(({ miner }) => miner === 2).length;
   assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
+});
+
+test('a selfish miner that is ahead in the end is told what its secret chain gets it', () => {
+  const run = load('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.6');
+  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
+  const told = `With its secret chain it gets ${run.report.measures.faulty_blocks} of 100.`;
+  assert.ok(text.includes(told) && !text.includes('So its share'), text);
 });
 
 test('the ties are those of the states of Eyal and Sirer', () => {

@@ -9,11 +9,11 @@ import { plainText } from '../../www/ui/values.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paymentResults } from '../../www/families/payments/table/results.js';
 import { countPayments, shareHeld } from '../../www/families/payments/counts.js';
-import { has } from '../../www/i18n/index.js';
+import { has, suffixesOf, t } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
-import { narrationAt } from './support/store.js';
+import { load, narrationAt } from './support/store.js';
 import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -145,4 +145,16 @@ test('no chain holds both versions of a payment', () => {
   const run = realIndex(LOTTERY);
   assert.equal(rowAt(run, run.trace.header.ticks).no_double_spend, 'held');
   assert.doesNotMatch(endingOf(run), /both versions/);
+});
+
+test('a lottery without a correct node says so', () => {
+  for (const strategy of ['selfish', 'private']) {
+    const run = load(`v=2&alg=lottery&n=3&t=3&strategy=${strategy}`);
+    assert.match(plainText(endingOf(run)), /^There is no correct node\./);
+  }
+});
+
+test('the steps of the lottery begin with mining, and say when there are pings', () => {
+  assert.equal(suffixesOf('about-lottery.step-')[0], 'mine');
+  assert.match(t('about-lottery.step-link'), /^Only with network=p2psimpy/);
 });

@@ -316,8 +316,16 @@ blocks-secret = Geheime Kette
     .waits = Wird veröffentlicht, wenn sie nach der Lieferung die längere ist.
 blocks-attacker = Die Blöcke des Angreifers
     .note = Er schürft heimlich und veröffentlicht später.
-blocks-split = Netz geteilt: Die Knoten { $nodes } hören die anderen nicht
-    .over = Die Knoten { $nodes } waren getrennt und sind wieder verbunden
+blocks-split =
+    { $count ->
+        [one] Netz geteilt: Knoten { $nodes } hört die anderen nicht
+       *[other] Netz geteilt: Die Knoten { $nodes } hören die anderen nicht
+    }
+    .over =
+        { $count ->
+            [one] Knoten { $nodes } war getrennt und ist wieder verbunden
+           *[other] Die Knoten { $nodes } waren getrennt und sind wieder verbunden
+        }
 blocks-race =
     .equal = Gleich lang
     .ahead = Vorsprung: { $count }
@@ -348,6 +356,7 @@ blocks-lost =
     .ties = Gleichstände: { $won } von { $all } gewonnen.
     .gain = Also wächst sein Anteil.
     .loss = Also sinkt sein Anteil.
+    .secret = Mit seiner geheimen Kette bekommt er { $count } von { $all }.
 blocks-power = seine Rechenleistung: { $share }
 
 details-hops =
@@ -375,6 +384,7 @@ ending-network =
                 Die ehrlichen Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
                 { $agreed } von { event-payments } einig.
         }
+    .no-blocks = Kein Block wurde geschürft.
     .final =
         { $final } von { event-payments } { $final ->
             [one] ist
@@ -457,6 +467,7 @@ narration-chains =
                     { narration-blocks }. Die anderen haben eine andere.
             }
     }
+    .nobody = Es gibt keinen korrekten Knoten.
 event-version =
     { $letter ->
         [u] keine Version

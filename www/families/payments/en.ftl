@@ -332,8 +332,16 @@ blocks-secret = Secret chain
     .waits = Published if it is the longer one after the merchant has shipped.
 blocks-attacker = The attacker’s blocks
     .note = It mines in secret, and publishes later.
-blocks-split = Network split: nodes { $nodes } do not hear the others
-    .over = Nodes { $nodes } were cut off, and are connected again
+blocks-split =
+    { $count ->
+        [one] Network split: node { $nodes } does not hear the others
+       *[other] Network split: nodes { $nodes } do not hear the others
+    }
+    .over =
+        { $count ->
+            [one] Node { $nodes } was cut off, and is connected again
+           *[other] Nodes { $nodes } were cut off, and are connected again
+        }
 blocks-race =
     .equal = Equal length
     .ahead = Attacker leads by { $count }
@@ -364,6 +372,7 @@ blocks-lost =
     .ties = Ties: it won { $won } of { $all }.
     .gain = So its share grows.
     .loss = So its share shrinks.
+    .secret = With its secret chain it gets { $count } of { $all }.
 blocks-power = its computing power: { $share }
 
 ## Details
@@ -395,6 +404,7 @@ ending-network =
                 The honest nodes received { $share } of the payments. They agreed on { $agreed } of
                 { event-payments }.
         }
+    .no-blocks = No block was mined.
     .final =
         { $final } of { event-payments } { $final ->
             [one] is
@@ -479,6 +489,7 @@ narration-chains =
                     The others have another one.
             }
     }
+    .nobody = There is no correct node.
 event-version =
     { $letter ->
         [u] no version

@@ -63,9 +63,11 @@ export const narration = {
   },
 
   end(run) {
-    const { ticks } = run.trace.header;
-    const { payments, chain } = readersOf(run);
+    const { ticks, algorithm } = run.trace.header;
+    const { payments, chain, network } = readersOf(run);
     const count = payments.list.length;
+    if (!chain && algorithm === 'lottery')
+      return t(network.correct.length > 0 ? 'ending-network.no-blocks' : 'narration-chains.nobody');
     if (!chain) {
       const [share, agreed] = [shareHeld(run, ticks), countPayments(run, ticks, 'convergence')];
       return t('ending-network.gossip', { count, share: formatPercent(share), agreed });
@@ -83,6 +85,7 @@ export const narration = {
 /** @param {Run} run @param {Chain} chain @param {number} tick */
 function chainsText(run, chain, tick) {
   const heads = headsAt(run, chain, tick);
+  if (heads.nodeCount === 0) return t('narration-chains.nobody');
   return t('narration-chains', { ...heads, all: heads.same === heads.nodeCount });
 }
 

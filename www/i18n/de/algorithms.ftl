@@ -140,16 +140,18 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
         braucht. Sonst gibt es viele [fork:Forks].
-    .step-link = { about-gossip.step-link }
-    .step-pay = Zahlungen verbreiten sich durch [gossip:Gossip].
     .step-mine = Ein Knoten schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
         Block an das Ende seiner Kette.
-    .step-spread = Die Knoten geben den Block weiter.
+    .step-spread = Die Knoten geben den Block weiter. Wem die Blöcke davor fehlen, der fragt den
+        Absender danach. So holt ein Knoten nach einer Partition oder einem Absturz auf.
     .step-choose = Jeder Knoten setzt die längste Kette fort, die er hat. Wenn zwei Knoten gleichzeitig
         schürfen, gibt es einen [fork:Fork]. Wenn ein Knoten zu einer längeren Kette wechselt, ist das
         eine Reorganisation.
+    .step-pay = Wenn ein Client zahlt, verbreiten sich seine Zahlungen durch [gossip:Gossip].
     .step-confirm = Nach einigen [confirmation:Bestätigungen] gilt eine Zahlung als endgültig. Dann
         liefert der Händler die Ware.
+    .step-link = Nur mit network=p2psimpy: Die Knoten verbinden sich mit Hello-Nachrichten und prüfen
+        ihre Verbindungen mit Pings. Solange keine Antwort kommt, bleibt eine Verbindung beendet.
 
 ## Questions. The button .see opens a run that shows the answer.
 

@@ -129,15 +129,17 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = The honest nodes have more than half of the computing power.
     .assumption-2 = There is much more time between two blocks than a block needs to reach all
         nodes. If not, there are many [fork:forks].
-    .step-link = { about-gossip.step-link }
-    .step-pay = Payments spread by [gossip].
     .step-mine = A node mines a block: it adds the payments that it has in a new block at the end of
         its chain.
-    .step-spread = The nodes pass the block on.
+    .step-spread = The nodes pass the block on. A node that lacks the blocks before it asks the
+        sender for them. So it catches up after a partition or a crash.
     .step-choose = Every node continues the longest chain that it has. If two nodes mine at the same
         time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
+    .step-pay = If a client pays, its payments spread by [gossip].
     .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
         merchant delivers the goods.
+    .step-link = Only with network=p2psimpy: the nodes connect with hello messages and check their
+        connections with pings. A node ends a connection while no answer comes.
 
 ## Questions. The button .see opens a run that shows the answer.
 

@@ -51,7 +51,8 @@ function splitText({ scene: { index, names, now } }) {
   if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
   const named = part.slice(0, 4).map((node) => nodeName(names, node));
   const nodes = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
-  return t(index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over', { nodes });
+  const id = index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over';
+  return t(id, { nodes, count: part.length });
 }
 
 /** @param {Pen} pen @param {Placed} tree */
@@ -200,6 +201,20 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, va
     pen.text(t('blocks-twice.note'), x, y + 14, 'remark');
 }
 
+/** A selfish miner that is ahead will replace the public blocks since the fork.
+ * @param {Placed} tree @returns {string} empty if there are no such blocks */
+function secretLeadText({ scene, teams, chain, mined, best, isAttacker }) {
+  const tip = teams.find(({ hides }) => hides)?.tip ?? best;
+  const all = chain.heightOf(best);
+  const isSelfish = scene.trace.header.settings.strategy === 'selfish';
+  if (!isSelfish || chain.heightOf(tip) <= all || chain.within(best, tip)) return '';
+  const own = mined.filter(
+    ({ position, height, miner }) =>
+      height <= all && isAttacker(miner) && chain.within(position, tip),
+  );
+  return t('blocks-lost.secret', { count: own.length, all });
+}
+
 /** How many blocks the attacker has found, how many of them count, and how many are stale.
  * @param {Pen} pen @param {Placed} tree */
 function drawTally(pen, tree) {
@@ -228,10 +243,11 @@ function drawTally(pen, tree) {
   const shares = { own: formatShortPercent(own), others: formatShortPercent(others) };
   const effect = own < others ? 'gain' : own > others ? 'loss' : null;
   const ties = tiesOf(chain, tree);
+  const result = secretLeadText(tree) || (effect && t(`blocks-lost.${effect}`));
   const text = [
     grid.isRoomy && ties.all > 0 && t('blocks-lost.ties', ties),
     t('blocks-lost.attacker', shares),
-    grid.isRoomy && scene.now >= scene.trace.header.ticks && effect && t(`blocks-lost.${effect}`),
+    grid.isRoomy && scene.now >= scene.trace.header.ticks && result,
   ]
     .filter(Boolean)
     .join(' ');
