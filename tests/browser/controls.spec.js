@@ -38,6 +38,8 @@ for (const algorithm of BUILT_IN) {
   }) => {
     await open(page, 'v=2&alg=leader&n=3');
     await openAlgorithm(page, algorithm);
+    // Neighbours also have controls for the tie and for how liars lie.
+    const most = algorithm === 'neighbours' ? 8 : 6;
     const fields = page.locator('[data-control] :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {
       // A control can bring another one, so they are counted again after each.
@@ -46,7 +48,7 @@ for (const algorithm of BUILT_IN) {
         await settled(page);
         await expect(page.locator('[data-digest]').first()).toBeVisible();
         await expect(page.locator('.notice, #placeholder *, dialog[open]')).toHaveCount(0);
-        expect(await page.locator('#controls .control').count()).toBeLessThanOrEqual(6);
+        expect(await page.locator('#controls .control').count()).toBeLessThanOrEqual(most);
       }
     }
   });

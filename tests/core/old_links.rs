@@ -210,8 +210,10 @@ fn random_links_have_the_runs_that_they_had() {
         cases.for_each(|(link, expected)| {
             let (summary, is_noticed) = now(link);
             let is_lottery = algorithm == "lottery";
-            assert_eq!(is_noticed, is_lottery, "{link}");
-            if !(is_lottery && CHANGED_IN_LOTTERIES.iter().any(|it| link.contains(it))) {
+            let has_random_ties = link.contains("tie=random");
+            assert_eq!(is_noticed, is_lottery || has_random_ties, "{link}");
+            let has_changed = is_lottery && CHANGED_IN_LOTTERIES.iter().any(|it| link.contains(it));
+            if !has_changed && !has_random_ties {
                 assert_eq!(summary, expected, "{link}");
             }
         });

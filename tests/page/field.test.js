@@ -15,6 +15,8 @@ import { parse, sample } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { families, load, narrationAt } from './support/store.js';
 
+/** @import { Family } from '../../www/store/family.js' */
+
 const GRID = 'v=2&alg=neighbours&n=400&tie=random';
 /** Stages of a desktop, a tablet, and a phone upright and sideways. */
 const SIZES = [
@@ -29,7 +31,9 @@ const SIZES = [
 function controlsOf(text) {
   const { valid } = parse(text);
   assert.ok(valid, text);
-  return new Map(families.votes.controls(valid).map((control) => [control.name, control]));
+  /** @type {Family} */
+  const votes = families.votes;
+  return new Map(votes.controls(valid).map((control) => [control.name, control]));
 }
 
 // Defect 114.

@@ -63,16 +63,20 @@ function section(trace, from, to) {
 }
 
 /** Regions grow fast at first, and then ever more slowly. So each section has as many rounds as all
- * before it, and takes little longer than the last one. @param {Trace} trace */
+ * before it, and takes little longer than the one before. The last one also has the rounds that
+ * are left. @param {Trace} trace */
 function sectionsOfRounds({ header: { round_spans: spans } }) {
   /** @type {PlaybackSection[]} */
   const sections = [];
-  for (let first = 0; first < spans.length; first = Math.max(1, 2 * first)) {
-    const rounds = spans.slice(first, Math.max(1, 2 * first));
+  let first = 0;
+  while (first < spans.length) {
+    const next = Math.max(1, 2 * first);
+    const rounds = spans.slice(first, 2 * next > spans.length ? spans.length : next);
     const { from } = rounds[0];
     const { to } = rounds[rounds.length - 1];
     const ms = (FIRST_ROUND_MS * rounds.length) / Math.max(first, 1) ** (2 / 3);
     sections.push({ from, to, pace: Math.max(1, to - from) / ms });
+    first += rounds.length;
   }
   return sections;
 }

@@ -81,8 +81,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     effects: Vec<Effect>,
     /// Whether anything may still be sent.
     open: bool,
-    /// Whether a message was not sent because of the limit.
-    is_full: bool,
+    /// The limit of messages, once it has kept one from being sent.
+    reached_limit: Option<u32>,
     /// Whether that ends the run at once. Otherwise the messages on their way still arrive.
     ends_when_full: bool,
     /// The last round that has ended, and when.
@@ -117,7 +117,7 @@ impl Engine {
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
-            is_full: false,
+            reached_limit: None,
             ends_when_full: false,
             ended: 0,
             last_round_end: None,
@@ -146,12 +146,12 @@ impl Engine {
 
     /// The limit of messages, if it has kept one from being sent.
     pub fn reached_message_limit(&self) -> Option<u32> {
-        self.is_full.then_some(self.limit)
+        self.reached_limit
     }
 
     #[inline]
     fn end_if_full(&mut self) {
-        if self.is_full && self.ends_when_full {
+        if self.ends_when_full && self.reached_limit.is_some() {
             self.cut();
         }
     }

@@ -251,7 +251,9 @@ impl Evaluation {
         let is_over = self.observe();
         if self.voting.update == Update::InPlace || !is_over {
             self.sent += self.honest_links;
-            senders.into_iter().for_each(|node| self.send(node));
+            for node in senders {
+                self.send(node);
+            }
         }
         if is_over {
             return true;

@@ -177,7 +177,7 @@ impl Engine {
     /// run has ended.
     pub(super) fn may_send(&mut self, from: NodeId) -> bool {
         if self.open && self.trace.tally().sent >= self.limit {
-            self.is_full = true;
+            self.reached_limit = Some(self.limit);
             self.open = false;
         }
         self.open && self.online(from)
