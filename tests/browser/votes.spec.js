@@ -53,7 +53,6 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await expect(page.locator('#panel option:checked')).toHaveText(/^Node 24/);
 });
 
-// Defect 114.
 test('the reader takes the largest grid, and sees the whole number', async ({ page }) => {
   await page.goto('./#v=2&alg=neighbours&n=25');
   const nodes = page.getByRole('spinbutton', { name: 'Nodes', exact: true });
@@ -91,7 +90,6 @@ test('dragging paints starting values, and the link keeps them @firefox', async 
   await addressHas(page, `inputs=${inputs.with(0, 'b')}`);
 });
 
-// Defect 116.
 test('Many runs shows which value wins, and with which share', async ({ page }) => {
   await page.goto('./?view=many-runs#v=2&alg=neighbours&n=9&shares=0,1');
   const show = page.getByRole('combobox', { name: 'Show' });

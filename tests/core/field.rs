@@ -14,7 +14,6 @@ fn report(text: &str) -> Report {
 
 /// A second implementation found stripes in 33.2 % of 3,000 runs, after 265 rounds on average.
 /// For large grids Barros, Krapivsky and Redner (2009) give 35.6 %.
-/// Defect 113.
 #[test]
 fn a_third_of_the_grids_with_random_ties_freeze_in_stripes() {
     let row = cell("alg=neighbours&n=1024&tie=random", 2_000);
@@ -42,7 +41,6 @@ fn a_frozen_grid_has_straight_stripes() {
 }
 
 /// Two rows of A above two rows of B: no node has a tie.
-/// Defect 113.
 #[test]
 fn a_frozen_state_ends_a_run_although_ties_are_random() {
     let stripes = "alg=neighbours&n=16&tie=random&inputs=a,a,a,a,a,a,a,a,b,b,b,b,b,b,b,b";
@@ -61,7 +59,6 @@ fn a_state_with_a_random_tie_is_not_frozen() {
     assert_eq!(row["verdicts"]["convergence_held"]["count"], 500);
 }
 
-/// Defect 113.
 #[test]
 fn the_default_of_rounds_lets_large_grids_finish() {
     assert_eq!(cell("alg=neighbours&n=4096&tie=random", 40)["limits"], json!({}));
@@ -69,7 +66,7 @@ fn the_default_of_rounds_lets_large_grids_finish() {
     assert!(largest.messages.sent > 1_000_000 && largest.limit.is_none(), "{:?}", largest.limit);
 }
 
-/// The time of a run grows with its events. Defect 113.
+/// The time of a run grows with its events.
 #[test]
 fn a_run_with_liars_that_never_settles_has_few_events() {
     for (size, rounds) in [("n=25&t=8", 100), ("n=256&t=20", 100), ("n=400&t=20", 1_000)] {
@@ -96,7 +93,6 @@ fn only_a_large_run_on_a_reliable_network_has_no_messages() {
     }
 }
 
-/// Defect 116.
 #[test]
 fn a_sweep_says_which_value_won_and_with_which_share() {
     // With `tie=own`, no node of these rings changes.
@@ -114,7 +110,6 @@ fn a_sweep_says_which_value_won_and_with_which_share() {
     assert_eq!((measures.get("winner"), measures["winner_pm"]), (None, 500));
 }
 
-/// Defect 116.
 #[test]
 fn the_command_prints_what_the_nodes_hold() {
     let run = |keys: &str| command::call(&["run", &format!("alg=neighbours&{keys}")], "").out;
@@ -127,7 +122,6 @@ fn the_command_prints_what_the_nodes_hold() {
     assert!(large.contains("no messages"), "{large}");
 }
 
-/// Defect 118.
 #[test]
 fn a_regular_graph_has_a_default_degree_for_any_number_of_nodes() {
     for (n, degree) in [(1, 0), (2, 1), (4, 3), (5, 4), (9, 4)] {
@@ -139,7 +133,7 @@ fn a_regular_graph_has_a_default_degree_for_any_number_of_nodes() {
 }
 
 /// Node 0 hears A from node 1 after 50 ms, and B from node 2 after 1 ms. The guide must say that
-/// the lower id wins, and not the earlier message. Defect 118.
+/// the lower id wins, and not the earlier message.
 #[test]
 fn the_guide_says_who_wins_with_tie_first_and_what_is_valid() {
     let network = "latency=1ms,50ms,50ms,1ms&regions=0,1,0";

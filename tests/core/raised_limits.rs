@@ -134,7 +134,7 @@ fn a_run_that_waits_for_a_restart_after_until_is_open() {
 /// With lost messages the engine runs it, and a ring needs far more rounds than fit.
 const ENDLESS: &str = "alg=neighbours&n=2001&graph=ring&update=sync&tie=random&loss=0.01";
 
-/// Defect 113. The limit falls into a round, whose other votes no node may take for silence.
+/// The limit falls into a round, whose other votes no node may take for silence.
 #[test]
 fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
     let run = finish(ENDLESS);
@@ -146,7 +146,6 @@ fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
     assert!(last(EventKind::HOLD) < last(EventKind::SEND));
 }
 
-/// Defect 113.
 #[test]
 fn the_command_and_a_sweep_name_the_limit_that_ends_a_run() {
     let flipping = "alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000";

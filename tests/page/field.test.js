@@ -36,7 +36,6 @@ function controlsOf(text) {
   return new Map(votes.controls(valid).map((control) => [control.name, control]));
 }
 
-// Defect 114.
 test('on a grid and on a ring, the squares of neighbours touch', () => {
   for (const keys of ['n=2500&update=sync', 'n=64', 'n=300', 'n=300&graph=ring']) {
     const run = load(`v=2&alg=neighbours&${keys}`);
@@ -118,7 +117,7 @@ test('a node hears what a full trace delivers to it, apart from lies', () => {
     assert.deepEqual(heardBy(large, ticks, node), known, `node ${node}`);
   }
   const corner = load('v=2&alg=neighbours&n=400&faulty=1&shares=1,0');
-  assert.equal(hearingText(corner, 0, 0), 'It hears 1 × A, 1 faulty node.');
+  assert.equal(hearingText(corner, 0, 0), 'It hears 1\u00a0×\u00a0A, 1 faulty node.');
 });
 
 test('a stroke changes the starting values under it, and no others', () => {
@@ -147,7 +146,6 @@ test('the first rounds play slowly enough to see, and a thousand take about a mi
   assert.ok(roundAfter.length > 300 && roundAfter.length < 900, `${roundAfter.length / 10} s`);
 });
 
-// Defect 113.
 test('the last sentence names the limit that has ended the run', () => {
   const flipping = 'v=2&alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000';
   for (const [text, words] of [
@@ -170,7 +168,7 @@ test('the control of nodes goes up to 10,000 on a grid or a ring, and sets no li
   }
 });
 
-// Defect 117. The lesson's liars tell different neighbours different values.
+// The lesson's liars tell different neighbours different values.
 test('a control says how liars lie, and with it seven of them spoil half of the runs', () => {
   const text = 'v=2&alg=neighbours&n=25&graph=random&t=7';
   assert.ok(!controlsOf(withParams(text, { t: 0 })).has('strategy'));

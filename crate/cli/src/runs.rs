@@ -2,9 +2,9 @@
 //! follow from the grid alone, so all shards have the same ones.
 
 use crate::sentences;
-use bivouac::Measure;
 use bivouac::protocols::PARAMS;
 use bivouac::sweep::{Block, DURATION, Grid, RunResult, measures, quoted};
+use bivouac::{Limit, Measure};
 use serde::Serializer;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -110,7 +110,7 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
         (Column::new("PROPERTY", verdict, property), Field::Verdict("")),
         (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
         (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
-        (Column::new("limit", ColumnType::Text(&[]), limit), Field::Limit),
+        (Column::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
     ];
     columns.extend(measures().map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));

@@ -80,8 +80,9 @@ pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     if ["gossip", "lottery"].contains(&&*algorithm) {
         old.payments(algorithm == "lottery");
     }
-    if ["majority", "neighbours"].contains(&&*algorithm) {
-        old.vote(algorithm == "neighbours");
+    // A frozen state did not end such a vote.
+    if old.get("tie") == Some("random") && algorithm != "om" {
+        old.differences.push("tie=random".into());
     }
     old.schedule(&algorithm);
     for key in GONE.iter().chain(&["clients"]) {
@@ -213,17 +214,6 @@ impl<'a> Old<'a> {
             self.drop_unless("then", "", &["none"]);
         }
         name
-    }
-
-    fn vote(&mut self, among_neighbours: bool) {
-        // A frozen state did not end such a run.
-        if self.get("tie") == Some("random") {
-            self.differences.push("tie=random".into());
-        }
-        // The default of `rounds` did not depend on faulty nodes.
-        if among_neighbours && ["t", "t_pm", "bad"].iter().any(|key| self.get(key).is_some()) {
-            self.keep("rounds", "1000");
-        }
     }
 
     fn graph(&mut self, algorithm: &str) {

@@ -45,6 +45,10 @@ pub enum Limit {
 }
 
 impl Limit {
+    /// The codes of all limits.
+    pub const CODES: &[&str] =
+        &["rounds", "until", "messages", "changes", "churn", "blocks", "race", "draws"];
+
     /// The limit at which `engine` has ended the run of `scenario`, if there is one.
     pub(crate) fn of(scenario: &Scenario, engine: &Engine) -> Option<Self> {
         if let Some(max) = engine.reached_message_limit() {

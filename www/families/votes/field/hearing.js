@@ -50,7 +50,7 @@ export function hearingText(run, tick, node) {
   const values = heardBy(run, tick, node).map(({ value }) => value);
   const known = values.filter((value) => value !== null);
   const parts = countValues(header, known).map(
-    ({ letter, count }) => `${count} × ${valueStyle(letter).letter}`,
+    ({ letter, count }) => `${count}\u00a0×\u00a0${valueStyle(letter).letter}`,
   );
   const count = values.length - known.length;
   if (count > 0) parts.push(t('field-hears.faulty', { count }));
