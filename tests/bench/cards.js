@@ -1,4 +1,4 @@
-// How long a click on an action of the stage takes until its run is drawn, and how long a frame
+// How long a click on the button of a fault takes until its run is drawn, and how long a frame
 // takes while the cards play, for Raft with five nodes in Chromium.
 
 import { CLICK, FRAME, median, quantile } from './support/rows.js';
@@ -42,7 +42,7 @@ async function visit(page, url) {
   const frames = await page.evaluate(frameTimes, FRAMES);
   const clicks = [];
   for (const action of ACTIONS) {
-    const button = page.locator(`#stage [data-fault=${action}][aria-disabled=false]`);
+    const button = page.locator(`[data-fault=${action}]`).first();
     clicks.push(await button.evaluate(timeOfClick));
   }
   return [median(clicks), quantile(frames, 0.95)];
@@ -50,7 +50,7 @@ async function visit(page, url) {
 
 await measurePage(
   [
-    { what: 'From a click on the stage to its run, Raft with five nodes', goal: CLICK },
+    { what: 'From a click on a fault to its run, Raft with five nodes', goal: CLICK },
     { what: 'A frame while Raft with five nodes plays, p95', goal: FRAME },
   ],
   visit,

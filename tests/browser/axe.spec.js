@@ -48,10 +48,9 @@ const STATES = {
     await page.keyboard.press('End');
     await page.locator('svg.tree [data-message] path').first().waitFor();
   },
-  'with a decision that is asked about, in Events': async (page) => {
+  'with Events': async (page) => {
     await page.keyboard.press('End');
     await choose(page, 2);
-    await page.locator('.why-ask').click();
     await openView(page, 'events');
     await page.locator('[role=slider]').click();
   },
@@ -132,7 +131,7 @@ const STATES = {
   'with an edit, and a traitor played by hand': async (page) => {
     await open(page, 'v=2&alg=om&n=5&t=1&at=4ms');
     await choose(page, 2);
-    await page.getByRole('group', { name: 'Change the run at General 2' }).waitFor();
+    await page.locator('.card > header[data-node="2"]').waitFor();
     await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
     await page.locator('[data-action=undo]').waitFor();

@@ -1,5 +1,4 @@
-// The views of a run: the reader asks why a general decided, in Details and in Events, and
-// sees what led to it; watches a tree grow; and changes the time scale.
+// The views of a run: the reader searches an event, watches a tree grow, and changes the time scale.
 
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
@@ -17,28 +16,6 @@ async function open(page, text = SEVEN) {
 /** @param {Page} page @returns {Promise<number>} the tick of the playhead */
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
-
-test('the past of a decision is highlighted on request, until Escape', async ({ page }) => {
-  await open(page);
-  await page.locator('.node-choice').selectOption('3');
-  const bar = page.locator('.why-bar');
-  await expect(bar).toHaveCount(0);
-  await expect(page.locator('.why-ask'), 'it has not decided yet').toHaveCount(0);
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await page.getByRole('button', { name: 'Why does General 3 decide retreat?' }).click();
-  await expect(bar).toContainText('51 of 156 messages led to this decision');
-  await openView(page, 'events');
-  await expect(bar).toBeVisible();
-  await expect(page.locator('.event-aside').first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(bar).toHaveCount(0);
-  await expect(page.locator('.event-aside')).toHaveCount(0);
-  const rows = page.locator('.why-row');
-  await rows.last().click();
-  await expect(bar).toContainText(/Why does General \d decide retreat\?/);
-  await bar.getByRole('button').click();
-  await expect(bar).toHaveCount(0);
-});
 
 test('the search in Events finds an event, and the playhead moves there', async ({ page }) => {
   await open(page);
@@ -130,13 +107,4 @@ test('Share shows the digest of the run', async ({ page }) => {
   const digest = await page.locator('[data-digest]').getAttribute('data-digest');
   await page.keyboard.press('s');
   await expect(page.getByRole('dialog')).toContainText(`Digest of the run: ${digest}`);
-});
-
-test('a question and its bar are no wider than the narrowest page', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
-  await open(page, `${SEVEN}&at=last-decision`);
-  await page.locator('.node-choice').selectOption('3');
-  await page.locator('.why-ask').click();
-  await expect(page.locator('.why-bar')).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
 });

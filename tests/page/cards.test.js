@@ -8,7 +8,6 @@ import { boxAround, overlap } from '../../www/draw/text-layout.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { nextCommand } from '../../www/store/fault-schedule.js';
 import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
-import { placeActions } from '../../www/views/stage/actions.js';
 import { cardOf, contentOf, entryText } from '../../www/families/programs/cards/content.js';
 import { layOut } from '../../www/families/programs/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
@@ -99,37 +98,16 @@ test('a screen reader and the narration tell what a card shows', () => {
   assert.equal(narrationAt(RUN, 620_000), 'Node 0 commits its log up to entry 1.');
 });
 
-test('five cards fit on each screen, and the actions cover none of them', () => {
+test('five cards fit on each screen', () => {
   const scene = at(0, load(scenario(5)));
   for (const size of SIZES) {
     const layout = layOut(scene, size) ?? assert.fail(`dots at ${size.width}`);
-    const bar = { width: Math.min(450, size.width - 8), height: 38 };
-    layout.boxes.forEach((box, id) => {
+    layout.boxes.forEach((box) => {
       assert.ok(box.x >= 0 && box.x + box.width <= size.width && box.y >= 0);
-      const actions = { ...placeActions(layout, id, bar), ...bar };
       for (const other of layout.boxes) {
         assert.ok(other === box || !overlap(box, other));
-        assert.ok(!overlap(actions, other), `${size.width}, node ${id}`);
       }
     });
-  }
-});
-
-test('on a desktop, the actions cover neither the tag below a card nor the legend', () => {
-  const scene = at(0, load('v=2&alg=raft&n=5'));
-  const bar = { width: 450, height: 38 };
-  // A lower stage has no space beside the two nodes in the middle.
-  for (const [height, ids] of /** @type {const} */ ([
-    [500, [2, 3]],
-    [570, [0, 1, 2, 3, 4]],
-  ])) {
-    const layout = layOut(scene, { width: 920, height }) ?? assert.fail('dots');
-    const tags = layout.boxes.map((box) => ({ ...box, y: box.y + box.height, height: 12 }));
-    const legend = { x: 0, y: height - 24, width: 920, height: 24 };
-    for (const id of ids) {
-      const actions = { ...placeActions(layout, id, bar), ...bar };
-      assert.ok(![...tags, legend].some((box) => overlap(actions, box)), `${height}, node ${id}`);
-    }
   }
 });
 

@@ -28,7 +28,6 @@ function sceneOf(text) {
     now: trace.header.ticks,
     selection: null,
     hover: null,
-    past: null,
   };
 }
 

@@ -9,7 +9,6 @@ import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Action, State } from '../store/state.js' */
 
 /** The keys of each action. */
 const SHORTCUTS = {
@@ -42,12 +41,6 @@ const WITH_FEW_CONTROLS = [
   'escape',
 ];
 
-/** What Escape closes: first the question “Why?”, then the selection.
- * @param {State} state @returns {Action} */
-function escapeAction({ why }) {
-  return why === null ? { type: 'select', target: null } : { type: 'why', event: null };
-}
-
 /** @param {Store} store @param {Commands} commands
  * @returns {Record<Shortcut, (key: string) => unknown>} */
 function actionsOf(store, commands) {
@@ -69,7 +62,7 @@ function actionsOf(store, commands) {
     settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),
     share: () => dispatch({ type: 'dialog', dialog: 'share' }),
     help: () => dispatch({ type: 'dialog', dialog: 'help' }),
-    escape: () => dispatch(escapeAction(state)),
+    escape: () => dispatch({ type: 'select', target: null }),
   };
 }
 

@@ -3,7 +3,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView, switchView } from '../ui/view.js';
-import { whyBar } from '../ui/why.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -60,11 +59,11 @@ export const mount = defineView(({ store }, services) => {
   /** @type {(() => void) | undefined} */
   let unmount;
   return {
-    reads: ['view', 'preview', 'why', store.run],
+    reads: ['view', 'preview', store.run],
     render(state) {
       const active = activeView(state);
       const { tab } = VIEWS[active];
-      return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, tab)}
+      return html`${tabList(store, tab)}
         <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${tab}">
           ${diagramChoice(store, active)}${body}</div>`;
     },

@@ -65,7 +65,6 @@ const TABLE = {
   'arrow-accent': { fill: 'accent' },
   label: { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
   'label-lie': { fill: 'violated', size: 11.5, weight: 700, anchor: 'middle', halo: 'paper' },
-  cause: { stroke: 'accent', width: 1.4, opacity: 0.7 },
   'relay-path': { stroke: 'accent', width: 6, opacity: 0.32 },
   // legend and captions
   legend: { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },

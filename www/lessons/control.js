@@ -263,6 +263,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
       current(store.state().history)?.edit ? showRun(step().scenario, true) : replay(store, step()),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
     showSolution,
+    openEdited: commands.openEdited,
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),
   };

@@ -8,7 +8,8 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
-import { stepShows } from '../store/lesson-state.js';
+import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { lessonActions } from '../ui/fault-menus.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
@@ -291,6 +292,7 @@ function runsPart(sets, { opened }, { watch }) {
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
+  const actions = el.ownerDocument.createElement('div');
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -308,6 +310,7 @@ export const mount = defineView(({ el, store }, control) => {
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>
+      ${invitesActions(state) ? actions : nothing}
       ${goal ? nothing : program}
       ${question ? questionPart(question, lesson, control, store) : nothing}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
@@ -319,6 +322,7 @@ export const mount = defineView(({ el, store }, control) => {
   return {
     reads: [...reads, hasEnded],
     render: template,
+    dispose: lessonActions(actions, store, control),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // After a step, the focus goes to the new heading. It does not move when the lesson opens.

@@ -91,16 +91,9 @@ const CHANGES = {
     return { playing: true, now: state.now >= state.ticks ? 0 : state.now };
   },
   speed: (_, { speed }) => ({ speed }),
-  select: (state, { target }) =>
-    sameTarget(state.selection, target)
-      ? {}
-      : {
-          selection: target,
-          why: target === null ? null : state.why,
-        },
+  select: (state, { target }) => (sameTarget(state.selection, target) ? {} : { selection: target }),
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
-  why: (_, { event }) => ({ why: event }),
   view: (_, { view }) => ({ view }),
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),

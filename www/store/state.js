@@ -69,7 +69,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {boolean} playing @property {number} speed
  * @property {Target | null} selection @property {Target | null} hover
  * @property {StageOptions} stage
- * @property {number | null} why the event whose causes are shown
  * @property {string} view the name of the view that was chosen
  * @property {Theme} theme @property {DialogName} dialog
  * @property {Description | null} description the parameter table
@@ -96,7 +95,6 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
- *   | { type: 'why', event: number | null }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }
  *   | { type: 'check', change: Partial<Check> }
@@ -126,7 +124,6 @@ export const NO_RUN = Object.freeze({
   playing: false,
   selection: null,
   hover: null,
-  why: null,
   progress: null,
 });
 

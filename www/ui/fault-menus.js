@@ -1,5 +1,5 @@
-// The menus that edit the fault schedule: the actions at a node on the stage, and in Details the
-// forms for a node and for a message, and the list of the run's faults.
+// The menus that edit the fault schedule: one for a node, one for a message, and the list of the
+// run's faults. They stand in Details. A lesson may show the buttons for a node.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -15,13 +15,14 @@ import {
   setLies,
   toggleFaulty,
 } from '../store/fault-schedule.js';
+import { invitesActions } from '../store/lesson-state.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
-import { inputValue } from './view.js';
+import { defineView, inputValue } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -30,6 +31,7 @@ import { MS, tickOf } from '../trace/time.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
+/** @import { Mount } from './view.js' */
 
 /** What all parts of a menu need.
  * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'>
@@ -41,8 +43,8 @@ const PENDING_MAX = 24;
 /** How many other values a message's menu offers as buttons. */
 const BUTTONS_MAX = 8;
 
-/** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
- * @returns {Menu | null} */
+/** @param {State} state @param {Store} store @param {Run} run
+ * @param {Pick<Commands, 'openEdited'>} commands @returns {Menu | null} */
 function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
   if (!valid || !run.trace.header.has_messages) return null;
@@ -54,9 +56,10 @@ function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdit
 /** @param {unknown} text */
 const note = (text) => html`<p class="small quiet">${text}</p>`;
 
-/** @param {string} name @param {string} title @param {unknown} body */
-const section = (name, title, body) =>
-  html`<section class="part faults" data-faults=${name}><h3>${title}</h3>${body}</section>`;
+/** It gets the focus of a button that goes.
+ * @param {string} name @param {string} title @param {unknown} body */
+const section = (name, title, body) => html`<section class="part faults" data-faults=${name}
+  role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /** @param {Menu} menu @param {Fault} fault */
 const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
@@ -207,74 +210,79 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
     ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
 }
 
-/** Which actions a run has, and whether each has an effect on a node now.
- * @param {Menu} menu @param {number} node @returns {[Fault, boolean][]} */
-function actionsOf(menu, node) {
-  const {
-    run: {
-      trace,
-      index: { faults },
-    },
-    now,
-    isOver,
-  } = menu;
-  const { request = false } = trace.header.program ?? {};
+/** The faults of a node that take one click, as far as they have an effect now. Each has its own
+ * place in the list, so that a button with the focus does not become an unrelated one.
+ * @param {Menu} menu @param {number} node */
+function nodeButtons(menu, node) {
+  const { run, now, isOver } = menu;
+  const { trace } = run;
+  const { faults } = run.index;
   const isUp = !faults.crashed(now, node);
+  const isRunning = isUp && !isOver;
   const hasTimer = !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
   const isAlone = faults.groups(now).some((group) => group.length === 1 && group[0] === node);
-  /** @type {([Fault, boolean] | false)[]} */
-  const all = [
-    [{ kind: 'crash', node }, isUp && !isOver],
-    [{ kind: 'restart', node }, !isUp],
-    hasTimers(trace) && [{ kind: 'timeout', node }, isUp && hasTimer && !isOver],
-    [{ kind: 'isolate', node }, !isAlone && !isOver],
-    [{ kind: 'heal' }, faults.partitioned(now)],
-    request && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
+  const takesRequests = Boolean(trace.header.program?.request);
+  /** @type {(Fault | false)[]} */
+  const possible = [
+    isUp ? !isOver && { kind: 'crash', node } : { kind: 'restart', node },
+    isRunning && hasTimers(trace) && hasTimer && { kind: 'timeout', node },
+    !isOver && !isAlone && { kind: 'isolate', node },
+    faults.partitioned(now) && { kind: 'heal' },
+    isUp && takesRequests && { kind: 'request', node, value: nextCommand(menu) },
   ];
-  return all.filter((action) => action !== false);
+  const button = (/** @type {Fault} */ fault) => html`<button data-fault=${fault.kind}
+    title=${t(`fault-help.${fault.kind}`)} @click=${() => menu.openEdited(addFault(menu, fault))}
+    >${t(`fault-action.${fault.kind}`)}</button>`;
+  return possible.map((fault) => (fault ? button(fault) : nothing));
 }
 
-/** The buttons at a node on the stage. One without an effect stays, so that it keeps the focus.
- * @param {State} state @param {Store} store @param {Run} run @param {number} node
- * @param {Commands} commands */
-export function nodeActions(state, store, run, node, commands) {
-  const menu = menuOf(state, store, run, commands);
-  if (!menu) return nothing;
-  const buttons = actionsOf(menu, node).map(
-    ([fault, isPossible]) => html`<button data-fault=${fault.kind} aria-disabled=${!isPossible}
-      title=${t(`fault-help.${fault.kind}`)}
-      @click=${() => isPossible && menu.openEdited(addFault(menu, fault))}
-      >${t(`fault-action.${fault.kind}`)}</button>`,
-  );
-  return html`<div role="group" aria-label=${t('fault-action', { node: menu.name(node) })}>${buttons}</div>`;
+/** Makes a node faulty or honest. @param {Menu} menu @param {number} node */
+function roleButton(menu, node) {
+  const when = menu.now === 0 ? 'start' : 'now';
+  const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
+  return html`<button data-fault="turn" @click=${() => menu.openEdited(toggleFaulty(menu, node))}
+    >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
 }
 
 /** @param {Menu} menu @param {number} node */
 function nodeForms(menu, node) {
-  const faults = menu.run.index.faults;
-  if (faults.crashed(menu.now, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
+  if (menu.run.index.faults.crashed(menu.now, node)) return nothing;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
-  const isFaulty = faults.faulty(menu.now, node);
-  const label = tFor(
-    menu.valid,
-    `fault-make-${menu.now === 0 ? 'start' : 'now'}.${isFaulty ? 'honest' : 'faulty'}`,
-  );
-  const toggle = html`<button data-fault="turn"
-    @click=${() => menu.openEdited(toggleFaulty(menu, node))}>${label}</button>`;
-  const isClient = node >= menu.valid.n;
-  return html`${note(t('fault-intro'))}
-    ${isClient ? nothing : html`<div class="fault-row">${toggle}</div>`}
-    ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${isFaulty && hasValues(menu.run.trace) ? lieForms(menu, node) : nothing}`;
+  const canLie = menu.run.index.faults.faulty(menu.now, node) && hasValues(menu.run.trace);
+  return html`${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
+    ${canLie ? lieForms(menu, node) : nothing}`;
 }
 
-/** The faults of a node that need more than one click, and whether it is faulty.
+/** All that the reader can do to a node at the playhead.
  * @param {State} state @param {Store} store @param {Run} run @param {number} node
  * @param {Commands} commands */
 export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
-  return menu ? section('node', t('fault-title'), nodeForms(menu, node)) : nothing;
+  if (!menu) return nothing;
+  const isClient = node >= menu.valid.n;
+  const canTurn = !isClient && !menu.isOver && !run.index.faults.crashed(menu.now, node);
+  const body = html`<div class="fault-row">${nodeButtons(menu, node)}${
+    canTurn ? roleButton(menu, node) : nothing
+  }</div>${nodeForms(menu, node)}`;
+  return section('node', t('fault-title'), body);
 }
+
+/** The buttons for the selected node, in a step of a lesson that invites them.
+ * @type {Mount<Pick<Commands, 'openEdited'>>} */
+export const lessonActions = defineView(({ store }, commands) => ({
+  reads: ['lesson', 'selection', 'now', store.run],
+  render(state) {
+    const run = store.run();
+    const menu = run && invitesActions(state) && menuOf(state, store, run, commands);
+    if (!menu || state.selection?.kind !== 'node') return nothing;
+    const node = state.selection.id;
+    const row = html`<div class="fault-row">${nodeButtons(menu, node)}</div>`;
+    return section('node', capitalize(menu.name(node)), [
+      row,
+      menu.isOver ? note(t('fault-over')) : nothing,
+    ]);
+  },
+}));
 
 /** @param {Menu} menu @param {number} message */
 function alterButtons(menu, message) {

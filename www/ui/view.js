@@ -58,7 +58,12 @@ export function defineView(create) {
       rendered = { state, inputs: inputsOf(view, state) };
       // A browser's translation can move words between the texts of a sentence.
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
+      const focused = el.ownerDocument.activeElement;
+      const group = focused?.closest('[role=group][tabindex]');
       render(view.render(state), el);
+      // If the element with the focus is gone, the keyboard goes on from its group.
+      if (!focused?.isConnected && group instanceof HTMLElement)
+        group.focus({ preventScroll: true });
       view.updated?.(state, previous);
     }
 

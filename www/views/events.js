@@ -4,12 +4,10 @@
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
-import { causalPastOf } from '../trace/causal-past.js';
 import { plainText } from '../ui/values.js';
 import { eventButton, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, inputValue, isHovered } from '../ui/view.js';
-import { whyButton } from '../ui/why.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -94,17 +92,15 @@ function searchBar(store, search, onChange) {
 
 /** @param {Store} store @param {Run} run @param {number} event @param {number | null} match */
 function eventRow(store, run, event, match) {
-  const past = causalPastOf(run, store.state().why);
   const current = currentEvent(store);
   const classes = [
     event === current && 'event-now',
     event > current && 'event-later',
     event === match && 'event-found',
-    past && (past.events[event] ? 'event-lit' : 'event-aside'),
   ];
   const options = { classes: classes.filter(Boolean).join(' '), isCurrent: event === current };
   return html`<li aria-setsize=${run.trace.events.length} aria-posinset=${event + 1}>
-    ${eventButton(store, run, event, options)}${whyButton(store, run, event)}
+    ${eventButton(store, run, event, options)}
   </li>`;
 }
 
@@ -130,7 +126,7 @@ export const mount = defineView(({ el, store, query, update }) => {
     else scrollToCurrent();
   }
   return {
-    reads: ['now', 'preview', 'phase', 'why'],
+    reads: ['now', 'preview', 'phase'],
     responsive: true,
     render() {
       const run = store.run();

@@ -53,7 +53,7 @@ export function narrateWorlds(runs, tick, hasEnded) {
 function worldsOf(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
-  const own = { now: tick, selection: null, hover: null, why: null };
+  const own = { now: tick, selection: null, hover: null };
   return (lesson?.runs ?? []).map((run, i) => {
     const { label, groupSize } = lesson?.show.worlds[i] ?? { label: '', groupSize: 1 };
     const scene = { ...sceneOf(run, { ...state, ...own }), lastTick: run.trace.header.ticks };

@@ -69,13 +69,6 @@ const SCENES = {
       await page.locator('[data-sweep=done]').waitFor({ timeout: 60000 });
     },
   },
-  why: {
-    run: 'notebook-4-2',
-    go: async (page) => {
-      await choose(page, 1, 1);
-      await page.getByRole('button', { name: /^Why/ }).first().click();
-    },
-  },
   peer: { run: 'double-spend', go: (page) => choose(page, 0, 0.6) },
   voter: { run: 'neighbours-cell', go: (page) => choose(page, 2, 0.4) },
 };

@@ -27,12 +27,6 @@ details-state = Zustand und Timer
     .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
 details-timer = Timer „{ $name }“
     .due = läuft ab in { $ms } ms
-details-latest = Letzte Nachrichten
-    .more =
-        { $count ->
-            [one] und 1 frühere Nachricht
-           *[other] und { $count } frühere Nachrichten
-        }
 
 details-message =
     .round = Nachricht in Runde { $round }

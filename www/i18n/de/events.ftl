@@ -79,19 +79,3 @@ events-find = Ereignis suchen
     .none = Nichts gefunden.
     .unfinished =
         Nichts in { $searched } Ereignissen gefunden. Drücke noch einmal, um weiterzusuchen.
-
-why-title = Warum?
-why-decides = Warum entscheidet sich { $node } für { $value }?
-why-holds = Warum hält { $node } { $value }?
-why-close = Wieder alle Nachrichten zeigen
-    .key = Esc
-why-past =
-    { $count ->
-        [0] Keine Nachricht hat zu dieser Entscheidung geführt.
-        [one]
-            1 von { details-all-messages } hat zu dieser Entscheidung geführt. Jede Ansicht hebt
-            sie hervor.
-       *[other]
-            { $count } von { details-all-messages } haben zu dieser Entscheidung geführt. Jede
-            Ansicht hebt sie hervor.
-    }

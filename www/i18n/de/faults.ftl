@@ -14,7 +14,6 @@ fault-label =
     .literal = Wert in Python
 fault-in-transit = Nachrichten unterwegs
     .more = und { $count } weitere
-fault-crashed = Er ist ausgefallen.
 fault-over =
     Nach diesem Zeitpunkt geschieht nichts mehr. Gehe in der Zeit zurück, um etwas zu ändern.
 fault-intro = Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.
@@ -24,7 +23,7 @@ fault-go-to-sending = Zum Zeitpunkt, an dem sie gesendet wurde
 fault-not-in-transit = Zu diesem Zeitpunkt ist sie nicht unterwegs.
 fault-remove = Rückgängig
 fault-list = Eingriffe in diesen Lauf
-fault-action = Eingriffe bei { $node }
+fault-action =
     .crash = Ausfall
     .restart = Neustart
     .timeout = Timeout

@@ -31,12 +31,6 @@ details-state = State and timers
     .truncated = This run is too long to record the states up to this moment.
 details-timer = Timer “{ $name }”
     .due = fires in { $ms } ms
-details-latest = Latest messages
-    .more =
-        { $count ->
-            [one] and 1 earlier message
-           *[other] and { $count } earlier messages
-        }
 
 ## A message.
 

@@ -80,18 +80,3 @@ events-find = Find an event
     .previous = Previous match
     .none = Nothing found.
     .unfinished = Nothing found in { $searched } events. Press again to continue.
-
-## What led to a decision.
-
-why-title = Why?
-why-decides = Why does { $node } decide { $value }?
-why-holds = Why does { $node } hold { $value }?
-why-close = Show all messages again
-    .key = Esc
-why-past =
-    { $count ->
-        [0] No message led to this decision.
-       *[other]
-            { $count } of { details-all-messages } led to this decision. Every view highlights
-            them.
-    }

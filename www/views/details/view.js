@@ -20,10 +20,9 @@ import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
-import { eventButton, signersText } from '../../ui/events.js';
+import { signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { defineView, inputValue, switchView } from '../../ui/view.js';
-import { whySection } from '../../ui/why.js';
 import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -34,7 +33,7 @@ import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
 /** @import { Context } from './parts.js' */
 
 /** The most entries of each list. */
-const [NEIGHBOURS_MAX, TIMERS_MAX, MESSAGES_MAX] = [40, 8, 8];
+const [NEIGHBOURS_MAX, TIMERS_MAX] = [40, 8];
 /** The most characters of a field's name and value. */
 const [NAME_MAX, VALUE_MAX] = [32, 1000];
 
@@ -77,8 +76,8 @@ function nodeCard(context, node, familyView) {
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${familyView}${facts([...(own.facts ?? []), neighbours(context, node)])}
-    ${whySection(state, store, run, node)} ${own.sections} ${nodeState(context, node)}
-    ${nodeFaultMenu(state, store, run, node, commands)} ${latestMessages(context, node)}`;
+    ${own.sections} ${nodeFaultMenu(state, store, run, node, commands)}
+    ${nodeState(context, node)}`;
 }
 
 /** @param {Context} context @param {number} node */
@@ -106,8 +105,9 @@ function fieldFact([name, data]) {
   return fact(clipped(name, NAME_MAX), value);
 }
 
-/** @param {Context} context @param {number} node */
+/** The variables and timers of a program. @param {Context} context @param {number} node */
 function nodeState({ state, run: { trace } }, node) {
+  if (!trace.header.program) return null;
   if (!hasStates(trace, state.now)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
@@ -121,21 +121,6 @@ function nodeState({ state, run: { trace } }, node) {
     ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
     ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
   </section>`;
-}
-
-/** @param {Context} context @param {number} node */
-function latestMessages({ state, store, run }, node) {
-  const arrivals = run.index.arrivals(state.now, node);
-  if (arrivals.length === 0) return null;
-  const items = [...arrivals.slice(-MESSAGES_MAX)].map(
-    (event) => html`<li>${eventButton(store, run, event)}</li>`,
-  );
-  const count = arrivals.length - items.length;
-  return section(
-    t('details-latest'),
-    html`<ol class="events">${items.reverse()}</ol>`,
-    note(count > 0 && t('details-latest.more', { count })),
-  );
 }
 
 /** @param {Context} context @param {number} id @param {unknown} familyView */
@@ -222,7 +207,7 @@ const familyView = switchView(({ family }) => family?.details.view);
 export const mount = defineView(({ store }, { commands }) => {
   const own = document.createElement('div');
   return {
-    reads: ['now', 'phase', 'selection', 'why', 'preview', 'stage'],
+    reads: ['now', 'phase', 'selection', 'preview', 'stage'],
     render: (state) => html`<article class="card">${card(state, store, commands, own)}</article>`,
     dispose: familyView(own, store, { commands }),
   };

@@ -12,7 +12,6 @@ import { timeText } from '../../ui/names.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
-/** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
@@ -24,7 +23,6 @@ import { timeText } from '../../ui/names.js';
  * @property {number} now
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
  * @property {Set<number>} [told] the messages in the sentences of a counterexample
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
@@ -114,14 +112,13 @@ function drawLifelines(pen, scene, { x, y, lane, head, foot, size, steps }) {
   const top = Math.max(head, steps[0]?.y ?? y(0));
   const bottom = Math.min(size.height - foot, y(ticks) + 6);
   for (let node = 0; node < n; node++) {
-    const opacity = scene.past && !scene.past.nodes[node] ? 0.25 : 1;
-    pen.group({ opacity }, () => pen.move(x(node), top).line(x(node), bottom).paint('lifeline'));
+    pen.move(x(node), top).line(x(node), bottom).paint('lifeline');
   }
 }
 
 /** Draws values, coin tosses and decisions on the lifelines.
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-function drawMarks(pen, { trace: { header, events }, index, past, now }, layout) {
+function drawMarks(pen, { trace: { header, events }, index, now }, layout) {
   const r = Math.min(9, Math.max(4, layout.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
     const marks = index.nodeEvents(node, layout.from, layout.until);
@@ -130,7 +127,7 @@ function drawMarks(pen, { trace: { header, events }, index, past, now }, layout)
       const kind = header.kinds[events.kind[event]];
       const value = valueName(header, events.value[event]);
       if (value === null || kind === 'silence') continue;
-      const faint = (past && !past.events[event]) || events.time[event] > now;
+      const faint = events.time[event] > now;
       // The number of a step is on the lifeline, so its mark stands beside it.
       const step =
         layout.steps.find((one) => one.event === event) ??
@@ -179,8 +176,7 @@ function drawHead(pen, scene, { x, lane, head, size }) {
   for (let node = 0; node < scene.trace.header.n; node++) {
     const isFocused = focused(scene, 'node').includes(node);
     if (r < 7 && node % Math.ceil(26 / lane) !== 0 && !isFocused) continue;
-    const opacity = scene.past && !scene.past.nodes[node] ? 0.3 : 1;
-    pen.group({ x: x(node), y: head - r - 8, opacity, data: { node } }, () => {
+    pen.group({ x: x(node), y: head - r - 8, data: { node } }, () => {
       if (r < 7) pen.text(String(node), 0, 6, isFocused ? 'count-strong' : 'count');
       else drawNode(pen, scene, node, r);
     });
@@ -217,10 +213,8 @@ const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
 /** Equal labels of kinds are at least this far apart in time, in pixels. */
 const REPEAT_MIN = 90;
-/** The opacity of future messages, and of messages that are not among the causes the reader asked
- * for. */
+/** The opacity of future messages. */
 const LATER = 0.22;
-const ASIDE = 0.1;
 
 /** @typedef {{x1: number, y1: number, x2: number, y2: number}} Line */
 
@@ -255,10 +249,9 @@ const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {number} */
 function opacityOf(scene, id) {
-  if (scene.past && !scene.past.messages[id]) return ASIDE;
-  if (scene.told?.size && !scene.past) return scene.told.has(id) || isSelected(scene, id) ? 1 : 0.4;
+  if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : 0.4;
   if (scene.trace.messages.departed[id] > scene.now) return LATER;
-  return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
+  return hasFocus(scene) && !isNear(scene, id) ? 0.4 : 1;
 }
 
 /**
@@ -281,7 +274,7 @@ function drawMessage(pen, scene, layout, id) {
   const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
   const value = valueName(header, messages.value[id]) ?? 'u';
   const selected = isSelected(scene, id);
-  const isHighlighted = selected || scene.told?.has(id) || scene.past?.messages[id] === 1;
+  const isHighlighted = selected || scene.told?.has(id);
   if (selected) {
     pen.move(x1, layout.y(messages.queued[id])).line(x1, y1).paint('relay-path', { width: 5 });
     pen.move(x1, y1).line(x2, y2).paint('relay-path', { width: 7 });
@@ -337,10 +330,10 @@ function drawWithheld(pen, { trace: { messages }, index, now }, layout) {
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  const { told, trace, past, now } = scene;
+  const { told, trace, now } = scene;
   const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
   const selected = ids.filter((id) => isSelected(scene, id));
-  const others = ids.filter((id) => !isSelected(scene, id) && !(past && !past.messages[id]));
+  const others = ids.filter((id) => !isSelected(scene, id));
   const kinds =
     scene.many || (hasFocus(scene) && !told?.size)
       ? []

@@ -3,7 +3,6 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
@@ -29,7 +28,7 @@ const SCROLL_HEIGHT_MAX = 8_000_000;
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 export function sceneOf(store, run) {
-  const { now, selection, hover, why } = store.state();
+  const { now, selection, hover } = store.state();
   const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
   return {
     trace: run.trace,
@@ -37,7 +36,6 @@ export function sceneOf(store, run) {
     now,
     selection,
     hover,
-    past: causalPastOf(run, why),
     told: new Set(told),
   };
 }
@@ -90,13 +88,11 @@ function viewportOf(box, run, state, scale) {
   };
 }
 
-/** Scrolls to the event whose causes are shown, or with the playhead.
- * @param {ReturnType<typeof viewportOf>} viewport @param {Run} run @param {State} state
+/** Scrolls with the playhead.
+ * @param {ReturnType<typeof viewportOf>} viewport @param {State} state
  * @param {State | null} previous @param {boolean} isHeld the reader scrolls */
-function follow({ scrollTo }, run, state, previous, isHeld) {
-  if (state.why !== null && state.why !== previous?.why) {
-    scrollTo(run.trace.events.time[state.why], 0.85);
-  } else if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
+function follow({ scrollTo }, state, previous, isHeld) {
+  if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
     scrollTo(state.now);
   } else if ((state.now !== previous.now || state.check !== previous.check) && !isHeld) {
     scrollTo(state.now);
@@ -174,7 +170,7 @@ export const mount = defineView((host, { commands }) => {
       const run = store.run();
       if (!run?.trace.header.has_messages || box().clientWidth < 40) return;
       query('.canvas-tall').style.setProperty('block-size', `${viewport(run).scrollHeight}px`);
-      follow(viewport(run), run, state, previous, isHovered(box()));
+      follow(viewport(run), state, previous, isHovered(box()));
       const { layout } = viewport(run);
       const scene = sceneOf(store, run);
       paint(query('canvas'), {

@@ -46,9 +46,9 @@ export function drawFrame(pen, frame) {
   if (!skin.showsFaults) drawCrashes(pen, frame);
   if (skin.detailed) drawDots(pen, frame);
   for (const message of frame.messages) {
-    const { id, box, opacity } = message;
+    const { id, box } = message;
     if (!box) continue;
-    pen.group({ opacity, data: { message: id } }, () => skin.drawMessage(pen, frame, message, box));
+    pen.group({ data: { message: id } }, () => skin.drawMessage(pen, frame, message, box));
   }
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);

@@ -40,7 +40,7 @@ function labelsOf(frame) {
   const { messages, paused, skin, layout } = frame;
   const detailed = skin.detailed && frame.form === 'figures';
   const others = (paused ? messages : []).filter(
-    (one) => !one.isHighlighted && one.opacity === 1 && (one.box || (one.isRelated && one.isLie)),
+    (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isLie)),
   );
   const labels = [];
   for (const message of [...messages.filter((one) => one.isHighlighted), ...others]) {

@@ -1,5 +1,5 @@
-// Draws the lines between nodes: links, cuts, the routes of messages, and how a message or a
-// decision came about.
+// Draws the lines between nodes: links, cuts, the routes of messages, and the hops of a relayed
+// message.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { FAINT_MAX } from './messages.js';
@@ -22,7 +22,6 @@ const ARROWS_MAX = 24;
  *   cut */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   drawTopology(pen, frame, styleOf);
-  drawCausalPast(pen, frame);
   drawRelayPath(pen, frame);
   drawRoutes(pen, frame);
   for (const { route } of frame.withheld) along(pen, route).paint('silence');
@@ -60,23 +59,6 @@ export function linkStyle(scene, ends) {
   return scene.trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
 }
 
-/**
- * Who contributed to the event that the reader asked about.
- * @param {Pen} pen @param {Frame} frame
- */
-export function drawCausalPast(pen, { past, trace, layout, now }) {
-  if (!past) return;
-  const { from, to, departed } = trace.messages;
-  const senders = from.filter(
-    (_, id) => past.messages[id] && to[id] === past.node && departed[id] <= now,
-  );
-  for (const sender of new Set(senders)) {
-    const route = layout.route(sender, past.node);
-    along(pen, route).paint('cause');
-    arrowhead(pen, route).paint('arrow-accent');
-  }
-}
-
 /** Every hop of the highlighted message. @param {Pen} pen @param {Frame} frame */
 export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
@@ -98,9 +80,8 @@ function drawRoutes(pen, { messages, skin, form, paused }) {
   const fewLies = shown.filter(({ isLie }) => isLie).length <= LIES_MAX;
   const fewRelated = shown.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
   /** @param {Message} message */
-  const styleOf = ({ content, isLie, isRelated, opacity }) => {
+  const styleOf = ({ content, isLie, isRelated }) => {
     if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
-    if (opacity < 1) return all ? 'route-faint' : null;
     if (!all && !isRelated) return isLie && fewLies ? 'lie-faint' : null;
     if (isLie) return all && isRelated ? 'lie-strong' : 'lie';
     return isRelated && fewRelated ? 'route-strong' : 'route';

@@ -25,7 +25,6 @@ import { highlightOf, isFiltered, isMessageShown } from './scene.js';
  * @property {boolean} isLie
  * @property {boolean} isHighlighted it is selected or hovered
  * @property {boolean} isRelated it, its sender or its receiver is highlighted
- * @property {number} opacity
  * @property {Box | null} box around its figure; null for a dot
  */
 /**
@@ -40,8 +39,6 @@ const DOTS_MAX = 20_000;
 const WITHHELD_MAX = 120;
 /** With more messages in flight, the faint ones are specks without a route. */
 export const FAINT_MAX = 600;
-/** The opacity of a message that is not among the causes the reader asked for. */
-const DIMMED = 0.16;
 /** How many messages travel side by side at most, and how far apart, in px. */
 const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 
@@ -104,7 +101,6 @@ function locate(scene, layout, skin, id, share) {
     isLie: scene.index.isLie(id),
     isHighlighted,
     isRelated: isHighlighted || end !== null,
-    opacity: scene.past && !scene.past.messages[id] ? DIMMED : 1,
     box: null,
   };
 }
@@ -158,7 +154,7 @@ function moveToLane({ trace }, message, isWide) {
 }
 
 /** Draws the messages that have no figure. @param {Pen} pen @param {Frame} frame */
-export function drawDots(pen, { messages, form, past }) {
+export function drawDots(pen, { messages, form }) {
   const many = messages.length > FAINT_MAX;
   const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
   const dots = form === 'dots' ? messages : messages.filter(({ box }) => !box);
@@ -166,20 +162,17 @@ export function drawDots(pen, { messages, form, past }) {
     pen.ellipse(x, y, 11).paint('halo');
   if (form === 'figures' && !many) {
     for (const dot of dots) {
-      const options = { opacity: dot.opacity, data: { message: dot.id } };
+      const options = { data: { message: dot.id } };
       pen.group(options, () => paintDots(pen, [dot], dotStyle(dot, many), r));
     }
     return;
   }
   // Dots that look alike are one path. The order of styles is fixed, so that they do not flicker.
-  for (const opacity of past ? [DIMMED, 1] : [1]) {
-    const group = past ? dots.filter((dot) => dot.opacity === opacity) : dots;
-    const styles = groupBy(group, (dot) => dotStyle(dot, many));
-    for (const style of [...styles.keys()].sort((a, b) => rankOf(a) - rankOf(b))) {
-      const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
-      for (const [, alike] of values.sort(([a], [b]) => (a < b ? 1 : -1))) {
-        pen.group({ opacity }, () => paintDots(pen, alike, style, r));
-      }
+  const styles = groupBy(dots, (dot) => dotStyle(dot, many));
+  for (const style of [...styles.keys()].sort((a, b) => rankOf(a) - rankOf(b))) {
+    const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
+    for (const [, alike] of values.sort(([a], [b]) => (a < b ? 1 : -1))) {
+      paintDots(pen, alike, style, r);
     }
   }
 }

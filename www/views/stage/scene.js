@@ -3,7 +3,6 @@
 // message look like.
 
 import { followedNode, invitesActions, remarkOn, stepShows } from '../../store/lesson-state.js';
-import { causalPastOf } from '../../trace/causal-past.js';
 import { namesIn } from '../../ui/names.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
@@ -76,8 +75,6 @@ export function sceneOf(run, state) {
     names: namesIn(run.trace.header),
     paused: !state.playing,
     options: state.stage,
-    /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
-    past: causalPastOf(run, state.why),
     followedNode: followedNode(state, run),
     /** The node that the remark of a lesson is about. */
     remarked: remark?.node ?? null,
@@ -125,8 +122,7 @@ export function faultOf(scene, id) {
 export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
 
 /** @param {Scene} scene @param {number} id */
-export const nodeOpacity = (scene, id) =>
-  (scene.past && !scene.past.nodes[id] ? 0.3 : 1) * (isCrashed(scene, id) ? 0.4 : 1);
+export const nodeOpacity = (scene, id) => (isCrashed(scene, id) ? 0.4 : 1);
 
 /** @param {number[]} numbers */
 export const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);

@@ -4,26 +4,23 @@
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
-import { invitesActions, stepShows } from '../../store/lesson-state.js';
-import { nodeActions } from '../../ui/fault-menus.js';
+import { stepShows } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, switchView, trackHover } from '../../ui/view.js';
-import { placeActions } from './actions.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
 import { sceneOf } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Host, Mount } from '../../ui/view.js' */
+/** @import { Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
 /** Among more nodes, the list box has only the option that is selected. */
 const OPTIONS_MAX = 256;
 
-/** @type {Mount<{ commands: Commands }>} */
-export const mount = defineView((host, { commands }) => {
+/** @type {Mount} */
+export const mount = defineView((host) => {
   const { el, store, query } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas. @type {Frame | null} */
@@ -38,7 +35,6 @@ export const mount = defineView((host, { commands }) => {
       frame = frameOf(scene, layoutOf(scene, { width, height }));
       canvas.toggleAttribute('data-tall', !frame.skin.detailed);
       paintCanvas(canvas, pictureOf(frame));
-      moveActions(query('.node-actions'), canvas, frame);
     } else canvas.width = 0;
     // Browser tests and benchmarks compare this with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
@@ -53,36 +49,13 @@ export const mount = defineView((host, { commands }) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => [listBox(store, targetAt, columns), actions(store, commands, query)],
+    render: () => listBox(store, targetAt, columns),
     // A responsive view is rendered again before its first frame, once its size is known.
     updated(_, previous) {
       if (previous) repaint();
     },
   };
 });
-
-/** A lesson lets the reader change a run only where it says so.
- * @param {Store} store @param {Commands} commands @param {Host['query']} query */
-function actions(store, commands, query) {
-  const [state, run] = [store.state(), store.run()];
-  const isAllowed = !state.lesson || invitesActions(state);
-  if (!run?.trace.header.has_messages || state.selection?.kind !== 'node' || !isAllowed)
-    return nothing;
-  const onKey = (/** @type {KeyboardEvent} */ { key }) =>
-    key === 'Escape' && query('canvas').focus();
-  return html`<div class="node-actions" @keydown=${onKey}>
-    ${nodeActions(state, store, run, state.selection.id, commands)}</div>`;
-}
-
-/** @param {HTMLElement | null} bar @param {HTMLElement} canvas @param {Frame} frame */
-function moveActions(bar, canvas, { layout, selection }) {
-  if (!bar || !selection || !layout.nodes[selection.id]) return;
-  const size = { width: bar.offsetWidth, height: bar.offsetHeight };
-  const { x, y, side, tip } = placeActions(layout, selection.id, size);
-  bar.dataset.side = side;
-  bar.style.setProperty('translate', `${Math.round(x)}px ${Math.round(canvas.offsetTop + y)}px`);
-  bar.style.setProperty('--tip', `${Math.round(tip)}px`);
-}
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {

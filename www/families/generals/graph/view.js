@@ -140,10 +140,8 @@ function liesOn(scene, arc) {
  */
 function arcStyle(scene, arc, relayPath) {
   if (relayPath.size > 0 && arc.messages.some((id) => relayPath.has(id))) return 'arc-strong';
-  const { past } = scene;
-  if (past && !arc.messages.some((id) => past.messages[id])) return 'arc-faint';
   const target = focus(scene);
-  const aside = !past && target?.kind === 'node' && arc.from !== target.id && arc.to !== target.id;
+  const aside = target?.kind === 'node' && arc.from !== target.id && arc.to !== target.id;
   if (aside || sentOn(scene, arc) === 0) return 'arc-faint';
   return liesOn(scene, arc) ? 'arc-lie' : 'arc';
 }
@@ -202,8 +200,7 @@ function drawNodes(pen, scene, { nodes, radius }) {
     );
     const traitor = scene.index.faults.faulty(scene.now, id);
     const held = orderHeld(scene, scene.now, id);
-    const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
-    pen.group({ opacity, data: { node: id } }, () => {
+    pen.group({ data: { node: id } }, () => {
       if (isHighlighted) pen.ellipse(x, y, radius + 7).paint('selected');
       if (traitor) pen.ellipse(x, y, radius + 3.5).paint('byzantine-ring');
       const style = held === null ? 'node' : `node-held.${header.values[held]}`;

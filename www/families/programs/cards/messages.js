@@ -144,7 +144,7 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
  * would cover it, the arrow must do. @param {Pen} pen @param {CardFrame} frame */
 export function drawDots(pen, frame) {
   const taken = frame.messages.flatMap(({ box }) => box ?? []);
-  for (const { id, x, y, box, opacity } of frame.messages) {
+  for (const { id, x, y, box } of frame.messages) {
     const own = boxAround({ x, y }, 10, 7.5);
     if (box || isStopped(frame, frame.layout, id) || taken.some((one) => overlap(own, one)))
       continue;
@@ -152,7 +152,7 @@ export function drawDots(pen, frame) {
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
     const isFree =
       value && !withTags(frame.layout).some((card) => overlap(boxAround({ x, y }, 6), card));
-    pen.group({ x, y, opacity, data: { message: id } }, () => {
+    pen.group({ x, y, data: { message: id } }, () => {
       drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
       else if (isFree)
@@ -166,11 +166,11 @@ export function drawDots(pen, frame) {
 export function drawArrows(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
   for (const { route } of lossesOf(frame, frame.layout)) along(pen, route).paint('route-lost');
-  for (const { id, route, isLie, isRelated, opacity } of frame.messages) {
+  for (const { id, route, isLie, isRelated } of frame.messages) {
     const { hue } = labelOf(frame, frame.layout, id);
     const reach = reachOf(frame, frame.layout, id);
     const style = isLie ? 'lie' : `message-route.${hue}`;
-    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 * opacity : opacity }, () => {
+    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 : 1 }, () => {
       if (reach === 1) {
         along(pen, route).paint(style);
         arrowhead(pen, route).paint(isLie ? 'arrow-lie' : `dot.${hue}`);

@@ -58,8 +58,7 @@ function fitted(text, width, size, weight = 400) {
 export function drawCards(pen, frame) {
   const { boxes, scale } = frame.layout;
   boxes.forEach(({ x, y }, id) => {
-    const opacity = frame.past && !frame.past.nodes[id] ? 0.3 : 1;
-    pen.group({ x, y, scale, opacity, data: { node: id } }, () => drawCard(pen, frame, id));
+    pen.group({ x, y, scale, data: { node: id } }, () => drawCard(pen, frame, id));
   });
 }
 

@@ -9,7 +9,7 @@ import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry, NARROW } from '../../../views/stage/legend.js';
-import { drawCausalPast, drawRelayPath } from '../../../views/stage/links.js';
+import { drawRelayPath } from '../../../views/stage/links.js';
 import { along, crossbar } from '../../../views/stage/route.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
@@ -78,7 +78,6 @@ function drawLinks(pen, frame) {
     along(pen, route(...link)).paint('link-cut');
     crossbar(pen, route(...link).at(0.5)).paint('cut-bar');
   }
-  drawCausalPast(pen, frame);
   drawRelayPath(pen, frame);
   drawArrows(pen, frame);
   for (const message of frame.withheld) along(pen, message.route).paint('silence');

@@ -91,7 +91,7 @@ function drawFlag(pen, { value, isLie }) {
  * @param {Pen} pen @param {DotFrame} frame */
 function drawSignatures(pen, { layout, messages, index, names }) {
   const taken = [...dots.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
-  for (const { id, box: figure, opacity } of messages) {
+  for (const { id, box: figure } of messages) {
     if (!figure) continue;
     const text = index
       .signers(id)
@@ -100,7 +100,7 @@ function drawSignatures(pen, { layout, messages, index, names }) {
     const box = { ...figure, x: figure.x + figure.width + 1, width: textWidth(text, TEXT_SIZE) };
     if (text === '' || taken.some((other) => overlap(box, other))) continue;
     taken.push(box);
-    pen.group({ opacity }, () => pen.text(text, box.x, box.y + box.height / 2 + 4, 'signature'));
+    pen.text(text, box.x, box.y + box.height / 2 + 4, 'signature');
   }
 }
 
