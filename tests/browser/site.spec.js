@@ -32,11 +32,33 @@ test('the page requests nothing from other servers and has no errors', async ({
   expect(complaints).toEqual([]);
 });
 
+test('the stage is drawn before the fonts arrive, and again with them', async ({ page }) => {
+  /** @type {import('@playwright/test').Route[]} */
+  const held = [];
+  await page.route('**/*.woff2', (route) => void held.push(route));
+  await page.goto('./#v=2&alg=om&n=4');
+  await expect.poll(() => held.length).toBe(3);
+  const nodes = () => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
+  const pixels = () =>
+    page.locator('.stage-canvas').evaluate((el) => Reflect.get(el, 'toDataURL').call(el));
+  const before = { nodes: await nodes(), pixels: await pixels() };
+  expect(before.nodes).toHaveLength(4);
+  for (const route of held) await route.continue();
+  await expect.poll(pixels).not.toBe(before.pixels);
+  expect(await nodes()).toEqual(before.nodes);
+});
+
+test('embed.html has the fonts inside @firefox', async ({ page }) => {
+  await page.goto('./embed.html#v=2&alg=om&n=4');
+  await page.locator('[data-fonts]').waitFor();
+  expect(await page.evaluate(() => document.fonts.size)).toBe(3);
+});
+
 test('the site says its version and the licences of what it contains', async ({ request }) => {
   const version = await (await request.get('./version.txt')).text();
   expect(version).toMatch(/^bivouac \d+\.\d+\.\d+/);
   const licences = await (await request.get('./LICENSES.txt')).text();
-  for (const library of ['lit', 'serde_json', 'wasm-bindgen']) {
+  for (const library of ['lit', '@fontsource-variable/inter', 'serde_json', 'wasm-bindgen']) {
     expect(licences).toMatch(new RegExp(`^  ${library} \\d`, 'm'));
   }
 });

@@ -92,12 +92,21 @@ test('given names are shortened to the available room, or replaced by numbers', 
     names: ['Theodosius Magnus Maximus', '', 'Ann', 'Maximilian Alexander'],
   };
   const { text } = draw(scene);
-  for (const name of ['>Theodosius', '…<', '>General 1<', '>Ann<', '>Maximilian']) {
+  for (const name of ['>Theod', '…', 'nder<', '>General 1<', '>Ann<', '>Maxim']) {
     assert.ok(text.includes(name), name);
   }
-  assert.ok(!text.includes('Alexander<'));
+  assert.ok(!text.includes('Maximilian Alexander'));
   const crowd = draw({ ...sceneOf('v=2&alg=om&n=24&m=1&faulty=2'), names: scene.names }).text;
   assert.ok(crowd.includes('>3<') && !crowd.includes('Maxi'));
+});
+
+test('long names that differ at their end look different', () => {
+  const names = ['', 'Division of the river north', 'Division of the river south'];
+  for (const scenario of [SEVEN, 'v=2&alg=raft&n=5']) {
+    const { text } = draw({ ...sceneOf(scenario), names }, { width: 700, height: 500 });
+    assert.match(text, /rth</, scenario);
+    assert.match(text, /uth</, scenario);
+  }
 });
 
 test('the legend explains shared messengers, but not those for one message', () => {

@@ -13,6 +13,7 @@ import {
   viewOptionsOf,
   readViewOptions,
 } from '../store/link.js';
+import { loadFonts } from './fonts.js';
 import { followParameters, withoutFrameParameters } from './frame.js';
 import { isSupported, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
@@ -29,6 +30,9 @@ import.meta.glob('../families/*/style.css', { eager: true });
 
 /** @param {string} text @returns {boolean} whether it is the id of a part of the page */
 const isElementId = (text) => document.getElementById(text) !== null;
+
+/** @param {() => void} task */
+const afterNextFrame = (task) => requestAnimationFrame(() => setTimer(task, 0));
 
 /** The page may not be mounted yet. */
 const showTask = () => void setTimer(scrollToPanel, 0);
@@ -76,7 +80,9 @@ export function startSite(engine, query) {
         write: ({ href: next, text, isNew }) =>
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
-  mount(openAddress(commands, lessons));
+  const firstRun = openAddress(commands, lessons);
+  // The fonts wait for the first picture, so that they do not delay it.
+  Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
     store.dispatch({ type: 'dialog', dialog: null });

@@ -36,17 +36,34 @@
  *   the box; it always looks the same for the same key, so a pen may keep its bitmap
  */
 
-/** The width of an average character as a share of the font size, chosen a little too wide. */
-const WIDE = 0.56;
+/** The widths of characters in the font Inter, as shares of its size, each a little too wide. */
+const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
+/** So many times wider is bold text. */
+const BOLD = 1.07;
+
+/** The widths of the characters that have occurred. */
+const known = new Map();
+
+/** @param {string} character */
+function widthOf(character) {
+  if (/[\sfijlrtI.,:;!'’·()[\]]/.test(character)) return WIDTHS.narrow;
+  if (/[mwMW%…\u2e80-\u{10ffff}]/u.test(character)) return WIDTHS.wide;
+  return /\p{Lu}/u.test(character) ? WIDTHS.capital : WIDTHS.usual;
+}
 
 /**
  * Estimates the width of a text. It does not measure the font, so that a layout is the same
- * everywhere.
+ * everywhere, and before and after the font has arrived.
  * @param {string} text
  * @param {number} size
  * @param {number} [weight]
  * @returns {number}
  */
 export function textWidth(text, size, weight = 400) {
-  return [...text].length * size * (weight > 500 ? WIDE * 1.12 : WIDE);
+  let width = 0;
+  for (const character of text) {
+    if (!known.has(character)) known.set(character, widthOf(character));
+    width += known.get(character);
+  }
+  return width * size * (weight > 500 ? BOLD : 1);
 }

@@ -1,4 +1,4 @@
-// Lays out text in a picture: breaks long lines, and keeps labels apart.
+// Lays out text in a picture: breaks or shortens long lines, and keeps labels apart.
 
 import { textWidth } from './pen.js';
 
@@ -31,6 +31,25 @@ export function wrapText(text, width, size, separator = ' ') {
     else lines.push(part);
   }
   return lines;
+}
+
+/** A shortened text keeps so many characters, even if they do not fit. */
+const KEPT_MIN = 4;
+
+/** Leaves out the middle of a text that is too long, because names often differ at their end.
+ * @param {string} text @param {number} width @param {number} size @returns {string} */
+export function fitted(text, width, size, weight = 400) {
+  const characters = [...text];
+  const mayFit = Math.floor(width / textWidth('i', size, weight));
+  let kept = Math.max(KEPT_MIN, Math.min(characters.length - 1, mayFit));
+  let short = text;
+  while (textWidth(short, size, weight) > width && kept >= KEPT_MIN && kept < characters.length) {
+    const start = characters.slice(0, Math.ceil(kept / 2)).join('');
+    const end = characters.slice(-Math.floor(kept / 2)).join('');
+    short = `${start}…${end}`;
+    kept--;
+  }
+  return short;
 }
 
 /**

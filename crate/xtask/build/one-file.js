@@ -1,5 +1,5 @@
-// The Vite plugin that puts the built page into one file. Its style sheet, its script and the
-// compiled core are inside, so the file loads nothing else.
+// The Vite plugin that puts the built page into one file. Its style sheet, its script, the fonts
+// and the compiled core are inside, so the file loads nothing else.
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

@@ -14,7 +14,7 @@ const target = 'es2022';
 const entities = 'decode-named-character-reference';
 const resolve = { alias: { [entities]: fileURLToPath(import.meta.resolve(entities)) } };
 
-/** The page loads no fonts. Temml's style sheet names one for the letters of `\mathscr`. */
+/** Temml's style sheet names a font for the letters of `\mathscr`, which the page does without. */
 const withoutFonts = {
   postcssPlugin: 'bivouac-without-fonts',
   /** @param {import('postcss').Root} sheet */
@@ -80,6 +80,7 @@ export const embed = {
     target,
     modulePreload: false,
     cssCodeSplit: false,
+    assetsInlineLimit: (path) => path.endsWith('.woff2') || undefined,
     // One script: a module that is loaded later in the page runs later here, too.
     rollupOptions: { output: { codeSplitting: false } },
     chunkSizeWarningLimit: Infinity,

@@ -10,10 +10,10 @@ import { overlap } from '../../../www/draw/text-layout.js';
 /** @import { Box } from '../../../www/draw/text-layout.js' */
 
 /** @typedef {'name' | 'label' | 'text' | 'peer' | 'messenger' | 'camp' | 'flag' | 'letter'} Kind */
-/** @typedef {Box & { kind: Kind, what: string }} Part */
+/** @typedef {Box & { kind: Kind, what: string, style?: string }} Part */
 
 /** Estimated widths are a little too wide, and lines may stand close. */
-const [WIDE, HIGH] = [0.9, 0.8];
+const [WIDE, HIGH] = [0.95, 0.8];
 /** Texts of these styles are parts of a figure. */
 const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'pack-more', 'inbox-text'];
 /** Every other text is a `text`. @type {Record<string, Kind>} */
@@ -52,9 +52,10 @@ function partsOf(picture) {
   let flies = false;
   /** The rectangle of a message that shows its kind. @type {Box | null} */
   let label = null;
-  /** @param {Kind} kind @param {string} what @param {Box} box */
+  /** @param {Kind} kind @param {string} what @param {Box & { style?: string }} box */
   const add = (kind, what, box) =>
     parts.push({
+      style: box.style,
       kind,
       what,
       x: now.x + box.x * now.scale,
@@ -72,6 +73,7 @@ function partsOf(picture) {
       const width = WIDE * textWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
       add(KINDS[name] ?? 'text', text, {
+        style: name,
         x: x - left,
         y: y - HIGH * size,
         width,
@@ -127,7 +129,7 @@ function straysOf(parts) {
   const peers = parts.filter(({ kind }) => kind === 'peer');
   return parts.filter((name, position) => {
     const own = parts[position - 1];
-    if (name.kind !== 'name' || own?.kind !== 'peer') return false;
+    if (name.style !== 'disc-name' || own?.kind !== 'peer') return false;
     const far = (/** @type {Part} */ { x, y, width, height }) => {
       const aside = Math.abs(x + width / 2 - name.x - name.width / 2) - name.width / 2;
       return Math.hypot(Math.max(0, aside), y + height / 2 - name.y - name.height / 2);

@@ -53,7 +53,7 @@ export function drawLegend(pen, frame) {
   const available = size.width - 2 * MARGIN;
   const captions = [...(own.isWhole ? [] : captionsOf(frame)), ...own.captions].filter(Boolean);
   const [caption] = wrapText(captions.join(' · '), available + 12, 12, ' · ');
-  const beside = available - (caption ? 0.9 * textWidth(caption, 12) + 24 : 0);
+  const beside = available - (caption ? textWidth(caption, 12) + 24 : 0);
   const all = [...own.entries, ...faultEntries(frame)].flatMap((one) => one || []);
   const needed = all.filter(({ optional }) => !optional);
   const rows =

@@ -3,6 +3,7 @@
 import { crown, flag, glyph, mask } from '../../../draw/figures.js';
 import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { fitted } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
@@ -40,8 +41,6 @@ const RIDER_AREA = 16_000;
 const LEGEND_FROM = 170;
 /** Beside an inbox, which names the values too, the camps need the space. */
 const LEGEND_BESIDE_INBOX_FROM = 320;
-/** If fewer letters of a name fit, only the id is shown. */
-const LETTERS_MIN = 4;
 
 /** @type {Skin<CampLayout>} */
 export const camps = {
@@ -76,8 +75,8 @@ function layOut(scene, size) {
 }
 
 /**
- * Names are under their camps if all of them fit, else ids are. The commander's name is over its
- * crown, because its messengers all leave downwards.
+ * Names are under their camps if all of them fit and differ, else ids are. The commander's name is
+ * over its crown, because its messengers all leave downwards.
  * @param {Scene} scene @param {Ring} arranged
  */
 function layOutNames(scene, arranged) {
@@ -85,12 +84,12 @@ function layOutNames(scene, arranged) {
   const size = Math.min(14, Math.max(11, 13.5 * scale));
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
-    const fits = (/** @type {string} */ text) => textWidth(text, size, 600) <= width;
-    if (scene.names[id]) return truncate(scene.names[id], fits);
-    const text = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
-    return fits(text) ? text : null;
+    const usual = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
+    const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : usual;
+    return textWidth(text, size, 600) <= width ? text : null;
   });
-  const allFit = !texts.includes(null);
+  const areDistinct = new Set(texts).size === texts.length;
+  const allFit = !texts.includes(null) && areDistinct;
   const below = Math.max(18 * scale, 4) + size + 2;
   const above = -Math.max(CAMP.over * scale, 20) - 3;
   return nodes.map(({ id, x, y }) => ({
@@ -102,16 +101,9 @@ function layOutNames(scene, arranged) {
   }));
 }
 
-/** @param {string} text @param {(text: string) => boolean} fits @returns {string | null} */
-function truncate(text, fits) {
-  if (fits(text)) return text;
-  const letters = [...text];
-  for (let length = letters.length - 1; length >= LETTERS_MIN; length--) {
-    const short = `${letters.slice(0, length).join('').trimEnd()}…`;
-    if (fits(short)) return short;
-  }
-  return null;
-}
+/** @param {ReturnType<typeof layOutNames>[number]} name */
+const nameBox = ({ text, x, y, size }) =>
+  scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
 
 /** The city, and of each camp its tents, flag, tally, queue and name. @param {CampLayout} layout */
 function obstacles({ nodes, city, scale, names }) {
@@ -123,9 +115,7 @@ function obstacles({ nodes, city, scale, names }) {
       scaled(camp, scale, 80 * camp.side, 40, 84),
       scaled(camp, scale, -66 * camp.side, 18, 34),
     ]),
-    ...names.map(({ text, x, y, size }) =>
-      scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2),
-    ),
+    ...names.map(nameBox),
   ];
 }
 
@@ -177,7 +167,8 @@ function drawNodes(pen, frame) {
     (followedNode === null || isTraced || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
   ) {
     const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
-    drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)], isTraced);
+    const taken = [...tents, ...layout.names.map(nameBox), ...armies.map(({ box }) => box)];
+    drawTags(pen, arrows, layout.scale, taken, isTraced);
   }
   drawEmptyRiders(pen, frame);
 }

@@ -3,7 +3,7 @@
 
 import { crown, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, fitted } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clipped } from '../../../trace/fields.js';
@@ -37,22 +37,6 @@ const SEGMENTS = 48;
 /** How long a card tells what the schedule did to it, in milliseconds at normal speed. */
 const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
-
-/** A program may show any text. Capitals and digits are wider than the usual letter, and the
- * characters of East Asia much wider. Punctuation is narrower.
- * @param {string} text @param {number} size */
-function widthOf(text, size, weight = 400) {
-  const count = (/** @type {RegExp} */ pattern) => text.match(pattern)?.length ?? 0;
-  const extra = 0.1 * count(/[\p{Lu}\d]/gu) + 0.35 * count(/[MWmw\u2e80-\u{10ffff}]/gu);
-  return textWidth(text, size, weight) + (extra - 0.2 * count(/[,.:()[\]]/g)) * size;
-}
-
-/** @param {string} text @param {number} width @param {number} size @returns {string} what fits */
-function fitted(text, width, size, weight = 400) {
-  let most = Math.max(1, Math.floor(width / textWidth('x', size, weight)));
-  while (most > 3 && widthOf(clipped(text, most), size, weight) > width) most--;
-  return clipped(text, most);
-}
 
 /** @param {Pen} pen @param {CardFrame} frame */
 export function drawCards(pen, frame) {
@@ -160,15 +144,15 @@ function drawLines(pen, { trace, layout }, { lines, hue }) {
     }
     const space = right - left - 4;
     // A word that fits only without its name, such as a phase, is clearer whole.
-    const isCrowded = widthOf(name, 11) + widthOf(text, 10.5, 700) > space;
-    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && widthOf(text, 12, 700) <= space) {
+    const isCrowded = textWidth(name, 11) + textWidth(text, 10.5, 700) > space;
+    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, 12, 700) <= space) {
       pen.text(text, right, y, 'card-field.u', { size: 12 });
       return;
     }
-    const size = widthOf(name, 11) + widthOf(text, 12, 700) <= space ? 12 : 10.5;
-    const forValue = Math.max(space / 2, space - widthOf(name, 11));
+    const size = textWidth(name, 11) + textWidth(text, 12, 700) <= space ? 12 : 10.5;
+    const forValue = Math.max(space / 2, space - textWidth(name, 11));
     const shown = fitted(text, forValue, size, 700);
-    pen.text(fitted(name, space - widthOf(shown, size, 700), 11), left, y, 'note', { size: 11 });
+    pen.text(fitted(name, space - textWidth(shown, size, 700), 11), left, y, 'note', { size: 11 });
     pen.text(shown, right, y, `card-field.${value ?? 'u'}`, { size });
   });
 }

@@ -1,0 +1,25 @@
+// The fonts of the page. Until they have arrived, and for letters that they lack, the page uses the
+// system's fonts of style/tokens.css.
+
+import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
+import serifItalic from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
+import serif from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
+
+const FACES = [
+  { family: 'Inter', style: 'normal', url: inter },
+  { family: 'Source Serif 4', style: 'normal', url: serif },
+  { family: 'Source Serif 4', style: 'italic', url: serifItalic },
+];
+
+/** Loads all fonts, and then changes the tokens once. As with a new theme, each view is then drawn
+ * again, without its cached bitmaps. */
+export async function loadFonts() {
+  const loading = FACES.map(async ({ family, style, url }) => {
+    const face = new FontFace(family, `url("${url}")`, { style, weight: '200 900' });
+    return face.load();
+  });
+  for (const result of await Promise.allSettled(loading)) {
+    if (result.status === 'fulfilled') document.fonts.add(result.value);
+  }
+  document.documentElement.dataset.fonts = '';
+}
