@@ -71,6 +71,7 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     });
     panel.mount(el, store, control);
     stepView.mount(/** @type {HTMLElement} */ (page.getElementById('step-view')), store, commands);
+    stepView.choice(/** @type {HTMLElement} */ (page.getElementById('pictures')), store);
     clicker.listen(store, control);
     loaded = control;
     return loaded;

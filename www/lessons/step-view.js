@@ -1,8 +1,10 @@
 // Shows what a step chooses: its worlds or its view in place of the animation, or beside it what
 // the family of the run shows there.
 
+import { html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../i18n/index.js';
-import { switchView } from '../ui/view.js';
+import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import * as worlds from '../views/worlds.js';
 
@@ -26,6 +28,30 @@ const content = switchView((state) => {
   if (name === 'beside') return state.family?.beside?.(state);
   return name === 'worlds' ? worlds.mount : VIEWS[name]?.mount;
 });
+
+/** @param {State} state @returns {string[]} the names of a step's pictures, if it has several */
+function pictureNames(state) {
+  const { lesson, family } = state;
+  if (chosenView(state) === 'beside')
+    return [t('lesson-picture.stage'), t(`lesson-picture-${family?.name}`)];
+  return lesson?.show.worlds.map((_, i) => t('worlds-number', { world: i + 1 })) ?? [];
+}
+
+/** The choice of one picture, for a narrow stage. style/step-view.css hides the others. */
+export const choice = defineView(() => ({
+  reads: ['lesson', chosenView],
+  render(state) {
+    const options = pictureNames(state).map(
+      (name, i) =>
+        html`<label><input type="radio" name="picture" value=${i} ?checked=${i === 0}><span>${name}</span></label>`,
+    );
+    if (options.length === 0) return nothing;
+    const group = html`<fieldset class="segmented">
+      <legend class="unseen">${t('lesson-picture')}</legend>${options}</fieldset>`;
+    // Each step begins with its first picture.
+    return keyed(state.lesson?.show, group);
+  },
+}));
 
 /** @param {HTMLElement} el @param {import('../store/store.js').Store} store
  * @param {Commands} commands @returns {() => void} removes it */

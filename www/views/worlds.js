@@ -28,7 +28,6 @@ import { definitionText, reasonText } from './verdicts.js';
  * @property {(world: World) => string | null} [property] the one to show if none is violated
  * @property {(world: World) => unknown} [below] the picture
  * @property {(worlds: World[], show: Show) => unknown} [footer] below all worlds
- * @property {(world: World) => boolean} [isWide] on a phone it needs the whole width
  */
 
 /** So many nodes are described to screen readers. */
@@ -93,7 +92,9 @@ function card(world, i) {
 }
 
 /** @type {import('../store/family.js').FamilyView} */
-export const mount = defineView(({ el }) => {
+export const mount = defineView(({ el, update, signal }) => {
+  // On a narrow stage, the reader chooses which world is shown.
+  el.closest('.stage')?.addEventListener('change', update, { signal });
   /** The arrangement of each small stage, for its last size. @type {WeakMap<Run, Arrangement>} */
   const arrangements = new WeakMap();
 
@@ -112,15 +113,15 @@ export const mount = defineView(({ el }) => {
     render(state) {
       const [worlds, show] = [worldsOf(state), state.lesson?.show];
       if (!show) return nothing;
-      const isWide = worlds.some((world) => world.run.family.world?.isWide?.(world));
-      return html`<div class="worlds" data-count=${worlds.length} ?data-wide=${isWide}>
+      return html`<div class="worlds" data-count=${worlds.length}>
         <ol>${worlds.map(card)}</ol>
         ${worlds[0]?.run.family.world?.footer?.(worlds, show)}</div>`;
     },
     updated(state) {
       const worlds = worldsOf(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
-        const size = { width: canvas.clientWidth || 1, height: canvas.clientHeight || 1 };
+        const size = { width: canvas.clientWidth, height: canvas.clientHeight };
+        if (size.width === 0 || size.height === 0) return;
         const own = worlds[i].run.family.world?.draw?.(worlds[i], size);
         paintCanvas(canvas, { size, draw: own ?? stageOf(worlds[i], size) });
       });

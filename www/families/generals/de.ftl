@@ -245,3 +245,5 @@ inbox-so = also
 
 event-claim = { $node } sagte { $value }
     .nested = { $node } sagte: { CAPITALIZE($claim) }
+
+lesson-picture-generals = Posteingang

@@ -248,3 +248,5 @@ inbox-so = so it
 
 event-claim = { $node } said { $value }
     .nested = { $node } said that { $claim }
+
+lesson-picture-generals = Inbox

@@ -20,7 +20,7 @@ function layoutButtons(isTree, choose) {
       @click=${() => choose({ layout: layout === 'blocks' ? undefined : layout })}
       >${t(`stage-layout-${layout}`)}</button>`,
   );
-  return html`<div class="layouts ${isTree ? 'layouts-over' : ''}" role="group"
+  return html`<div class="layouts" role="group"
     aria-label=${t('stage-layout')}>${buttons}</div>`;
 }
 
@@ -50,7 +50,7 @@ export const mount = defineView(({ store }) => ({
     const choose = (change) =>
       store.dispatch({ type: 'stage', options: { ...options, ...change } });
     const isTree = showsBlockTree({ ...run, options });
-    return html`${readersOf(run).chain ? layoutButtons(isTree, choose) : nothing}
-      ${isTree ? nothing : paymentMenu(run, options, choose)}`;
+    return html`<div class="stage-tools">${isTree ? nothing : paymentMenu(run, options, choose)}</div>
+      ${readersOf(run).chain ? layoutButtons(isTree, choose) : nothing}`;
   },
 }));

@@ -66,3 +66,5 @@ narration-state =
     .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
     .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
     .replace = { CAPITALIZE($node) } ersetzt Eintrag { $index } seines Logs.
+
+lesson-picture-programs = Logs

@@ -70,3 +70,5 @@ narration-state =
     .role = { CAPITALIZE($node) } is now { $role }.
     .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
     .replace = { CAPITALIZE($node) } replaces entry { $index } of its log.
+
+lesson-picture-programs = Logs

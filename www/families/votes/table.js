@@ -44,17 +44,19 @@ const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
 export function layOutTable(scene, { width, height }) {
   const [{ n }, { rounds }] = [scene.trace.header, scene.index.votes];
   const label = labelWidth(rounds);
-  const isBeside = height < 330 && width >= 520 && label + 12 * n + 20 <= 0.56 * width;
-  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, label + 42 * n + 20)) : width;
+  // The room of the table does not depend on the number of rounds, which a fault can change.
+  const margins = labelWidth(0) + 20;
+  const isBeside = height < 330 && width >= 420 && margins + 12 * n <= 0.56 * width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
   const least = scene.trace.header.settings.update === 'in_place' && n < 10 ? TURNS_FROM : 20;
   const wanted = hasCoins(scene) ? 'counts' : 'note';
   const aside = hasCoins(scene) ? COUNTS : NOTE.width;
-  const beside = whole - label - aside >= least * n ? wanted : null;
+  const beside = whole - labelWidth(0) - aside >= least * n ? wanted : null;
   const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
   const cell = { width: Math.min(42, free / n), height: height >= 480 ? 25 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
-  const most = Math.floor(((isBeside ? height - 36 : 0.42 * height) - note) / cell.height) - 1;
-  const rows = Math.min(rounds + 1, Math.max(3, Math.min(7, most)));
+  const most = Math.floor(((isBeside ? height - 36 : 0.35 * height) - note) / cell.height) - 1;
+  const rows = Math.max(3, Math.min(7, most));
   const high = (rows + 1) * cell.height + note;
   const left = width - whole + label + (free - cell.width * n) / 2;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;

@@ -3,6 +3,8 @@
 lesson-view =
     .worlds = Läufe nebeneinander
     .beside = Neben der Animation
+lesson-picture = Bild
+    .stage = Lauf
 lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
     .fails = versagt

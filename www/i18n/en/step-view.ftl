@@ -3,6 +3,8 @@
 lesson-view =
     .worlds = Runs side by side
     .beside = Beside the animation
+lesson-picture = Picture
+    .stage = Run
 lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
     .fails = fails

@@ -33,7 +33,6 @@ export const world = {
     return scene.followedNode === null ? nothing : inboxSummary(run, tick, scene.followedNode);
   },
   footer: (worlds, { follow }) => sameInboxes(worlds, follow),
-  isWide: (one) => !isTriangle(one),
 };
 
 /** @param {World} world @param {number} node a lieutenant, or a group that acts as one */

@@ -24,7 +24,7 @@ const EPOCHS = ['term', 'view', 'ballot'];
 const LEADERS = ['leader', 'primary', 'coordinator'];
 /** These fields have their own place on a card. */
 const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
-const TALLIES_MAX = 2;
+export const TALLIES_MAX = 2;
 /** A longer name of a timer would run into the field beside it. */
 const TIMER_MAX = 9;
 /** Epochs take the colours of these values in turn. */
@@ -153,6 +153,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
       .map((state) => state?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_MAX),
+    hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. All others stand out. */
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',

@@ -4,7 +4,7 @@
 import { boxAround } from '../../../draw/text-layout.js';
 import { legendHeight } from '../../../views/stage/legend.js';
 import { cacheRoutes, measure } from '../../../views/stage/route.js';
-import { formatOf } from './content.js';
+import { formatOf, TALLIES_MAX } from './content.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -25,7 +25,7 @@ const LINES = { least: 2, most: 5 };
 const SCALE = { least: 0.6, legible: 0.69, good: 0.74, large: 0.9, most: 1.04 };
 /** The least space between two cards at scale 1, side by side and one above the other. */
 const GAP = { x: 76, y: 42 };
-/** A stage of this size has space for the actions above and below the cards. */
+/** A stage of this size has space for the labels of a partition above and below the cards. */
 const SPACIOUS = { width: 640, height: 520 };
 /** From low to high: how far the control point of a route may lie beside the straight line. */
 const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
@@ -74,17 +74,18 @@ function stretch(points, area, card) {
   return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
 }
 
+/** At scale 1. @param {number} lines @param {number} foot the height of all that is below them */
+const cardHeight = (lines, foot) => 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
+
 /** The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
- * with larger gaps. @param {number} n @param {Box} area @param {number} lines
- * @param {number} foot */
-function arrange(n, area, lines, foot) {
-  const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
+ * with larger gaps. @param {number} n @param {Box} area @param {number} height at scale 1 */
+function arrange(n, area, height) {
   // Between four high cards on an ellipse, labels would have no space.
   const first = n === 4 && height > 0.8 * CARD.width ? inColumns : onEllipse;
-  const found =
+  return (
     largest(n, area, height, [first, first], SCALE.large) ??
-    largest(n, area, height, [first, inColumns, inRows, onEllipse], SCALE.least);
-  return found && { ...found, lines };
+    largest(n, area, height, [first, inColumns, inRows, onEllipse], SCALE.least)
+  );
 }
 
 /** @param {number} n @param {Box} area @param {number} height of a card at scale 1
@@ -160,18 +161,37 @@ function areaOf({ width, height }, rows) {
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
 }
 
+/** The lines and tallies that a card has, and those for which there is room around it. A fault can
+ * keep some from ever appearing. So that no card moves then, a program with a quorum gets room for
+ * all, or beside a log for one tally. @param {Scene['trace']} trace */
+function contentsOf(trace) {
+  const { names, needed, hasRole, hasQuorum, hasLog, slots } = formatOf(trace);
+  const role = Number(hasRole);
+  const beside = trace.header.program?.wake
+    ? CARD.beside
+    : Math.min(CARD.beside, names.length + role);
+  const lines = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
+  const own = { lines, slots };
+  if (!hasQuorum) return { own, room: own };
+  const room = hasLog
+    ? { lines, slots: Math.max(1, slots) }
+    : { lines: LINES.most, slots: TALLIES_MAX };
+  return { own, room };
+}
+
 /** Cards with as much as fits. Lines below the name go first, then the chips of tallies, then more
  * lines. @param {Scene['trace']} trace @param {Box} area */
 function fit(trace, area) {
-  const { n, program } = trace.header;
-  const { names, needed, hasRole, hasFoot, slots } = formatOf(trace);
-  const [foot, role] = [hasFoot ? CARD.foot : 4, Number(hasRole)];
-  const beside = program?.wake ? CARD.beside : Math.min(CARD.beside, names.length + role);
-  const most = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
-  /** @param {number} lines @param {number} tally its height */
-  const attempt = (lines, tally) => {
-    const arranged = arrange(n, area, lines, foot + slots * tally);
-    return arranged && { ...arranged, tally };
+  const foot = formatOf(trace).hasFoot ? CARD.foot : 4;
+  const { own, room } = contentsOf(trace);
+  const most = room.lines;
+  /** @param {number} linesMax @param {number} tally its height */
+  const attempt = (linesMax, tally) => {
+    const arranged = arrange(trace.header.n, area, cardHeight(linesMax, foot + room.slots * tally));
+    if (!arranged) return null;
+    const lines = Math.min(linesMax, own.lines);
+    const height = arranged.scale * cardHeight(lines, foot + own.slots * tally);
+    return { ...arranged, card: { ...arranged.card, height }, lines, tally };
   };
   for (const [tally, least] of [
     [TALLY.full, Math.min(most, LINES.most - 1)],

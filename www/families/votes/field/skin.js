@@ -94,8 +94,7 @@ function divide({ width, height }) {
 function layOut({ trace: { header } }, size) {
   const { n, edges, settings } = header;
   const hasLegend = size.height >= LEGEND_FROM;
-  const caption = header.faulty.length + header.schedule.length > 0 ? CAPTION_HEIGHT : 0;
-  const height = size.height - (hasLegend ? LEGEND_HEIGHT + caption : 4);
+  const height = size.height - (hasLegend ? LEGEND_HEIGHT + CAPTION_HEIGHT : 4);
   const { square, shares, hearing } = divide({ width: size.width, height });
   const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
   const side = square.width / columns;
@@ -123,7 +122,7 @@ function layOut({ trace: { header } }, size) {
     route: (/** @type {number} */ from, /** @type {number} */ to) =>
       straightRoute(nodes[from], nodes[to], r, nodes[0]),
     figuresMax: 0,
-    legend: hasLegend ? { captionY: size.height - 10 - caption } : null,
+    legend: hasLegend ? { captionY: size.height - 10 - CAPTION_HEIGHT } : null,
   };
 }
 

@@ -26,6 +26,8 @@ import { drawArrow, drawVote } from './figures.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
 
+/** A stage that is lower has no room for the legend. */
+const LEGEND_FROM = 330;
 /** A smaller network has a caption above it in place of the bubble. */
 const BUBBLE_FROM = { width: 520, height: 280 };
 /** Among more nodes, the bubble would cover some. */
@@ -84,9 +86,7 @@ export function describeTurn(scene, node) {
 
 /** @param {Scene} scene @param {Size} size */
 function layOut(scene, size) {
-  const { faulty, schedule, settings } = scene.trace.header;
-  const needsLegend = faulty.length + schedule.length > 0 || settings.stop === 'decided';
-  const hasLegend = needsLegend && size.height >= 330;
+  const hasLegend = size.height >= LEGEND_FROM;
   const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
   const table = layOutTable(scene, { width: size.width, height });
   const { rest } = table;

@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { setInputs, toggleEdge } from '../../../store/fault-schedule.js';
-import { invitesActions } from '../../../store/lesson-state.js';
+import { invitesActions, stepShows } from '../../../store/lesson-state.js';
 import { valueNames } from '../../../trace/votes.js';
 import { namesIn, nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
@@ -85,8 +85,10 @@ export const mount = defineView((host, { commands }) => {
     reads: ['phase', 'scenario', 'selection', 'lesson'],
     render(state) {
       const run = host.store.run();
-      const isAllowed = !state.lesson || invitesActions(state);
-      if (run?.trace.header.algorithm !== 'neighbours' || !isAllowed) return nothing;
+      const hasTools = !state.lesson || stepShows(state, 'actions');
+      if (run?.trace.header.algorithm !== 'neighbours' || !hasTools) return nothing;
+      // Their row is there before the task is done, so that the nodes do not move then.
+      if (state.lesson && !invitesActions(state)) return html`<div class="stage-tools"></div>`;
       if (isField(run)) return brush(run);
       return hasRoundTable(run) ? tools(run) : nothing;
     },

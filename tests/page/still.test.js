@@ -1,0 +1,49 @@
+// A fault moves no node. Each example is laid out with and without faults, on stages of several
+// sizes. tests/browser/random-moves.spec.js checks that the stage keeps its size.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { layOut } from '../../www/views/stage/frame.js';
+import { LONG } from './support/long.js';
+import { UNSENT } from './support/pictures.js';
+import { scenarios } from './support/scenarios.js';
+import { sceneAt } from './support/stage.js';
+import { load } from './support/store.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+const SIZES = [
+  { width: 920, height: 580 },
+  { width: 655, height: 420 },
+  { width: 390, height: 380 },
+];
+/** A short test leaves out larger networks, which take long to compute. */
+const NODES_MAX = LONG ? Infinity : 16;
+
+/** In the block tree the miners follow their chain, so a lottery is shown as its network.
+ * @param {Run} run */
+function positionsIn(run) {
+  const scene = sceneAt(run, { stage: { layout: 'network' } });
+  return SIZES.map((size) => layOut(scene, size).layout.nodes);
+}
+
+/** Crashes of the first node, of the last one, and early ones of up to nine. @param {Run} run @returns {string[]} */
+function schedulesFor({ trace: { header } }) {
+  const nodes = [...Array(header.n - header.clients).keys()];
+  const crash = (/** @type {number} */ node, share = 0) =>
+    `crash-${node}-at-${Math.round(share * header.ticks)}us`;
+  const many = nodes.slice(0, 9).map((node) => crash(node, 0.01));
+  return [crash(0), crash(nodes.length - 1, 0.3), many.join(',')];
+}
+
+for (const [name, text] of scenarios()) {
+  if (UNSENT.includes(name) || Number(/&n=(\d+)/.exec(text)?.[1]) > NODES_MAX) continue;
+  test(`no crash moves a node of ${name}`, () => {
+    const plain = text.replace(/&schedule=[^&]*/g, '');
+    const run = load(text);
+    for (const schedule of schedulesFor(run)) {
+      const crashed = load(`${plain}&schedule=${schedule}`);
+      assert.deepEqual(positionsIn(crashed), positionsIn(run), schedule);
+    }
+  });
+}
