@@ -94,7 +94,9 @@ test('Many runs shows which value wins, and with which share', async ({ page }) 
   await page.goto('./?view=many-runs#v=2&alg=neighbours&n=9&shares=0,1');
   const show = page.getByRole('combobox', { name: 'Show' });
   await show.selectOption('winner=b');
-  await expect(page.locator('[data-figure=runs]')).toHaveText(/100 of 100\s+B is the most common/);
+  await expect(page.locator('[data-figure=runs]')).toHaveText(
+    /100 of 100 runs\s+B is the most common/,
+  );
   await expect(page.locator('.run-squares [data-tone=wrong]')).toHaveCount(0);
   await show.selectOption('winner_pm');
   await expect(page.locator('[data-figure=runs]')).toHaveText(/1,000\s+nodes with the most common/);

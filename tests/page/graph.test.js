@@ -49,7 +49,7 @@ test('no label of (4,1) and (4,2) covers a node or another label', () => {
   for (const text of [FOUR_TWO, 'v=2&alg=om&n=4&m=1&faulty=3&order=attack']) {
     for (const size of SIZES) {
       const layout = layOutGraph(sceneOf(text).trace, size);
-      const placed = layOutLabels(layout, layout.arcs, () => '2 R');
+      const placed = layOutLabels(layout, layout.arcs, () => 'II: R');
       assert.equal(placed.size, layout.arcs.length, `${text} in ${size.width}`);
       const boxes = [...placed.values()];
       const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)));
@@ -79,10 +79,10 @@ test('seven generals have one arrow for each pair and round, with counts at the 
   const carried = layout.arcs.reduce((sum, { messages }) => sum + messages.length, 0);
   assert.equal(carried, 156);
   const text = draw({ ...scene, selection: { kind: 'node', id: 5 } }, SIZES[2]);
-  assert.match(text, />3 R×4</);
+  assert.match(text, />III: R×4</);
   const calm = draw(scene, SIZES[2]);
   assert.match(calm, /Select a general/);
-  assert.doesNotMatch(calm, />3 R×4</);
+  assert.doesNotMatch(calm, />III: R×4</);
   assert.doesNotMatch(text, /NaN|undefined/);
 });
 

@@ -5,9 +5,10 @@ import { test } from 'node:test';
 import { FAMILIES } from '../../www/app/families.js';
 import { has } from '../../www/i18n/index.js';
 import { paramsOf } from '../../www/trace/scenario.js';
-import { choiceOf, nearestCell, planOf, positionsOf } from '../../www/views/many-runs/plan.js';
-import { barsOf } from '../../www/views/many-runs/runs.js';
-import { cellName, cellText } from '../../www/views/many-runs/texts.js';
+import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
+import { choiceOf, currentCell, planOf, positionsOf } from '../../www/views/many-runs/plan.js';
+import { barsOf, formOf } from '../../www/views/many-runs/runs.js';
+import { cellName, cellText, expectedText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
 
@@ -36,8 +37,8 @@ test('seven are the fewest generals that tolerate two traitors', async () => {
   const cells = await cellsFor('v=2&alg=om&n=4&t=1', null, 3);
   const says = (/** @type {number} */ n) => cellText('', cells[`Generals: ${n}, traitors: 2`]);
   for (const n of [4, 5, 6])
-    assert.match(says(n), /0 of 3: all properties hold\. Beyond the bound: more than three/);
-  assert.match(says(7), /3 of 3: all properties hold\.$/);
+    assert.match(says(n), /0 of 3 runs: all properties hold\. Beyond the bound: more than three/);
+  assert.match(says(7), /3 of 3 runs: all properties hold\.$/);
 });
 
 // Seed rows 19, 23.
@@ -106,7 +107,7 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
   const { axes, valid } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
-  const position = positionsOf(axes)[nearestCell(axes, valid)];
+  const position = positionsOf(axes)[currentCell(axes, valid)];
   assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
 });
 
@@ -133,7 +134,7 @@ test('a cell says why it has no figure', () => {
     cellText('A', sample(text, fact, 4));
   assert.equal(cellText('A', undefined), 'A. Not computed yet.');
   assert.match(says('v=2&alg=om&n=3&t=4'), /not possible/);
-  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. validity: does not apply.');
+  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. nothing to judge.');
   const ring = 'v=2&alg=neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync';
   assert.equal(says(ring, 'rounds'), 'A. no end.');
 });
@@ -145,4 +146,70 @@ test('a histogram has each run in one bar, and a last bar for runs without a num
   assert.deepEqual(bars('open'), ['open:0']);
   const wide = bars('0', '9', '10', '99');
   assert.deepEqual([wide.length, wide[0], wide[1], wide[9]], [10, '0–9:0,1', '10–19:2', '90–99:3']);
+});
+
+test('an axis has the value of the scenario, and the chart begins there', async () => {
+  const attack = 'alg=lottery&n=3&t=1&strategy=private';
+  for (const [text, key, name] of [
+    [`${attack}&confirmations=12`, 'confirmations', 'Confirmations: 12'],
+    [attack, 'power', 'Attacker’s power: 33.3 %'],
+    ['alg=om&n=13&t=1', 'n', 'Generals: 13'],
+    ['alg=floodset&n=4&delay=2.5ms', 'delay', 'Network delay: 2.5 ms'],
+  ]) {
+    const { axes, valid, sweep } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
+    const index = currentCell(axes, valid);
+    assert.equal(cellName(axes, [index]).replace(/\s/g, ' '), name);
+    const cells = call({ cells: { text: sweep.text, axes: sweep.axes } });
+    assert.deepEqual(parse(cells[index]).errors, []);
+  }
+});
+
+test('the messages of OM(m) among 3m + 1 generals are those of the formula', async () => {
+  const [text, chosen] = ['v=2&alg=om&n=5&t=2&m=1', { show: 'messages', keys: ['m', 't'] }];
+  const means = Object.values(await cellsFor(text, chosen, 1)).map(({ mean }) => Number(mean));
+  /** (n − 1) + (n − 1)(n − 2) + … + (n − 1)…(n − m − 1)
+   * @param {number} n @param {number} m @returns {number} */
+  const messages = (n, m) => (n - 1) * (m === 0 ? 1 : 1 + messages(n - 1, m - 1));
+  assert.deepEqual(
+    means,
+    [1, 2, 3, 4].map((m) => messages(3 * m + 1, m)),
+  );
+});
+
+test('the vertical scale has a label, and is logarithmic where values span decades', async () => {
+  const plan = await planFor('v=2&alg=om&n=4', { show: 'messages', keys: ['m'] });
+  const scale = (/** @type {number[]} */ ...figures) => {
+    const { type, label } = figureScale(plan, figures);
+    return [type, label];
+  };
+  assert.deepEqual(scale(9, 156, 3609), ['log', 'messages (logarithmic scale)']);
+  assert.deepEqual(scale(9, 156), [undefined, 'messages']);
+  assert.deepEqual(scale(0, 9, 3609), [undefined, 'messages']);
+});
+
+test('a tiny risk is not shown as none', async () => {
+  const text = 'v=2&alg=lottery&n=3&t=1&strategy=private&power=0.1&confirmations=12';
+  const [runs] = Object.values(await cellsFor(text, null, 1));
+  assert.match(expectedText(runs), /^< 0\.1\s%$/);
+});
+
+test('three generals with two traitors get no tick', async () => {
+  const cells = await cellsFor('v=2&alg=om&n=4&faulty=0', null, 10);
+  const sign = (/** @type {string} */ name) =>
+    signOf({ runs: cells[name], value: cells[name].share?.share ?? null });
+  assert.deepEqual(['Generals: 3, traitors: 2', 'Generals: 7, traitors: 2'].map(sign), ['?', '✓']);
+});
+
+test('runs that all have the same number get no histogram', () => {
+  assert.equal(formOf(sample('v=2&alg=om&n=4&t=1', 'messages', 5)), 'same');
+  assert.equal(formOf(sample('v=2&alg=gossip&n=9', 'last_heard_ms', 5)), 'bars');
+});
+
+test('a share of runs is told in a sentence, with the words of the controls', async () => {
+  const [text, chosen] = ['v=2&alg=neighbours&n=9', { show: 'convergence=held', keys: ['t'] }];
+  const [runs] = Object.values(await cellsFor(text, chosen, 4));
+  assert.match(cellText('A', runs), /^A\. \d of 4 runs: the property “convergence” holds\.$/);
+  const { valid, axes } = await planFor(text, chosen);
+  const control = (await FAMILIES.votes()).default.controls(valid).find(({ name }) => name === 't');
+  for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^faulty/i);
 });

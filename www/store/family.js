@@ -57,6 +57,9 @@
  * @typedef {object} Axis
  * @property {string} key @property {string} label
  * @property {number[]} values @property {'share' | 'ms'} [unit]
+ * @property {number} [current] the value of the run on the page, if it is not that of the key
+ * @property {(value: number) => Record<string, number>} [tied] settings that vary with it. Then
+ *   there is no second axis
  * @property {import('../trace/scenario.js').Changes} [needs] settings without which it has no
  *   effect
  */

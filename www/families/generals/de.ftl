@@ -4,6 +4,7 @@ runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
+runs-setting-depth = m, mit 3m + 1 Generälen
 runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
 runs-bound-n-3m-1 = mehr als drei Generäle je Verräter
@@ -180,7 +181,7 @@ node-general = General { $name }
 node-commander = der Befehlshaber
 
 graph-caption =
-    .labelled = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde und Wert.
+    .labelled = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde (I, II, …) und Wert.
     .unlabelled =
         { $sent } von { $all } Nachrichten gesendet. Wähle einen General, um seine Pfeile zu beschriften.
 graph-commander = B

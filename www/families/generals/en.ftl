@@ -4,6 +4,7 @@ runs-question-generals = How many generals tolerate how many traitors?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
+runs-setting-depth = m, with 3m + 1 generals
 runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
 runs-bound-n-3m-1 = more than three generals for each traitor
@@ -179,7 +180,7 @@ node-commander = the commander
 ## The execution graph and the tree
 
 graph-caption =
-    .labelled = { $sent } of { $all } messages sent. Each label shows the round and the value.
+    .labelled = { $sent } of { $all } messages sent. Each label shows the round (I, II, …) and the value.
     .unlabelled = { $sent } of { $all } messages sent. Select a general to see the labels of its arrows.
 graph-commander = C
 graph-title = Execution graph: one arrow for each pair of generals and each round

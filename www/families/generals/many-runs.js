@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
 /** @param {Valid} valid @returns {ManyRuns} */
-export function manyRuns({ algorithm }) {
+export function manyRuns({ m }) {
   /** @type {Axis} */
   const loss = {
     key: 'loss',
@@ -14,7 +14,7 @@ export function manyRuns({ algorithm }) {
     values: [0, 0.1, 0.2, 0.3, 0.4, 0.5],
     unit: 'share',
   };
-  if (algorithm !== 'om') {
+  if (m === null) {
     const first = { show: 'all=held', keys: ['loss'] };
     return {
       question: t('runs-question-loss'),
@@ -31,6 +31,15 @@ export function manyRuns({ algorithm }) {
     axes: [
       { key: 'n', label: t('runs-setting-generals'), values: [3, 4, 5, 6, 7, 8, 9, 10] },
       { key: 't', label: t('runs-setting-traitors'), values: [0, 1, 2, 3] },
+      {
+        key: 'm',
+        label: t('runs-setting-depth'),
+        values: [1, 2, 3, 4],
+        // OM(0) would have a commander and nobody else.
+        current: Math.max(m, 1),
+        tied: (depth) => ({ n: 3 * depth + 1, t: depth }),
+        needs: { rule: null },
+      },
       loss,
     ],
     runs: 100,

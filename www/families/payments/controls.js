@@ -23,7 +23,7 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
 /** The share of the faulty miners together. A scenario gives it, or lists the power of each miner,
  * or gives all the same. @param {Valid} valid @returns {string} */
-function attackerPower({ n, faulty, values }) {
+export function attackerPower({ n, faulty, values }) {
   const listed = listOf(values.power).map(Number);
   if (listed.length === 1) return values.power;
   const sum = (/** @type {number[]} */ miners) =>

@@ -2,12 +2,15 @@
 // computing power get it?
 
 import { t } from '../../i18n/index.js';
+import { attackerPower } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
 /** The formulas of the papers are about long chains. And so a number of blocks is a percentage. */
 const BLOCKS = 100;
+/** The most decimal places of a share in a scenario. */
+const SHARE_DIGITS = 6;
 
 /** @returns {ManyRuns} */
 const gossip = () => ({
@@ -23,7 +26,8 @@ const gossip = () => ({
 });
 
 /** @param {Valid} valid @returns {ManyRuns} */
-function lottery({ n, faulty, values: { strategy } }) {
+function lottery(valid) {
+  const { n, faulty, values } = valid;
   /** @type {Axis[]} */
   const [delay, power, confirmations] = [
     {
@@ -36,6 +40,7 @@ function lottery({ n, faulty, values: { strategy } }) {
       key: 'power',
       label: t('runs-setting-power'),
       values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+      current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
       unit: 'share',
     },
     { key: 'confirmations', label: t('runs-setting-confirmations'), values: [1, 2, 3, 4, 5, 6] },
@@ -45,7 +50,7 @@ function lottery({ n, faulty, values: { strategy } }) {
     const first = { show: 'stale', keys: ['delay'] };
     return { question: t('runs-question-forks'), first, measures, axes: [delay], runs };
   }
-  const spendsTwice = strategy === 'private';
+  const spendsTwice = values.strategy === 'private';
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
   return {
     question: t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker'),

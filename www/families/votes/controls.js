@@ -95,7 +95,6 @@ function controlsAmongNeighbours(valid) {
     choiceControl(valid, 'update', ['in_place', 'sync']),
     {
       ...liars,
-      label: t('control-liars'),
       // The last nodes of a field would all be in its last row.
       change: (/** @type {string} */ count) => ({
         ...liars.change(count),

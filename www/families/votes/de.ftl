@@ -8,7 +8,7 @@ runs-fact-winner = der häufigste Wert am Ende
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
 runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 runs-fact-tosses = geworfene Münzen
-runs-bound-n-5f-1 = mehr als fünf Knoten je Lügner
+runs-bound-n-5f-1 = mehr als fünf Knoten je byzantinischem Knoten
 runs-bound-n-2f-1 = mehr als zwei Knoten je Absturz
 
 ## The table of nodes by rounds.
@@ -24,7 +24,6 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
 
 ## The controls above the stage.
 
-control-liars = Lügner
 control-strategy = Was sie tun
 control-tie = Bei Gleichstand
     .first = erster Nachbar

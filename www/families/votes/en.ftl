@@ -8,7 +8,7 @@ runs-fact-winner = the most common value at the end
     .is-vacuous = several values are equally common at the end
 runs-fact-winner_pm = nodes with the most common value, per mille
 runs-fact-tosses = coins tossed
-runs-bound-n-5f-1 = more than five nodes for each liar
+runs-bound-n-5f-1 = more than five nodes for each Byzantine one
 runs-bound-n-2f-1 = more than two nodes for each crash
 
 ## The table of nodes by rounds.
@@ -23,7 +23,6 @@ votes-diagram = The value of each node after each round
 
 ## The controls above the stage.
 
-control-liars = Liars
 control-strategy = What they do
 control-tie = In a tie
     .first = first neighbour

@@ -1,20 +1,32 @@
 // The chart of a sweep: points against one setting, or a heat map against two. It has the formula
 // and the bound, where the core gives them.
 
-import { dot, line, link, rect, ruleX, ruleY, text } from '@observablehq/plot';
+import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { figure, steps } from './figure.js';
 import { positionsOf } from './plan.js';
 import { isWrong } from './runs.js';
-import { axisValue, boundText, cellName, cellText, figureOf, withoutNumber } from './texts.js';
+import {
+  axisValue,
+  boundText,
+  cellName,
+  cellText,
+  figureOf,
+  PER_MILLE,
+  shownName,
+  withoutNumber,
+} from './texts.js';
 
-/** @import { PlotOptions } from '@observablehq/plot' */
+/** @import { PlotOptions, ScaleOptions } from '@observablehq/plot' */
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/family.js' */
 /** @import { Plan } from './plan.js' */
 
 /** @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished one */
+
+/** A scale is logarithmic if the greatest value is at least so many times the least. */
+const LOGARITHMIC_FROM = 100;
 
 /** @param {Axis} axis */
 const scaleOf = (axis) =>
@@ -44,18 +56,29 @@ function bordersOf(cells) {
   );
 }
 
-/** @param {Plan} plan @param {Cell[]} cells @param {number} chosen
- * @returns {PlotOptions} */
-function points(plan, cells, chosen) {
+/** The vertical scale for the figures of a sweep. @param {Plan} plan @param {number[]} figures
+ * @returns {ScaleOptions} */
+export function figureScale(plan, figures) {
+  const { fact, marked } = plan.sweep;
+  const label = shownName(fact, marked);
+  const scale = { label, grid: true, nice: true, ticks: 4, tickFormat: shortFormat(plan) };
+  const [least, most] = [Math.min(...figures), Math.max(0, ...figures)];
+  if (marked || most === 0) return { ...scale, domain: [0, 1] };
+  if (least === 0 || most < LOGARITHMIC_FROM * least) return { ...scale, zero: true };
+  return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
+}
+
+/** @param {Plan} plan @param {Cell[]} cells @returns {PlotOptions} */
+function points(plan, cells) {
   const { axes, baseline, sweep } = plan;
   const known = cells.filter(({ value }) => value !== null);
   const expected = cells.flatMap(({ x, runs }) =>
-    runs.formula ? [[x, runs.formula.mean_pm / 1e3]] : [],
+    runs.formula ? [[x, runs.formula.mean_pm * PER_MILLE]] : [],
   );
   const usual = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
   const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && withoutNumber(runs) > 0;
   const marks = [
-    ruleY([0]),
+    frame({ anchor: 'bottom' }),
     ruleX(bordersOf(cells), { x: 'x1', strokeWidth: 3 }),
     line(usual, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
     line(expected, { curve: 'monotone-x' }),
@@ -70,29 +93,25 @@ function points(plan, cells, chosen) {
       stroke: 'var(--accent)',
       fill: (cell) => (isPartial(cell) ? 'var(--surface)' : 'var(--accent)'),
     }),
-    dot(
-      cells.filter(({ x }) => x === chosen),
-      { x: 'x', y: ({ value }) => value ?? 0, r: 10, stroke: 'var(--accent)' },
-    ),
     text(
       cells.filter(({ value }) => value === null),
-      { x: 'x', text: signOf, y: 0, dy: -18 },
+      { x: 'x', text: signOf, frameAnchor: 'bottom', dy: -12 },
     ),
   ];
-  const domain = sweep.marked ? [0, 1] : known.some(({ value }) => value) ? undefined : [0, 1];
-  const y = {
-    label: null,
-    domain,
-    grid: true,
-    nice: true,
-    ticks: 4,
-    tickFormat: shortFormat(plan),
-  };
+  const y = figureScale(
+    plan,
+    known.map(({ value }) => Number(value)),
+  );
   return { height: 270, x: scaleOf(axes[0]), y, marks };
 }
 
-/** What stands for a cell without a figure. @param {Cell} cell */
-function signOf({ runs: { values } }) {
+/** What stands in a cell in place of a figure. Beyond the bound, runs without a violation earn no
+ * tick: their lies are harmless, or too few nodes are left to disagree.
+ * @param {Pick<Cell, 'runs' | 'value'>} cell @returns {string | null} null if it shows its figure */
+export function signOf({ runs, value }) {
+  const { values, marked } = runs;
+  if (marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
+  if (value !== null) return null;
   if (values.length === 0) return '';
   return values.includes('error') ? '!' : values.includes('open') ? '∞' : '–';
 }
@@ -102,7 +121,7 @@ function signOf({ runs: { values } }) {
 function shadeOf({ runs, value }, most) {
   const wrong = runs.values.filter((one) => isWrong(runs, one)).length;
   if (wrong > 0) return ['var(--violated)', 0.15 + (0.35 * wrong) / runs.values.length];
-  if (runs.marked === 'held' && value === 1) return ['var(--held)', 0.25];
+  if (signOf({ runs, value }) === '✓') return ['var(--held)', 0.25];
   if (runs.marked || value === null) return ['var(--ink-2)', runs.values.length > 0 ? 0.1 : 0];
   return ['var(--accent)', 0.05 + (0.45 * value) / (most || 1)];
 }
@@ -111,10 +130,7 @@ function shadeOf({ runs, value }, most) {
 function heatMap(plan, cells) {
   const [across, up] = plan.axes;
   const most = Math.max(...cells.map(({ value }) => value ?? 0));
-  const label = (/** @type {Cell} */ cell) => {
-    if (cell.value === null) return signOf(cell);
-    return cell.runs.marked === 'held' && cell.value === 1 ? '✓' : shortFormat(plan)(cell.value);
-  };
+  const label = (/** @type {Cell} */ cell) => signOf(cell) ?? shortFormat(plan)(Number(cell.value));
   const marks = [
     rect(cells, {
       x1: ({ x }) => x - 0.5,
@@ -137,9 +153,10 @@ function legend({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = bordersOf(cells)[0]?.bound;
   const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
-  const signs = cells.filter(({ value }) => value === null).map(signOf);
+  const signs = cells.map(signOf);
   const entries = {
     held: axes.length > 1 && sweep.marked === 'held' && t('runs-legend.held'),
+    unproven: axes.length > 1 && signs.includes('?') && t('runs-legend.unproven'),
     interval: axes.length === 1 && sweep.marked && t('runs-legend.interval'),
     partial: axes.length === 1 && !sweep.marked && isPartial && t('runs-legend.partial'),
     endless: signs.includes('∞') && t('runs-legend.endless'),
@@ -176,6 +193,6 @@ export function chart(plan, results, chosen, choose) {
     choices.filter((_, i) => (positions[i][1] ?? 0) === y),
   );
   const [name, options] =
-    axes.length > 1 ? ['cells', heatMap(plan, cells)] : ['points', points(plan, cells, chosen)];
+    axes.length > 1 ? ['cells', heatMap(plan, cells)] : ['points', points(plan, cells)];
   return [figure(options, name, t('runs-chart'), rows), legend(plan, cells)];
 }

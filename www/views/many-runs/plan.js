@@ -32,8 +32,26 @@ export function factsOf({ measures }, { properties }) {
 export function choiceOf(offer, valid, chosen) {
   const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
   const fits = chosen?.keys.every(isOffered) && factsOf(offer, valid).includes(chosen.show);
-  return chosen && fits ? chosen : offer.first;
+  if (!chosen || !fits) return offer.first;
+  const alone = offer.axes.find(({ key, tied }) => tied && chosen.keys.includes(key));
+  return alone ? { ...chosen, keys: [alone.key] } : chosen;
 }
+
+/** @param {Axis} axis @param {Valid} valid @returns {number} NaN if the scenario has none */
+function currentValue({ key, unit, current }, { values, faulty }) {
+  if (current !== undefined) return current;
+  if (key === 't') return faulty.length;
+  return key in values ? amountOf(values[key]) / (unit === 'ms' ? MS : 1) : NaN;
+}
+
+/** @param {Axis} axis @param {Valid} valid @returns {Axis} with the value of the scenario */
+function withCurrentValue(axis, valid) {
+  const values = new Set([...axis.values, currentValue(axis, valid)]);
+  return { ...axis, values: [...values].filter(Number.isFinite).sort((a, b) => a - b) };
+}
+
+/** @param {Axis} axis @returns {string[]} the keys that vary along it */
+const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
 
 /** The scenario without what fits only one number of nodes, or of faulty nodes. Faulty nodes that
  * are not the last ones become random.
@@ -50,13 +68,21 @@ function resizable(scenario, { n, faulty }, keys) {
 }
 
 /** @param {Axis} axis @returns {string} as the core reads it */
-const axisText = ({ key, values, unit }) =>
-  `${key}=${values.map((value) => (unit === 'ms' ? `${value}ms` : value))}`;
+function axisText(axis) {
+  const { values, unit, tied } = axis;
+  const step = (/** @type {number} */ value) =>
+    [unit === 'ms' ? `${value}ms` : value, ...Object.values(tied?.(value) ?? {})].join('-');
+  return `${variedKeys(axis).join('-')}=${values.map(step)}`;
+}
 
 /** @param {string} scenario @param {Valid} valid @param {ManyRuns} offer
  * @param {ManyRunsChoice} choice */
-export function planOf(scenario, valid, offer, { show, keys }) {
-  const axes = keys.flatMap((key) => offer.axes.filter((axis) => axis.key === key));
+export function planOf(scenario, valid, offer, choice) {
+  const { show } = choice;
+  const axes = choice.keys
+    .flatMap((key) => offer.axes.filter((axis) => axis.key === key))
+    .map((axis) => withCurrentValue(axis, valid));
+  const keys = axes.flatMap(variedKeys);
   const isResized = keys.includes('n') || keys.includes('t');
   const shared = withParams(
     isResized ? resizable(scenario, valid, keys) : scenario,
@@ -81,12 +107,10 @@ export function positionsOf([across, up]) {
   return up ? up.values.flatMap((_, y) => row(y)) : row();
 }
 
-/** @param {Axis[]} axes @param {Valid} valid @returns {number} the cell most like the scenario */
-export function nearestCell(axes, { values, faulty }) {
-  const [x, y = 0] = axes.map(({ key, unit, values: all }) => {
-    const now = key === 't' ? faulty.length : amountOf(values[key] ?? '') || 0;
-    const distances = all.map((value) => Math.abs(value * (unit === 'ms' ? MS : 1) - now));
-    return distances.indexOf(Math.min(...distances));
-  });
+/** @param {Axis[]} axes @param {Valid} valid @returns {number} that of the scenario, or the first */
+export function currentCell(axes, valid) {
+  const [x, y = 0] = axes.map((axis) =>
+    Math.max(axis.values.indexOf(currentValue(axis, valid)), 0),
+  );
   return y * axes[0].values.length + x;
 }

@@ -72,6 +72,11 @@ export function barsOf(values) {
   return [...bars, ...others.map(other)];
 }
 
+/** @param {RunSet} runs all with the same value @param {Watching} watching */
+const sameRuns = (runs, { open }) =>
+  html`<p><button class="plain link" data-action="watch-run"
+    @click=${() => open(scenarioOf(runs, 0))}>${t('runs-watch')}</button></p>`;
+
 /** @param {RunSet} runs @param {Watching} watching */
 function histogram(runs, { name, shown, open }) {
   const bars = barsOf(runs.values);
@@ -111,14 +116,22 @@ function figures(runs) {
     </div>`;
 }
 
+const FORMS = { squares, bars: histogram, same: sameRuns };
+
+/** @param {RunSet} runs @returns {keyof FORMS} */
+export function formOf({ statistic, values }) {
+  if (statistic === 'percent') return 'squares';
+  return new Set(values).size > 1 ? 'bars' : 'same';
+}
+
 /** @param {string} title @param {RunSet} runs @param {Watching} watching */
 export function runsPart(title, runs, watching) {
-  const { formula, statistic, values } = runs;
-  const isShare = statistic === 'percent';
-  const hint = t(isShare ? 'runs-heading.squares' : 'runs-heading.bars', { count: values.length });
+  const { formula, values } = runs;
+  const form = formOf(runs);
+  const hint = t(`runs-heading.${form}`, { count: values.length });
   return html`<section class="run-set">
     <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
-    ${values.length > 0 ? (isShare ? squares : histogram)(runs, watching) : nothing}
+    ${values.length > 0 ? FORMS[form](runs, watching) : nothing}
     ${figures(runs)}
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
 }

@@ -6,6 +6,8 @@ import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/family.js' */
 
+export const PER_MILLE = 1e-3;
+
 /** @param {number} value */
 export const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
 
@@ -20,12 +22,13 @@ export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() 
 export function resultText(fact, value) {
   if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
   if (letterOf(value)) return t(`runs-fact-${fact}.is`, { value: letterOf(value) });
-  const isWord = has(`runs-value.${value}`);
-  return t('runs-result', {
-    fact: factName(fact),
-    value: isWord ? t(`runs-value.${value}`) : value,
-  });
+  const id = has(`runs-value.${value}`) ? `runs-value.${value}` : 'runs-result';
+  return t(id, { fact: factName(fact), value });
 }
+
+/** What a chart shows. @param {string} fact @param {string | null} [marked] the counted value */
+export const shownName = (fact, marked) =>
+  !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
 /** @param {Axis} axis @param {number} position */
 export function axisValue({ values, unit }, position) {
@@ -68,8 +71,12 @@ export function summaryOf(runs) {
 }
 
 /** @param {RunSet} runs @returns {string} what the formula expects; empty without one */
-export const expectedText = ({ formula, statistic }) =>
-  formula ? (statistic === 'percent' ? formatPercent : decimal)(formula.mean_pm / 1e3) : '';
+export function expectedText({ formula, statistic }) {
+  if (!formula) return '';
+  const format = statistic === 'percent' ? formatPercent : decimal;
+  // The core rounds to thousandths, and no formula is exactly 0.
+  return formula.mean_pm === 0 ? `< ${format(PER_MILLE)}` : format(formula.mean_pm * PER_MILLE);
+}
 
 /** @param {RunSet} runs @returns {string} the bound that they exceed, if their family names it */
 export function boundText({ beyond }) {

@@ -6,9 +6,9 @@ import { t } from '../../i18n/index.js';
 import { labelOf, optionName, options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { chart } from './chart.js';
-import { choiceOf, factsOf, nearestCell, planOf, positionsOf } from './plan.js';
+import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, factName, resultText } from './texts.js';
+import { cellName, shownName } from './texts.js';
 
 /** @import { RunSet, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -48,8 +48,8 @@ function selects(offer, valid, { show, keys }, choose) {
   const axisName = (/** @type {string} */ key) =>
     offer.axes.find((axis) => axis.key === key)?.label ?? '–';
   const showName = (/** @type {string} */ text) => {
-    const [fact, value = 'held'] = text.split('=');
-    return value === 'held' ? factName(fact) : resultText(fact, value);
+    const [fact, marked] = text.split('=');
+    return shownName(fact, marked);
   };
   const against = (/** @type {string[]} */ ...next) => ({
     show,
@@ -59,11 +59,13 @@ function selects(offer, valid, { show, keys }, choose) {
   const select = (name, list, next) =>
     html`<label><span>${t(`runs-choose.${name}`)}</span><select class="field" name=${name}
       @change=${(/** @type {Event} */ event) => choose(next(inputValue(event)))}>${list}</select></label>`;
-  const others = ['', ...all.filter((key) => key !== first)];
+  const untied = offer.axes.filter(({ tied }) => !tied).map(({ key }) => key);
+  const others = ['', ...untied.filter((key) => key !== first)];
+  const secondAxis = select('and', options(others, second, axisName), (key) => against(first, key));
   return html`<div class="runs-choices">
     ${select('show', options(factsOf(offer, valid), show, showName), (show) => ({ show, keys }))}
     ${select('against', options(all, first, axisName), (key) => against(key, second))}
-    ${select('and', options(others, second, axisName), (key) => against(first, key))}</div>`;
+    ${untied.includes(first) ? secondAxis : nothing}</div>`;
 }
 
 /** @param {Plan} plan @param {Work} work @param {() => void} toggle stops it, or starts it again */
@@ -133,7 +135,7 @@ export const mount = defineView(({ update }, { commands }) => {
 
   /** @param {State} state @param {Valid} valid @param {Plan} plan @param {Work} work */
   function results({ scenario, opened }, valid, plan, { cells }) {
-    const chosen = picked.scenario === scenario ? picked.index : nearestCell(plan.axes, valid);
+    const chosen = picked.scenario === scenario ? picked.index : currentCell(plan.axes, valid);
     const pick = (/** @type {number} */ index) => {
       picked = { index, scenario };
       update();

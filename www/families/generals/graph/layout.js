@@ -166,14 +166,15 @@ const LABEL_OFFSETS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78];
  * @param {(arc: Arc) => string} textOf
  * @returns {Map<Arc, Box>}  an arrow without room for its label has none
  */
-export function layOutLabels({ nodes, radius }, arcs, textOf) {
+export function layOutLabels({ nodes, radius, size }, arcs, textOf) {
   const taken = nodes.map((node) => boxAround(node, radius));
   /** @type {Map<Arc, Box>} */
   const placed = new Map();
   for (const arc of arcs) {
     const width = textWidth(textOf(arc), LABEL_SIZE, 700) + 2;
     const boxes = LABEL_OFFSETS.map((u) => boxAround(arcAt(arc, u), width / 2, LABEL_SIZE / 2 + 1));
-    const box = boxes.find((one) => !taken.some((other) => overlap(one, other)));
+    const inside = boxes.filter(({ x }) => x >= 0 && x + width <= size.width);
+    const box = inside.find((one) => !taken.some((other) => overlap(one, other)));
     if (!box) continue;
     taken.push(box);
     placed.set(arc, box);

@@ -239,7 +239,12 @@ function drawLabels(pen, scene, layout, relayPath) {
   }
 }
 
-/** The round and the value, such as "2 R", or how often each value is sent, such as "3 A×1 R×3".
+const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
+
+/** In digits, a round would look like the number of a general. @param {number} round */
+const romanNumeral = (round) => 'X'.repeat(round / 10) + ROMAN_UNITS[round % 10];
+
+/** The round and the value, such as "II: R", or how often each value is sent: "III: A×1 R×3".
  * @param {Scene} scene @param {Arc} arc */
 function labelOf({ trace: { header, messages } }, { messages: ids }) {
   const values = shownOrder(header.values).flatMap((value) => {
@@ -247,7 +252,7 @@ function labelOf({ trace: { header, messages } }, { messages: ids }) {
     const { letter } = valueStyle(header.values[value]);
     return count === 0 ? [] : ids.length === 1 ? letter : `${letter}×${count}`;
   });
-  return `${messages.round[ids[0]]} ${values.join(' ') || '–'}`;
+  return `${romanNumeral(messages.round[ids[0]])}: ${values.join(' ') || '–'}`;
 }
 
 /**
