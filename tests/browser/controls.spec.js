@@ -33,7 +33,7 @@ async function moveTo(field, end) {
 }
 
 for (const algorithm of BUILT_IN) {
-  test(`each end of each control of ${algorithm} gives a run without a notice`, async ({
+  test(`each end of each control of ${algorithm} gives a run without an error`, async ({
     page,
   }) => {
     await open(page, 'v=2&alg=leader&n=3');
@@ -47,7 +47,9 @@ for (const algorithm of BUILT_IN) {
         await moveTo(fields.nth(index), end);
         await settled(page);
         await expect(page.locator('[data-digest]').first()).toBeVisible();
-        await expect(page.locator('.notice, #placeholder *, dialog[open]')).toHaveCount(0);
+        await expect(
+          page.locator('.notice[data-code^=E_], #placeholder *, dialog[open]'),
+        ).toHaveCount(0);
         expect(await page.locator('#controls .control').count()).toBeLessThanOrEqual(most);
       }
     }

@@ -60,7 +60,7 @@ function picker(seed) {
 }
 
 for (const [index, { name, text }] of EXAMPLES.entries()) {
-  test(`random changes of the controls of ${name} give runs without a notice`, async () => {
+  test(`random changes of the controls of ${name} give runs without an error`, async () => {
     const page = await pageWith(text);
     const pick = picker(7919 * (index + 1));
     for (let step = 0; step < (LONG ? 100 : 4); step++) {
@@ -70,7 +70,8 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       await page.move(control.name, position);
       const { phase, notices, scenario } = page.store.state();
       const what = `${control.name}=${position} after ${before} gives ${scenario}`;
-      assert.deepEqual([phase, notices], ['ready', []], what);
+      const errors = notices.filter(({ code }) => !['REMOVED', 'GROUPS'].includes(code));
+      assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
       assert.ok(page.controls().length <= 7, 'at most seven beside the seed');
@@ -92,7 +93,7 @@ test('a value that does not fit the others moves them', async () => {
   assert.equal(await after('alg=om&n=4', ['commander', 'traitor']), 'alg=om&n=4&faulty=0');
   assert.equal(
     await after('alg=majority&n=3&inputs=a,b,a', ['n', '4']),
-    'alg=majority&n=4&rounds=40',
+    'alg=majority&n=4&rounds=40&inputs=a,b,a,a',
   );
 });
 
@@ -155,8 +156,39 @@ test('a change can be undone', async () => {
 test('lies go with their strategy and their number of nodes, and other faults stay', async () => {
   const lying = 'alg=om&n=4&faulty=3&strategy=honest&schedule=alter-3-to-1-round-2-says-r';
   assert.equal(await after(lying, ['strategy', 'flip']), 'alg=om&n=4&faulty=3&strategy=flip');
-  assert.equal(await after(lying, ['n', '5']), 'alg=om&n=5&t=1');
+  assert.equal(await after(lying, ['n', '5']), 'alg=om&n=5&faulty=3');
   const crash = 'alg=floodset&n=5&schedule=crash-4-at-1ms';
   assert.match(await after(crash, ['n', '6']), /schedule=crash-4/);
   assert.equal(await after(crash, ['n', '4']), 'alg=floodset&n=4');
+});
+
+test('what the reader has made stays, as far as it fits', async () => {
+  const made = 'alg=neighbours&n=3&inputs=a,b,b&edges=0-1,0-2';
+  const grown = 'alg=neighbours&n=4&inputs=a,b,b,a&edges=0-1,0-2,2-3';
+  assert.equal(await after(made, ['n', '4']), grown);
+  assert.equal(await after(grown, ['n', '3']), made);
+  assert.match(await after(made, ['values', '3']), /inputs=a,b,b/);
+  assert.match(await after('alg=neighbours&n=4&edges=0-1,2-3', ['tie', 'own']), /edges=0-1,2-3/);
+  assert.equal(await after('alg=om&n=7&faulty=2', ['t', '2']), 'alg=om&n=7&faulty=2,6');
+  assert.equal(
+    await after('alg=om&n=7&faulty=0,2', ['commander', 'attack']),
+    'alg=om&n=7&faulty=2,6',
+  );
+});
+
+test('a change names what it removes, and is silent otherwise', async () => {
+  /** @param {string} text @param {string} name @param {string} position */
+  async function told(text, name, position) {
+    const page = await pageWith(`v=2&${text}`);
+    await page.move(name, position);
+    return page.store.state().notices.map(({ message }) => message.split('.')[0]);
+  }
+  const made = 'alg=neighbours&n=3&values=3&inputs=a,b,c&edges=0-1,0-2';
+  assert.deepEqual(await told(made, 'n', '4'), []);
+  assert.deepEqual(await told(made, 'graph', 'ring'), ['This change removed the edges']);
+  assert.deepEqual(await told(made, 'values', '2'), [
+    'This change removed the values at the start',
+  ]);
+  const crashes = 'alg=floodset&n=5&schedule=crash-1-at-1ms,crash-4-at-1ms';
+  assert.deepEqual(await told(crashes, 'n', '4'), ['This change removed one fault']);
 });

@@ -48,33 +48,43 @@ export const setting = ({ values }, key, looks) => ({
   ...looks,
 });
 
+/** Faulty nodes that were chosen one by one stay, as far as they exist. The last nodes join them.
+ * @param {Valid} valid @param {number} n @param {number} count of faulty nodes @returns {Changes} */
+export function faultyChanges({ faulty, given, values }, n, count) {
+  if (count === 0 && faulty.length === 0) return {};
+  if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
+  if (values.faulty === 'random') return { t: count };
+  const lastFirst = [...Array(n).keys()].reverse();
+  const candidates = new Set([...faulty.filter((id) => id < n), ...lastFirst]);
+  return { t: null, faulty: [...candidates].slice(0, count).sort((a, b) => a - b) };
+}
+
 /** How many nodes there are, and how many of them are faulty. At least one is not.
  * @param {Valid} valid
  * @param {{ most: number, least?: number, faultyMost?: number }} range of the number of nodes
  * @returns {Control[]} */
-export const sizeControls = ({ n, faulty }, { most, least = 3, faultyMost = most - 1 }) => [
+export const sizeControls = (valid, { most, least = 3, faultyMost = most - 1 }) => [
   {
     name: 'n',
     form: 'stepper',
     label: t('control-nodes'),
-    value: String(n),
+    value: String(valid.n),
     positions: wholeNumbers(least, most),
     change: (nodes) => ({
       n: nodes,
-      // The faulty nodes stay the same ones, if they still exist.
-      ...((faulty.length >= +nodes || faulty.some((id) => id >= +nodes)) && {
-        t: Math.min(faulty.length, +nodes - 1),
-        faulty: null,
-      }),
+      ...faultyChanges(valid, +nodes, Math.min(valid.faulty.length, +nodes - 1)),
     }),
   },
   {
     name: 't',
     form: 'stepper',
     label: t('control-faulty'),
-    value: String(faulty.length),
+    value: String(valid.faulty.length),
     positions: wholeNumbers(0, faultyMost),
-    change: (count) => ({ t: count, faulty: null, n: Math.max(n, +count + 1) }),
+    change: (count) => {
+      const n = Math.max(valid.n, +count + 1);
+      return { n, ...faultyChanges(valid, n, +count) };
+    },
   },
 ];
 

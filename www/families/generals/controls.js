@@ -1,7 +1,14 @@
 // The controls above the generals: how many they are, who betrays them and how, and their rule.
 
 import { t } from '../../i18n/index.js';
-import { delayControl, lossControl, setting, wholeNumbers } from '../../store/controls.js';
+import {
+  delayControl,
+  faultyChanges,
+  lossControl,
+  setting,
+  wholeNumbers,
+} from '../../store/controls.js';
+import { COMMANDER } from './orders.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -14,16 +21,12 @@ const LOYAL_MIN = 2;
 const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];
 const MESSENGERS_MAX = 12;
 
-/** @typedef {{ n: number, traitors: number, isCommanderTraitor: boolean, m: number }} Army */
+/** @typedef {{ n: number, traitors: number, m: number, valid: Valid }} Army */
 
-/** The traitors are the last generals, and perhaps the commander. The depth is at most what the
- * generals allow. @param {Army} army @returns {Changes} */
-function changesFor({ n, traitors, isCommanderTraitor, m }) {
+/** The depth is at most what the generals allow. @param {Army} army @returns {Changes} */
+function changesFor({ n, traitors, m, valid }) {
   const depth = Math.min(m, n - 2, DEPTH_MAX);
-  const who =
-    isCommanderTraitor && traitors > 0
-      ? { t: null, faulty: ['0', ...wholeNumbers(n - traitors + 1, n - 1)] }
-      : { t: String(traitors), faulty: null };
+  const who = faultyChanges(valid, n, traitors);
   return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
@@ -32,6 +35,14 @@ function changesFor({ n, traitors, isCommanderTraitor, m }) {
 function withTraitors(army, traitors) {
   if (traitors === army.traitors) return army;
   return { ...army, traitors, m: traitors, n: Math.max(army.n, traitors + LOYAL_MIN) };
+}
+
+/** The commander becomes a traitor in place of the last one. @param {Army} army */
+function withTraitorCommander(army) {
+  const others = army.valid.faulty.filter((id) => id !== COMMANDER);
+  const traitors = army.traitors || 1;
+  const faulty = [COMMANDER, ...others].slice(0, traitors);
+  return { ...changesFor(withTraitors(army, traitors)), t: null, faulty };
 }
 
 /** @param {Army} army @returns {Control[]} */
@@ -56,7 +67,7 @@ const armyControls = (army) => [
 ];
 
 /** @param {Army} army @param {Valid} valid @returns {Control[]} */
-const treasonControls = (army, { values, order }) => [
+const treasonControls = (army, { values, order, faulty }) => [
   {
     name: 'strategy',
     form: 'select',
@@ -73,15 +84,16 @@ const treasonControls = (army, { values, order }) => [
     name: 'commander',
     form: 'select',
     label: t('control-commander'),
-    value: army.isCommanderTraitor ? 'traitor' : order === 'r' ? 'retreat' : 'attack',
+    value: faulty.includes(COMMANDER) ? 'traitor' : order === 'r' ? 'retreat' : 'attack',
     positions: ['attack', 'retreat', 'traitor'],
     textOf: (commander) => t(`control-commander.${commander}`),
     change: (commander) =>
       commander === 'traitor'
-        ? changesFor({ ...withTraitors(army, army.traitors || 1), isCommanderTraitor: true })
+        ? withTraitorCommander(army)
         : {
             order: commander,
-            ...(army.isCommanderTraitor && changesFor({ ...army, isCommanderTraitor: false })),
+            ...(faulty.includes(COMMANDER) &&
+              faultyChanges({ ...army.valid, faulty: faulty.slice(1) }, army.n, army.traitors)),
           },
   },
 ];
@@ -113,6 +125,6 @@ const messengerControls = (valid) => [
 export function controls(valid) {
   const { n, m, faulty } = valid;
   if (m === null) return messengerControls(valid);
-  const army = { n, m, traitors: faulty.length, isCommanderTraitor: faulty.includes(0) };
+  const army = { n, m, traitors: faulty.length, valid };
   return [...armyControls(army), ...treasonControls(army, valid), ruleControl(army, valid)];
 }

@@ -16,15 +16,19 @@ const FIELD_GRAPHS = ['grid', 'ring'];
 export const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
-/** Starting values that the scenario lists would hide the change. @param {Valid} valid
- * @returns {Control} */
+/** Starting values that the scenario lists would hide the change. Among neighbours they stay,
+ * because the reader can give a node the new value. @param {Valid} valid @returns {Control} */
 const valuesControl = (valid) => ({
   ...setting(valid, 'values', {
     form: 'stepper',
     label: labelOf(valid, 'values'),
     positions: wholeNumbers(2, VALUES_MAX),
   }),
-  change: (values) => ({ values, inputs: null, shares: null }),
+  change: (values) => ({
+    values,
+    shares: null,
+    ...(valid.algorithm !== 'neighbours' && { inputs: null }),
+  }),
 });
 
 /** @param {Valid} valid @returns {Control} */
@@ -98,7 +102,7 @@ function controlsAmongNeighbours(valid) {
       // The last nodes of a field would all be in its last row.
       change: (/** @type {string} */ count) => ({
         ...liars.change(count),
-        ...(isLarge && count !== '0' && { faulty: 'random' }),
+        ...(isLarge && count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },
     faulty.length > 0 && strategyControl(valid),

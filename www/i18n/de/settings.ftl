@@ -12,6 +12,19 @@ control-step =
     .less = { $label }: eins weniger
     .more = { $label }: eins mehr
 control-range = Von { $least } bis { $most }. Mehr geht unter „Alle Einstellungen“.
+control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgängig machen.
+    .inputs = die Werte am Anfang
+    .power = die Leistung der einzelnen Miner
+    .regions = die Regionen
+    .edges = die Kanten
+    .shares = die Anteile der Werte
+    .names = die Namen
+    .latency = die Verzögerungen zwischen den Regionen
+    .schedule =
+        { $count ->
+            [one] einen Fehler
+           *[other] { $count } Fehler
+        }
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf
 control-examples = Beispiele

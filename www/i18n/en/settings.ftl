@@ -12,6 +12,19 @@ control-step =
     .less = { $label }: one fewer
     .more = { $label }: one more
 control-range = From { $least } to { $most }. All settings allows more.
+control-removed = This change removed { $what }. You can undo it.
+    .inputs = the values at the start
+    .power = the power of each miner
+    .regions = the regions
+    .edges = the edges
+    .shares = the shares of the values
+    .names = the names
+    .latency = the delays between regions
+    .schedule =
+        { $count ->
+            [one] one fault
+           *[other] { $count } faults
+        }
 control-seed = Seed { $seed }
 control-another-run = Another run
 control-examples = Examples

@@ -48,6 +48,7 @@ const HARMLESS = [
   'MOSTLY_CHECKS',
   'UNUSED',
   'OVERRIDDEN',
+  'REMOVED',
 ];
 
 /** @returns {Notice} */
