@@ -6,6 +6,7 @@ import { addressOfPage } from './platform/browser.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function main() {
+  document.getElementById('not-started')?.remove();
   const engine = startEngine(window);
   const { languageOf, translateMarkup } = await import('./i18n/preference.js');
   const { setLanguage } = await import('./i18n/index.js');

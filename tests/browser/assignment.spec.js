@@ -101,6 +101,7 @@ points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custo
   await expect(page.locator('.notice')).toContainText('incomplete or damaged');
   await page.goto(link);
   await expect(task).toContainText('Wait.');
+  await expect(task.getByRole('button')).toHaveText(['Open starting code']);
   await button.click();
   await expect(page.locator('.workbench progress')).toHaveAttribute('value', /[1-9]/);
   await button.click();

@@ -73,6 +73,24 @@ for (const [place, open] of Object.entries(PLACES)) {
   });
 }
 
+test('embed.html starts if its server names another encoding', async ({ page }) => {
+  await page.route('**/embed.html*', async (route) =>
+    route.fulfill({ response: await route.fetch(), contentType: 'text/html; charset=ISO-8859-1' }),
+  );
+  await page.goto(`./embed.html?lang=de#${FOUR}`);
+  await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(page.locator('#tab-many-runs')).toHaveText('Viele Läufe');
+});
+
+test('index.html says why it does not start if scripts are served as text', async ({ page }) => {
+  await page.route('**/*.js', (route) => route.fulfill({ contentType: 'text/plain' }));
+  await page.goto('./');
+  const text = page.getByText('sends scripts as text/javascript');
+  await text.evaluate((el) => el.getAnimations().forEach((delay) => delay.finish()));
+  await expect(text).toBeVisible();
+  await expect(text).toHaveCSS('opacity', '1');
+});
+
 test('from a disk, index.html points to embed.html @firefox', async ({ page }) => {
   await page.goto(fileOf('index.html'));
   await page.getByRole('link', { name: 'embed.html' }).click();

@@ -23,10 +23,13 @@ const client = /** @type {any} */ ({
   run: async (/** @type {string} */ text) => run(text),
 });
 
+/** No run is slow here, however busy the machine is. */
+const never = () => new Promise(() => {});
+
 /** A page that shows a scenario. @param {string} text */
 async function pageWith(text) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
-  const { openRun } = createOpenRun(store, client, loadFamily);
+  const { openRun } = createOpenRun(store, client, loadFamily, never);
   const changeControl = createChangeControl(store, client, openRun);
   await openRun(text, { from: 'link' });
   const valid = () => /** @type {Valid} */ (store.state().preview?.valid);

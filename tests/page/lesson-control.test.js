@@ -10,6 +10,12 @@ import { createStore } from '../../www/store/store.js';
 import { createControl, createOpener } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
+import { loadFamily, familyOfWorld } from '../../www/app/families.js';
+import { createHistoryCommands } from '../../www/store/commands/history.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { createComputeRuns } from '../../www/store/commands/worlds.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { ask, describe, parse, run } from './support/core.js';
 import { createDocuments } from '../../www/platform/documents.js';
 
 const TEXT = new URL('../../www/content/lessons/en/three-generals.md', import.meta.url);
@@ -125,7 +131,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
     await createOpener(
       createStore(reduce, INITIAL_STATE, () => {}),
       {
-        commands: /** @type {any} */ ({ openRun }),
+        commands: /** @type {any} */ ({ openRun, closeRun() {} }),
         progress: createProgress(createDocuments(null)),
         loadLesson: async () => parseLesson(text),
         reducesMotion: () => reducesMotion,
@@ -138,3 +144,87 @@ test('only a step without a task plays by itself, and not if the reader wants le
     [true, false, false],
   );
 });
+
+/** The page's lessons with the real core. Listeners are called by `settle`. */
+function lessonPage() {
+  let notify = () => {};
+  const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
+  const client = /** @type {any} */ ({
+    describe: async () => describe(),
+    parse: async (/** @type {string} */ text) => parse(text),
+    run: async (/** @type {string} */ text) => run(text),
+  });
+  const runs = createOpenRun(store, client, loadFamily);
+  const commands = /** @type {any} */ ({
+    ...runs,
+    ...createHistoryCommands(store, client, runs.openRun),
+    computeRuns: createComputeRuns(client, familyOfWorld),
+    ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
+  });
+  const progress = createProgress(createDocuments(null));
+  const loadLesson = async (/** @type {string} */ name) =>
+    parseLesson(readFileSync(new URL(`${name}.md`, TEXT), 'utf8'));
+  const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion: () => true });
+  const control = createControl(store, { commands, progress, opener, names: [], firstRun: '' });
+  async function settle() {
+    notify();
+    await new Promise(setImmediate);
+  }
+  return { store, commands, control, settle, phase: () => store.state().lesson?.phase };
+}
+
+test('a step never has the run of the step before', async () => {
+  const { store, control } = lessonPage();
+  await control.open('oral-messages', 0);
+  const going = control.go(1);
+  assert.deepEqual([store.state().lesson?.step, store.run()], [1, null]);
+  await going;
+  assert.ok(store.run());
+});
+
+test('a goal is neither missed nor reached while the core searches', async () => {
+  const { control, phase } = lessonPage();
+  await control.open('three-generals', 3);
+  const changing = control.change({ n: '4' });
+  assert.equal(phase(), 'checking');
+  await changing;
+  assert.equal(phase(), 'playing');
+});
+
+test('the worlds of a trial do not play before the first choice', async () => {
+  const { store, control } = lessonPage();
+  await control.open('three-generals', 2);
+  store.dispatch({ type: 'play', on: true });
+  assert.equal(store.state().playing, false);
+  await control.showSolution();
+  assert.equal(store.state().playing, true);
+});
+
+for (const { name, step, wrong, right } of [
+  {
+    name: 'neighbours',
+    step: 1,
+    wrong: { inputs: 'b,b,b,a,a,a' },
+    right: { inputs: 'b,b,b,b,b,a' },
+  },
+  {
+    name: 'raft-election',
+    step: 3,
+    wrong: { schedule: 'crash-0-at-300ms' },
+    right: { schedule: 'crash-2-at-300ms' },
+  },
+]) {
+  test(`in ${name}, the right action at a node finishes the task`, async () => {
+    const { store, commands, control, settle, phase } = lessonPage();
+    await control.open(name, step);
+    /** @param {import('../../www/trace/scenario.js').Changes} changes */
+    async function phaseAfter(changes) {
+      await commands.openEdited({ text: withParams(store.state().scenario, changes), edit: null });
+      await settle();
+      store.dispatch({ type: 'seek', now: Infinity });
+      await settle();
+      return phase();
+    }
+    assert.deepEqual([await phaseAfter(wrong), await phaseAfter(right)], ['trying', 'done']);
+  });
+}

@@ -31,7 +31,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   /** @type {any} */
   const services = {
-    commands: { ...core, openRun: async () => true },
+    commands: { ...core, openRun: async () => true, closeRun() {} },
     progress: createProgress(createDocuments(null)),
   };
   const control = createControl(store, {

@@ -108,3 +108,22 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
     );
   }
 });
+
+test('the old run goes while a slow one is computed, also if that reports no progress', async () => {
+  const store = createStore(reduce, INITIAL_STATE, () => {});
+  const client = { ...engine };
+  const { openRun } = createOpenRun(store, client, loadFamily, async () => {});
+  await openRun(TEXT);
+  client.run = () => new Promise(() => {});
+  openRun('v=2&alg=om&n=5', { from: 'controls' });
+  await new Promise(setImmediate);
+  const { phase, scenario } = store.state();
+  assert.deepEqual([phase, scenario, store.run()], ['running', 'v=2&alg=om&n=5', null]);
+});
+
+test('no other program runs in place of one with a syntax error', async () => {
+  const { store, openRun } = page();
+  await openRun(TEXT);
+  await openRun('v=2&alg=program&n=3&py=def%20start(', { from: 'link' });
+  assert.deepEqual([store.state().phase, store.run()], ['invalid', null]);
+});

@@ -154,8 +154,9 @@ async function problemOfQuestion({ ask, answers }, scenario, core) {
 /** @param {Goal} goal @param {string} scenario @param {Core} core
  * @returns {Promise<string | null>} */
 async function problemOfGoal(goal, scenario, core) {
-  const { want, solution, against } = goal;
-  if (!against && !isWithinReach(goal)) return t('lesson-problem-out-of-reach', { solution });
+  const { want, solution, settings } = goal;
+  if (settings.length > 0 && !isWithinReach(goal))
+    return t('lesson-problem-out-of-reach', { solution });
   if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
   const solved = await core.ask(want, withSettings(scenario, paramsOf(solution)));
   if (solved.answer === 'yes') return null;

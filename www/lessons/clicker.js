@@ -19,9 +19,10 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
   const steps = lesson()?.steps ?? [];
   if (!now || !steps[now.step]) return false;
   const next = now.step + by;
-  if (by === 1 && now.phase === 'asking') answer(null);
+  if (by === 1 && now.phase === 'checking') return true;
+  if (by === 1 && now.phase === 'asking' && steps[now.step].question) answer(null);
   else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', now: ticks });
-  else if (by === 1 && now.phase === 'trying') showSolution();
+  else if (by === 1 && now.phase !== 'done') showSolution();
   else if (!steps[next]) return false;
   else go(next);
   return true;

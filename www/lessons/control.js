@@ -63,6 +63,8 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
     const { question, goal, trial, scenario, show, remarks } = lesson.steps[index];
+    // The step may name nodes that the run before does not have.
+    commands.closeRun();
     store.dispatch({
       type: 'lesson',
       change: {
@@ -77,7 +79,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         remarks,
         runs: [],
         attempts: [],
-        phase: question ? 'asking' : (goal ?? trial) ? 'trying' : 'done',
+        phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
@@ -149,6 +151,8 @@ async function attempt(store, commands, step, { value }) {
   const settings = paramsOf(value);
   const others = store.state().lesson?.attempts.filter((one) => one.value !== value) ?? [];
   store.dispatch({ type: 'lesson', change: { settings, guess: value, attempts: others } });
+  if (store.state().lesson?.phase === 'asking')
+    store.dispatch({ type: 'lesson', change: { phase: 'trying' } });
   const isOpen = await openStepRun(store, commands, step, step.scenario, true);
   const { lesson } = store.state();
   if (!isOpen || lesson?.settings !== settings) return;
@@ -223,8 +227,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const { goal, scenario } = step();
     if (!goal) return;
     const settings = { ...state().settings, ...changes };
-    // A run that plays now has older settings.
-    update({ settings, problem: '', ...(state().phase === 'playing' ? { phase: 'trying' } : {}) });
+    update({ settings, problem: '', phase: 'checking' });
     const tried = state();
     const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await commands.ask(goal.want, changed).catch(reasonOf);
@@ -232,10 +235,22 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (hasMovedOn(tried)) return;
     // The line of the reader may have errors.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
-    update({ runSets: found.runs, ...(isReached ? {} : { phase: 'trying' }) });
     await showAnswer(found.scenario ?? changed, found.runs);
-    if (!isReached || hasMovedOn(tried)) return;
-    update({ phase: 'playing', answer: state().answer ?? found.answer });
+    if (hasMovedOn(tried)) return;
+    update({ runSets: found.runs, answer: found.answer, phase: isReached ? 'playing' : 'trying' });
+  }
+
+  /** Finds out whether what the reader did at the nodes reaches the goal. Its run plays meanwhile.
+   * @param {string} scenario */
+  async function judgeActions(scenario) {
+    const { goal } = step();
+    if (!goal) return;
+    update({ settings: {}, problem: '', answer: null, phase: 'playing' });
+    const tried = state();
+    const found = await commands.ask(goal.want, scenario).catch(reasonOf);
+    if (hasMovedOn(tried)) return;
+    if (typeof found === 'string') return update({ phase: 'trying', problem: found });
+    update(found.answer === 'yes' ? { answer: found.answer } : { phase: 'trying' });
   }
 
   /** The solution of a goal, or in a trial the next choice that was not tried. */
@@ -248,7 +263,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
 
   store.subscribe((now, before) => {
     if (before.lesson && !now.lesson) progress.leave();
-    if (isShown(now)) finishStep(store, opener, progress);
+    const hasActed = now.lesson && now.opened?.from === 'faults' && now.preview !== before.preview;
+    if (hasActed) judgeActions(now.scenario);
+    if (isShown(store.state())) finishStep(store, opener, progress);
   });
 
   return {

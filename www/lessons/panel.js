@@ -196,11 +196,20 @@ const choices = ({ key, choices: all }, now, control) =>
     ),
   )}</ul>`;
 
+/** @param {Goal} goal @param {LessonState} lesson @param {boolean} tried */
+function goalStatus({ reached }, { phase, problem }, tried) {
+  if (phase === 'done') return outcome(true, t('lesson-reached'), drawText(reached));
+  if (phase === 'checking')
+    return html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
+  if (phase !== 'trying' || !tried) return nothing;
+  return html`<p class="outcome outcome-wrong">${problem || t('lesson-not-yet')}</p>`;
+}
+
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
  * @param {LessonControl} control @param {unknown} program */
 function goalPart(goal, store, lesson, control, program) {
-  const { preview } = store.state();
-  const tried = Object.keys(lesson.settings).length > 0;
+  const { preview, opened } = store.state();
+  const tried = Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
   const now = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
@@ -209,13 +218,7 @@ function goalPart(goal, store, lesson, control, program) {
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${
-      lesson.phase === 'done'
-        ? outcome(true, t('lesson-reached'), drawText(goal.reached))
-        : tried && lesson.phase === 'trying'
-          ? html`<p class="outcome outcome-wrong">${lesson.problem || t('lesson-not-yet')}</p>`
-          : nothing
-    }</div>`;
+    <div role="status">${goalStatus(goal, lesson, tried)}</div>`;
 }
 
 /** A row for each choice, with its button and its result in each world. The newest result appears
@@ -265,6 +268,7 @@ function foot({ step, phase, guess }, steps, control, store) {
       ? t('lesson-next')
       : t('lesson-skip');
   const isDone = phase === 'done';
+  const canReplay = isDone || (phase === 'trying' && invitesActions(store.state()));
   const back = html`<button class="ghost" data-action="lesson-back"
     @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
   const again = html`<button class="ghost" data-action="lesson-again"
@@ -273,8 +277,8 @@ function foot({ step, phase, guess }, steps, control, store) {
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${phase === 'trying' && guess === null ? playButton(store, 'ghost narrow-only') : nothing}
-    ${isDone ? replay : nothing}
+    ${phase === 'trying' && guess === null && !canReplay ? playButton(store, 'ghost narrow-only') : nothing}
+    ${canReplay ? replay : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }
 

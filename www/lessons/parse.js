@@ -48,7 +48,7 @@ import { numberIn, stepsOf } from './tasks.js';
  */
 /** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
 /**
- * The reader changes settings until the core answers a question with yes.
+ * The reader changes settings, or acts at the nodes, until the core answers a question with yes.
  * @typedef {object} Goal
  * @property {string} want the question, in the core's grammar
  * @property {number} line
@@ -155,7 +155,7 @@ function addToStep(step, node, report) {
   } else if (node.name === 'question' && node.type === 'containerDirective') {
     step.question = questionOf(node, report);
   } else if (node.name === 'goal' && node.type === 'containerDirective') {
-    step.goal = goalOf(node, report);
+    step.goal = goalOf(node, step.show, report);
   } else if (node.name === 'lies' && node.type === 'containerDirective') {
     const against = attribute(node, 'against', report);
     step.goal = {
@@ -238,10 +238,11 @@ function markedChoicesIn(node, report) {
   return { answers: items.map(({ choice }) => choice), right: right[0]?.choice.value ?? '' };
 }
 
-/** @param {ContainerDirective} node @param {Report} report @returns {Goal} */
-function goalOf(node, report) {
+/** @param {ContainerDirective} node @param {Show} show @param {Report} report @returns {Goal} */
+function goalOf(node, show, report) {
   const settings = settingsOf(choicesIn(node, report));
-  if (settings.length === 0) report(node, t('lesson-problem-settings'));
+  if (settings.length === 0 && !show.parts.includes('actions'))
+    report(node, t('lesson-problem-settings'));
   const end = node.children.findIndex(({ type }) => type === 'thematicBreak');
   if (end < 0) report(node, t('lesson-problem-reached'));
   return {
@@ -273,7 +274,7 @@ const listOf = (node) =>
 /** @param {ContainerDirective} node @returns {RootContent[]} */
 function beforeList(node) {
   const list = listOf(node);
-  return node.children.slice(0, list ? node.children.indexOf(list) : 0);
+  return list ? node.children.slice(0, node.children.indexOf(list)) : textsOf(node).text;
 }
 
 /** Each choice begins with a value in backticks.

@@ -56,9 +56,10 @@ export const SHOW_ALL = {
  * @property {string} packed such a text, compressed for the address; empty for the page's lessons
  * @property {readonly Problem[]} problems what is wrong with the text; then there are no steps
  * @property {number} step the current one, from 0
- * @property {'asking' | 'playing' | 'trying' | 'done'} phase asking: a question waits
- *   for the guess; playing: the run shows the answer, or how the goal is reached; trying: the goal
- *   is not reached yet; done: also where there is nothing to do
+ * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase asking: a question or a
+ *   trial waits for the first choice; checking: the core finds out whether new settings reach the
+ *   goal; playing: the run shows the answer, or how the goal is reached; trying: the goal is not
+ *   reached yet; done: also where there is nothing to do
  * @property {string | null} guess
  * @property {string | null} answer the core's
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets behind it, if it is about many
@@ -93,10 +94,10 @@ const OPENING = Object.freeze({
 /** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
-/** Whether a step lets the reader crash a node and the like. Its task must be done first.
+/** Whether a step lets the reader crash a node and the like. A question must be answered first.
  * @param {Pick<State, 'lesson'>} state */
 export const invitesActions = ({ lesson }) =>
-  lesson?.phase === 'done' && lesson.show.parts.includes('actions');
+  lesson?.phase !== 'asking' && stepShows({ lesson }, 'actions');
 
 /**
  * The node that a step follows: the selected one, or else the one that it names. It is never

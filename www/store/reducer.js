@@ -61,6 +61,7 @@ const CHANGES = {
   running: () => ({ phase: 'running', progress: null }),
   asking: () => ({ phase: 'asking' }),
   refused: () => ({ phase: 'refused' }),
+  invalid: () => ({ phase: 'invalid' }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, { ticks, n, at, messages = 0 }) => {

@@ -11,7 +11,7 @@ import { decodeValue } from '../trace/scenario.js';
 /** @import { History } from './history.js' */
 
 /** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
- *   | 'failed'} Phase */
+ *   | 'failed' | 'invalid'} Phase invalid: the program has an error, and cannot run */
 /** @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or
  *   hovered */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
@@ -43,7 +43,8 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {InputError | null} error why it cannot run
  * @property {OpenAssignment | null} assignment the one that was read last
  */
-/** @typedef {{ address: string, content: Assignment }} OpenAssignment see assignment.js */
+/** @typedef {{ address: string, content: Assignment, isFromFile?: boolean }} OpenAssignment see
+ *   assignment.js */
 
 /**
  * The check of an algorithm, or of the cases of an assignment: its progress and its result.
@@ -86,6 +87,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
  *       family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
+ *   | { type: 'invalid' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number }
  *   | { type: 'failed', notice: Notice }
@@ -152,6 +154,11 @@ export const INITIAL_STATE = Object.freeze({
  * @returns {string} the program of the run, empty if it has none */
 export const programOf = ({ preview }) =>
   preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
+
+/** @param {Pick<State, 'phase' | 'preview'>} state
+ * @returns the settings on the page; null if they stand in for those of a program with an error */
+export const usableSettings = ({ phase, preview }) =>
+  (phase !== 'invalid' && preview?.valid) || null;
 
 /** @param {string} code @param {string} message @returns {Action} shows a notice above the run */
 export const showNotice = (code, message) => ({

@@ -4,6 +4,7 @@ import { html, nothing } from 'lit';
 import { exhaustiveTexts, modelText, titleOfProperty } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
 import { isChecked } from '../store/fault-model.js';
+import { usableSettings } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 
@@ -50,7 +51,7 @@ export const mount = defineView(({ store }, { check, stopCheck }) => ({
     const { isBusy } = state.check;
     // A search adds faults, and a run without messages can have none.
     const isTooLarge = store.run()?.trace.header.has_messages === false;
-    if (state.lesson || !state.preview?.valid || isTooLarge) return nothing;
+    if (state.lesson || !usableSettings(state) || isTooLarge) return nothing;
     return html`<div class="check-result" role="status">${
       !isBusy && isChecked(state) ? result(state.check) : nothing
     }</div>${progress(state.check)}

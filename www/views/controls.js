@@ -7,6 +7,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
 import { nextSeed } from '../store/controls.js';
 import { exampleOf, EXAMPLES } from '../store/examples.js';
+import { usableSettings } from '../store/state.js';
 import { amountOf } from '../trace/scenario.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
@@ -125,9 +126,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   return {
-    reads: ['preview', 'family', 'scenario'],
+    reads: [usableSettings, 'family', 'scenario'],
     render(state) {
-      const valid = state.preview?.valid;
+      const valid = usableSettings(state);
       const controls = (valid && state.family?.controls(valid)) || [];
       return html`<div class="control-row" aria-busy=${pending > 0}>
           ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>

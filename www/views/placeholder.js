@@ -24,7 +24,7 @@ export const mount = defineView(({ store }, { commands }) => ({
   reads: ['phase', 'progress'],
   render(state) {
     const { phase } = state;
-    if (phase === 'starting' || phase === 'ready') return nothing;
+    if (['starting', 'ready', 'invalid'].includes(phase)) return nothing;
     if (phase === 'running') return progressBar(state, commands);
     if (phase === 'refused') {
       return html`<button class="primary" data-action="repair"

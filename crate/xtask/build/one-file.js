@@ -17,7 +17,18 @@ const OUTSIDE = [
   /^\s*<link [^>]*>\n/gm,
   /^\s*<script [^>]*><\/script>\n/gm,
   /^\s*<img [^>]*>\n/gm,
+  /^\s*<p id="not-started".*\n/gm,
 ];
+
+/** @param {string} character @param {number} digits */
+const hexOf = (character, digits) => character.codePointAt(0)?.toString(16).padStart(digits, '0');
+
+// Script and style sheet are written in ASCII. A server may name another encoding than UTF-8, and
+// with other characters they would then no longer have the hashes that the policy allows.
+const asciiScript = (/** @type {string} */ code) =>
+  code.replace(/[\x80-\uffff]/g, (character) => `\\u${hexOf(character, 4)}`);
+const asciiStyle = (/** @type {string} */ code) =>
+  code.replace(/\P{ASCII}/gu, (character) => `\\${hexOf(character, 6)} `);
 
 /** @param {string} code @returns {string} the same, without what would end a script element */
 const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
@@ -62,8 +73,8 @@ export const oneFile = (fileName) => ({
     order: 'post',
     handler(_, bundle) {
       const source = together(String(contents(bundle, '.html')), {
-        script: inElement(String(contents(bundle, '.js'))),
-        style: String(contents(bundle, '.css')).trim(),
+        script: inElement(asciiScript(String(contents(bundle, '.js')))),
+        style: asciiStyle(String(contents(bundle, '.css')).trim()),
       });
       for (const name of Object.keys(bundle)) delete bundle[name];
       this.emitFile({ type: 'asset', fileName, source });

@@ -5,7 +5,6 @@ assignment-list = Aufgaben
 assignment-link = Link für Studierende kopieren
     .copied = Der Link ist kopiert. Er öffnet die Aufgabe ohne deinen Code.
     .refused = Kopiere diesen Link. Er öffnet die Aufgabe ohne deinen Code: { $link }
-assignment-save = Aufgabe speichern
 assignment-restart = Startcode öffnen
 assignment-cases = Testfälle
 assignment-running = Die Testfälle werden geprüft.

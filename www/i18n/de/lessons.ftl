@@ -25,6 +25,7 @@ lesson-wrong = Nicht richtig
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
+lesson-checking = Diese Einstellungen werden geprüft …
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

@@ -4,6 +4,7 @@ narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal st
 narration-failed =
     Der Lauf konnte nicht gezeigt werden. Dein Szenario bleibt erhalten. Du kannst es noch einmal
     versuchen.
+narration-invalid = Dieses Programm hat einen Fehler. Korrigiere ihn im Tab Code und starte es.
 narration-unreadable =
     Dieser Link enthält kein Szenario, das die Seite öffnen kann.
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.

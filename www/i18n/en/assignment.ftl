@@ -5,7 +5,6 @@ assignment-list = Assignments
 assignment-link = Copy link for students
     .copied = The link is copied. It opens the assignment without your code.
     .refused = Copy this link. It opens the assignment without your code: { $link }
-assignment-save = Save assignment
 assignment-restart = Open starting code
 assignment-cases = Cases
 assignment-running = Checking the cases.

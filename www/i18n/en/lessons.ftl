@@ -25,6 +25,7 @@ lesson-wrong = Not correct
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
+lesson-checking = Checking these settings …
 lesson-not-yet = Not yet. Watch what goes wrong.
 lesson-program = The program
 lesson-missing-line = The missing line

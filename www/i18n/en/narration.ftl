@@ -4,6 +4,7 @@ narration-starting = { narration-running }
 narration-running = The run is being computed…
 narration-stopped = You stopped this run. You can run it again.
 narration-failed = The run could not be shown. Your scenario is kept. You can try again.
+narration-invalid = This program has an error. Correct it in the tab Code, and run it.
 narration-unreadable =
     This link contains no scenario that the page can open.
 narration-question = The run is ready. Answer the question to see it.

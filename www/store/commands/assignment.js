@@ -37,9 +37,9 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
 
   /** @param {OpenAssignment} assignment */
   function select(assignment) {
-    if (assignment.address === store.state().program.assignment?.address) return;
+    const isNew = assignment.address !== store.state().program.assignment?.address;
     store.dispatch({ type: 'editProgram', change: { assignment } });
-    store.dispatch({ type: 'check', change: NO_CHECK });
+    if (isNew) store.dispatch({ type: 'check', change: NO_CHECK });
   }
 
   /** @param {Error} error */
@@ -64,13 +64,13 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
   }
 
   /** @param {string} address @param {Opened['from']} [from] */
-  async function openAssignment(address, from = 'example') {
+  async function openAssignment(address, from = 'example', isFromFile = false) {
     const assignment = await read(address).catch(async (error) => {
       if (!store.state().scenario) await openRun(EXERCISE, { from });
       report(error);
     });
     if (!assignment) return;
-    select(assignment);
+    select({ ...assignment, isFromFile });
     const draft = programDrafts.findOwn(({ base }) => paramsOf(base).assignment === address);
     await (draft ? program.openProgramDraft(draft, from) : restartAssignment(assignment, from));
     program.showEditor();
@@ -81,6 +81,6 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
     openAssignment,
     restartAssignment,
     /** @param {OpenedFile} file */
-    openAssignmentFile: ({ text }) => openAssignment(addressOfSource(text)),
+    openAssignmentFile: ({ text }) => openAssignment(addressOfSource(text), 'example', true),
   };
 }

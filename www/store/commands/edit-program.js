@@ -145,7 +145,7 @@ export function createEditProgram(store, client, openRun, drafts) {
     const error = await errorIn(withProgram);
     runs.show(null, text);
     update({ error });
-    await runs.open(error ? scenario : withProgram, from);
+    await runs.open(withProgram, from);
   }
 
   return {

@@ -34,7 +34,7 @@ import { runSweep } from '../../worker/sweep.js';
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
-  const { openRun, stopRun } = createOpenRun(store, client, loadFamily);
+  const { openRun, stopRun, closeRun } = createOpenRun(store, client, loadFamily);
   const program = createEditProgram(store, client, openRun, programDrafts);
   const assignments = createAssignments(store, { client, openRun, programDrafts, program });
   return {
@@ -48,6 +48,7 @@ export function createCommands(parts) {
         assignment: () => assignments.openAssignmentFile(file),
       })[file.kind](),
     stopRun,
+    closeRun,
     changeControl: createChangeControl(store, client, openRun),
     ...createHistoryCommands(store, client, openRun),
     ...createQueries(store, client, sleep),

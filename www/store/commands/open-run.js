@@ -35,8 +35,8 @@ import { sleep } from '../../platform/browser.js';
 const EXTERNAL = ['link', 'file'];
 /** A run that comes from here replaces the one on the page without an empty stage between them. */
 const SEAMLESS = ['controls', 'example', 'faults', 'history'];
-/** If it takes longer than this, its progress is shown after all. */
-const SEAMLESS_MS = 1000;
+/** If it takes longer than this, the old run goes, and the progress is shown after all. */
+const SEAMLESS_MS = 300;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 const HARMLESS = [
   'UNKNOWN',
@@ -103,6 +103,14 @@ function parsedAction(request, preview) {
   };
 }
 
+/** Whether a scenario runs now. In place of a program with an error, the core would run another.
+ * @param {Request} request @param {Preview} preview */
+function phaseOf({ confirmed }, { valid, errors }) {
+  if (valid?.has_program && errors.some(({ key }) => key === 'py')) return 'invalid';
+  if (!valid || valid.cost.band === 'refuse') return 'refused';
+  return valid.cost.band === 'ask' && !confirmed ? 'asking' : 'running';
+}
+
 /** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
 function failureOf(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
@@ -164,8 +172,9 @@ export async function computeRun(client, scenario, options) {
  * @param {Store} store
  * @param {Client} client
  * @param {LoadFamily} loadFamily
+ * @param {(ms: number) => Promise<unknown>} [wait]
  */
-export function createOpenRun(store, client, loadFamily) {
+export function createOpenRun(store, client, loadFamily, wait = sleep) {
   const { dispatch } = store;
 
   /** The settings need the table of parameters. If the worker is broken, the run says so. */
@@ -188,25 +197,24 @@ export function createOpenRun(store, client, loadFamily) {
     const family = preview.valid && (await loadFamily(preview.valid.family));
     signal.throwIfAborted();
     const parsed = { ...parsedAction(request, preview), family };
-    const band = preview.valid?.cost.band ?? 'refuse';
-    const waits = band === 'refuse' || (band === 'ask' && !request.confirmed);
+    const phase = phaseOf(request, preview);
+    const waits = phase !== 'running';
     let replaces = true;
     const begin = () => {
       replaces = false;
       store.setRun(null);
       dispatch(parsed);
-      dispatch({ type: !waits ? 'running' : band === 'ask' ? 'asking' : 'refused' });
+      dispatch({ type: phase });
     };
     if (waits || !SEAMLESS.includes(request.from) || store.state().phase !== 'ready') begin();
     if (waits) return;
-    const deadline = performance.now() + SEAMLESS_MS;
-    const result = await computeRun(client, parsed.scenario, {
+    const computing = computeRun(client, parsed.scenario, {
       signal,
-      onProgress(progress) {
-        if (replaces && !signal.aborted && performance.now() > deadline) begin();
-        dispatch({ type: 'progress', progress });
-      },
+      onProgress: (progress) => dispatch({ type: 'progress', progress }),
     });
+    const isSlow = replaces && !(await Promise.race([computing, wait(SEAMLESS_MS)]));
+    if (isSlow && !signal.aborted) begin();
+    const result = await computing;
     const { trace, report } = result;
     store.setRun(family && { ...result, family });
     if (replaces) dispatch(parsed);
@@ -251,5 +259,12 @@ export function createOpenRun(store, client, loadFamily) {
     dispatch({ type: 'stop' });
     open.abort();
   }
-  return { openRun, stopRun };
+
+  /** Takes the run off the page, because another one is about to be opened. */
+  function closeRun() {
+    open.abort();
+    store.setRun(null);
+    dispatch({ type: 'running' });
+  }
+  return { openRun, stopRun, closeRun };
 }

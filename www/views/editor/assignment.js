@@ -1,6 +1,6 @@
 // Shows the task of an assignment above the editor, and its test cases below.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
 import { errorText, titleOfProperty } from '../../i18n/core.js';
@@ -8,7 +8,7 @@ import { t } from '../../i18n/index.js';
 import { drawText, problemList } from '../../markdown/draw.js';
 import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
 import { readSource } from '../../markdown/source.js';
-import { copyText, download, fileName } from '../../platform/browser.js';
+import { copyText } from '../../platform/browser.js';
 import { translated } from '../../store/assignment.js';
 import { isChecked } from '../../store/fault-model.js';
 import { showNotice } from '../../store/state.js';
@@ -39,7 +39,7 @@ function taskText(text) {
   return until(whole, draw());
 }
 
-/** The link has none of the reader's code and settings.
+/** For the lecturer, who has the file. The link has none of their code and settings.
  * @param {string} address @param {Store} store */
 async function copyLink(address, { dispatch }) {
   const link = `${location.href.split(/[?#]/, 1)[0]}#assignment=${address}`;
@@ -49,16 +49,15 @@ async function copyLink(address, { dispatch }) {
 
 /** @param {OpenAssignment} assignment @param {Store} store @param {Commands} commands */
 export function assignmentTask(assignment, store, { restartAssignment }) {
-  const { address, content } = assignment;
+  const { address, content, isFromFile } = assignment;
   const [title, task] = [content.title, content.task].map(translated);
-  const save = () => download(`${fileName(title)}.toml`, new Blob([content.source]));
   /** @param {string} name @param {() => void} onClick */
   const button = (name, onClick) => html`<button class="plain link" data-action="assignment-${name}"
     @click=${onClick}>${t(`assignment-${name}`)}</button>`;
   return html`<details class="task" open><summary><bdi>${title}</bdi></summary>
     <div class="assignment-text">${guard([task], () => taskText(task))}</div>
     <p class="workbench-row">${button('restart', () => restartAssignment(assignment))}
-      ${button('link', () => copyLink(address, store))}${button('save', save)}</p></details>`;
+      ${isFromFile ? button('link', () => copyLink(address, store)) : nothing}</p></details>`;
 }
 
 /** @param {Grade} grade @param {AssignmentCase} graded */

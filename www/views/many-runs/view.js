@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { usableSettings } from '../../store/state.js';
 import { labelOf, optionName, options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { chart } from './chart.js';
@@ -147,9 +148,9 @@ export const mount = defineView(({ update }, { commands }) => {
   }
 
   return {
-    reads: ['scenario', 'preview', 'family'],
+    reads: ['scenario', usableSettings, 'family'],
     render(state) {
-      const valid = state.preview?.valid;
+      const valid = usableSettings(state);
       const offer = valid && state.family?.manyRuns(valid);
       if (!valid || !offer) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       if (kept.algorithm !== valid.algorithm)
