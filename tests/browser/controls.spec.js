@@ -85,7 +85,7 @@ test('a selfish miner gets its power from a slider, and the keyboard undoes that
   await open(page, SEVEN);
   await openAlgorithm(page, 'lottery');
   await page.getByLabel('Attacker').selectOption({ label: 'selfish miner' });
-  const power = page.getByRole('slider', { name: 'Its computing power' });
+  const power = page.getByRole('slider', { name: 'Its power' });
   await power.press('ArrowLeft');
   await addressHas(page, 'power=0.35');
   await expect(power).toHaveAttribute('aria-valuetext', /^35\s%$/);

@@ -20,15 +20,15 @@ const OUTSIDE = [
   /^\s*<p id="not-started".*\n/gm,
 ];
 
-/** @param {string} character @param {number} digits */
-const hexOf = (character, digits) => character.codePointAt(0)?.toString(16).padStart(digits, '0');
+/** @param {string} text @param {(hex: string) => string} escape of a character beyond ASCII */
+const inAscii = (text, escape) =>
+  text.replace(/\P{ASCII}/gu, (one) => escape(Number(one.codePointAt(0)).toString(16)));
 
 // Script and style sheet are written in ASCII. A server may name another encoding than UTF-8, and
 // with other characters they would then no longer have the hashes that the policy allows.
 const asciiScript = (/** @type {string} */ code) =>
-  code.replace(/[\x80-\uffff]/g, (character) => `\\u${hexOf(character, 4)}`);
-const asciiStyle = (/** @type {string} */ code) =>
-  code.replace(/\P{ASCII}/gu, (character) => `\\${hexOf(character, 6)} `);
+  inAscii(code, (hex) => (hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`));
+const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${hex} `);
 
 /** @param {string} code @returns {string} the same, without what would end a script element */
 const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');

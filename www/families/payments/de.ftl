@@ -37,7 +37,7 @@ control-attacker = Angreifer
     .withhold = behält seine Blöcke
     .silent = schweigt
     .honest = schürft ehrlich
-control-power = Leistung des Angreifers
+control-power = Seine Leistung
 control-block-time = Zeit für einen Block
 control-confirmations = Bestätigungen
 

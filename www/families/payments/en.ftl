@@ -36,7 +36,7 @@ control-attacker = Attacker
     .withhold = keeps its blocks
     .silent = stays silent
     .honest = mines honestly
-control-power = Attacker’s power
+control-power = Its power
 control-block-time = Time for a block
 control-confirmations = Confirmations
 

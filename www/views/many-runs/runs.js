@@ -118,7 +118,7 @@ function figures(runs) {
 
 const FORMS = { squares, bars: histogram, same: sameRuns };
 
-/** @param {RunSet} runs @returns {keyof FORMS} */
+/** @param {RunSet} runs @returns {keyof typeof FORMS} */
 export function formOf({ statistic, values }) {
   if (statistic === 'percent') return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
