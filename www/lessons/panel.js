@@ -206,14 +206,14 @@ function goalStatus({ reached }, { phase, problem }, tried) {
 }
 
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
- * @param {LessonControl} control @param {unknown} program */
-function goalPart(goal, store, lesson, control, program) {
+ * @param {LessonControl} control @param {unknown} tools its program, or the buttons for faults */
+function goalPart(goal, store, lesson, control, tools) {
   const { preview, opened } = store.state();
   const tried = Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
   const now = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
-    ${program}
+    ${tools}
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
@@ -309,15 +309,15 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
+    const tools = [invitesActions(state) ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>
-      ${invitesActions(state) ? actions : nothing}
-      ${goal ? nothing : program}
+      ${goal ? nothing : tools}
       ${question ? questionPart(question, lesson, control, store) : nothing}
-      ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
+      ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${runsPart(lesson.runSets, state, control)}
       ${trial ? trialPart(trial, store, lesson, control) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;

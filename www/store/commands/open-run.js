@@ -57,8 +57,9 @@ const mismatch = () => ({ code: 'MISMATCH', key: null, message: t('notice-not-sh
 /** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */
 function fallbackText(key, valid) {
-  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
-  const used = key !== 'py' && Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
+  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
+    return [];
+  const used = Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
   return [
     used === undefined ? t('notice-ignored') : t('notice-fallback', { value: decodeValue(used) }),
   ];
@@ -89,7 +90,8 @@ const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed
  * @returns {Extract<Action, { type: 'parsed' }>} */
 function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
-  const isIntact = notices.every(({ code }) => HARMLESS.includes(code));
+  // A program with an error has no run that could differ.
+  const isIntact = notices.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
   const matchesLink = isIntact || (!EXTERNAL.includes(request.from) && !request.notice);
   const scenario = withParams(preview.valid?.scenario ?? '', {
     at: null,
