@@ -81,9 +81,7 @@ test('Details shows what a general has heard so far', async ({ page }) => {
     const [retreat, attack] = index.heard(tick, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
     await page.locator('.node-choice').selectOption(`${node}`);
-    const card = page.locator(`.card > header[data-node="${node}"]`);
-    await expect(card.locator('.role')).toContainText(`has received ${attack + retreat} of 26`);
-    await expect(page.locator('.card .events li').first()).toBeVisible();
+    await expect(page.locator('.reason')).toContainText(`So far it has ${attack + retreat}.`);
     await page.keyboard.press('Escape');
   }
 });

@@ -43,8 +43,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
   await expect(reports).toHaveCount(0);
   await page.locator('.node-choice').selectOption('2');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await expect(page.locator('.inbox-total')).toContainText('10 × attack, 16 × retreat');
-  // The tree comes from the worker, and so later than the sums.
+  await expect(page.locator('.reason')).toContainText('10 for attack and 16 for retreat');
   await expect(reports).not.toHaveCount(0);
   await page.locator('svg.tree text', { hasText: 'C' }).last().click();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);

@@ -128,6 +128,12 @@ export function formatNumber(value, options) {
   return formatter.format(value);
 }
 
+/** @param {string[]} items @returns {string} such as "1, 5 and 6" */
+export const formatList = (items) =>
+  items.length < 2
+    ? items.join('')
+    : t('name-list', { first: items.slice(0, -1).join(', '), last: items.at(-1) });
+
 /**
  * Rounds to these decimal places, or to as many more as it takes to tell the value from `ends`. So
  * "nearly all" never becomes "all". A mean is a share, too, if a measure is 0 or 1, or per mille.

@@ -31,6 +31,11 @@ function ifInRun(target, n, messages) {
   return target !== null && target.id < counts[target.kind] ? target : null;
 }
 
+/** Whether a selection on the stage opens Details. A lesson has no tabs, and a reader of a program
+ * stays with its code. @param {State} state */
+const opensDetails = ({ lesson, view, preview }) =>
+  !lesson && !(view === 'code' && preview?.valid?.has_program);
+
 /**
  * One function for each type of action. It returns the parts of the state that change.
  * @type {{ [K in Action['type']]:
@@ -92,7 +97,10 @@ const CHANGES = {
     return { playing: true, now: state.now >= state.ticks ? 0 : state.now };
   },
   speed: (_, { speed }) => ({ speed }),
-  select: (state, { target }) => (sameTarget(state.selection, target) ? {} : { selection: target }),
+  select: (state, { target, isOnStage }) => ({
+    selection: sameTarget(state.selection, target) ? state.selection : target,
+    view: target && isOnStage && opensDetails(state) ? 'details' : state.view,
+  }),
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
   view: (_, { view }) => ({ view }),

@@ -95,7 +95,8 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'tick', now: number } | { type: 'seek', now: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
- *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
+ *   | { type: 'select', target: Target | null, isOnStage?: boolean }
+ *   | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }

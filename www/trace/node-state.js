@@ -1,6 +1,6 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
-import { groupBy, groupItems, upperBoundBy } from './binary-search.js';
+import { groupBy, groupItems, itemsUpTo, upperBoundBy } from './binary-search.js';
 import { textAt } from './decode.js';
 import { memoizeWeak } from './memoize.js';
 
@@ -88,6 +88,21 @@ function stateAfter(trace, past) {
     ),
     timers: [...timers.values()].flat().sort((one, two) => one.due - two.due),
   };
+}
+
+/** The changes of a node up to a tick, in order.
+ * @param {Trace} trace @param {number} tick @param {number} node
+ * @param {'field' | 'timer_fired'} kind */
+export function changesOf(trace, tick, node, kind) {
+  const byNode = indexOf(trace);
+  const { header, changes } = trace;
+  const code = header.change_kinds.indexOf(kind);
+  const own = itemsUpTo(byNode, node, changes.time, tick).filter((at) => changes.kind[at] === code);
+  return Array.from(own, (at) => ({
+    tick: changes.time[at],
+    name: byNode.names[at],
+    json: byNode.values[at],
+  }));
 }
 
 /** For each field, all values that any node got in it, in the order of the run. */

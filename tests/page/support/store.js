@@ -5,7 +5,7 @@ import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
-import { parse, run } from './core.js';
+import { call, parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
@@ -64,7 +64,7 @@ export function storeAt(text, share = 0.5, change = {}) {
 
 /** The markup of Details. @param {Store} store @param {State['selection']} selection */
 export const inspect = (store, selection) =>
-  markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
+  markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({}), call));
 
 /** The narration of a run at a tick.
  * @param {Run} known @param {number} tick @param {Partial<State>} [change] */

@@ -151,10 +151,8 @@ generals-details-role =
     .honest = Loyal
     .faulty = Verräter
 details-general =
-    .received = hat { $count } von { details-all-messages } bekommen
     .queue = Warten auf seinen Boten
     .path = Ihr Pfad
-    .order = Der Befehl
 counts-title = Alle Generäle
 counts-column =
     .general = General
@@ -248,3 +246,38 @@ event-claim = { $node } sagte { $value }
     .nested = { $node } sagte: { CAPITALIZE($claim) }
 
 lesson-picture-generals = Posteingang
+
+generals-reason-nodes = { $count } Generäle
+generals-reason-faulty =
+    Er ist ein Verräter. Darum muss er sich nicht daran halten und kann anderen etwas anderes sagen.
+reason-so = Also entscheidet er sich für { $value }.
+reason-branches =
+    { $count ->
+        [one] Zweig
+       *[other] die Zweige
+    } { $names }
+    .many = { $count } Zweige
+reason-om =
+    .commander = Er ist der Befehlshaber und wählt den Befehl selbst: { $value }.
+    .order = Der Befehlshaber hat ihm { $value } gesagt.
+    .waits =
+        Er wartet, bis jede Nachricht angekommen ist oder sicher fehlt. Bisher hat er { $count }.
+    .silent =
+        { CAPITALIZE($who) } { $count ->
+            [one] war nicht zu hören. Das zählt
+           *[other] waren nicht zu hören. Jeder zählt
+        } als Rückzug.
+    .missing =
+        In den Zweigen { $count ->
+            [one] zählt 1 fehlende Nachricht
+           *[other] zählen { $count } fehlende Nachrichten
+        } als Rückzug.
+    .branch =
+        Ein Zweig ist das, was ein General weitergegeben hat, nach der Mehrheit der Berichte darüber.
+    .flat = Er zählt jede Nachricht, die er bekommen hat, als eine Stimme.
+    .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
+    .tie = Gleichstand bedeutet Rückzug.
+    .tie-order = Bei Gleichstand folgt er dem, was der Befehlshaber ihm gesagt hat.
+reason-receipt = Er folgt der letzten Nachricht, auf die er wartet: der aus Runde { $round }.
+    .arrived = Diese Nachricht ist angekommen und sagt { $value }.
+    .missing = Diese Nachricht ist nicht angekommen.

@@ -147,10 +147,8 @@ generals-details-role =
     .honest = Loyal
     .faulty = Traitor
 details-general =
-    .received = has received { $count } of { details-all-messages }
     .queue = Waiting for its messenger
     .path = Its path
-    .order = The order
 counts-title = All generals
 counts-column =
     .general = General
@@ -251,3 +249,40 @@ event-claim = { $node } said { $value }
     .nested = { $node } said that { $claim }
 
 lesson-picture-generals = Inbox
+
+## Why a general decides as it does
+
+generals-reason-nodes = { $count } generals
+generals-reason-faulty =
+    It is a traitor, so it need not act on this, and it may tell others something else.
+reason-so = So it decides to { $value }.
+reason-branches =
+    { $count ->
+        [one] branch
+       *[other] the branches
+    } { $names }
+    .many = { $count } branches
+reason-om =
+    .commander = It is the commander, and chooses the order itself: { $value }.
+    .order = The commander has told it { $value }.
+    .waits =
+        It waits until each message has arrived or is known to be missing. So far it has
+        { $count }.
+    .silent =
+        { CAPITALIZE($who) } { $count ->
+            [one] was not heard. That counts
+           *[other] were not heard. Each counts
+        } as retreat.
+    .missing =
+        In the branches, { $count ->
+            [one] 1 missing message counts
+           *[other] { $count } missing messages count
+        } as retreat.
+    .branch = A branch is what one general has passed on, by the majority of the reports about it.
+    .flat = It counts each message that it has received as a vote.
+    .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
+    .tie = A tie means retreat.
+    .tie-order = In a tie it follows what the commander has told it.
+reason-receipt = It follows the last message that it waits for, that of round { $round }.
+    .arrived = That message has arrived, and says { $value }.
+    .missing = That message has not arrived.

@@ -63,11 +63,13 @@ export const mount = defineView((host, { commands }) => {
       const isDeep = Number(run.trace.header.settings.m) > 1;
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
+      // Outside a lesson, the reason in Details has the result.
+      const hasResult = state.lesson !== null && tracedGeneral(scene) === null;
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
         <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>
         ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.now, node)}
-        ${tracedGeneral(scene) === null ? resultLine(run, state.now, node) : nothing}</div>`;
+        ${hasResult ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
       if (!drawn) return;

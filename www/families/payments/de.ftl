@@ -132,15 +132,8 @@ payments-view-diagram = Zahlungen
 
 details-holder =
     .payments = Zahlungen
-    .chain = Kette
-    .fork = { $blocks }, nicht die Kette der meisten Knoten
     .region = Ort
     .inbox = Ungelesene Nachrichten
-    .version = Version von Zahlung { $payment }
-    .received = Bekommen
-    .source = von { $node } bei { $time }, nach { details-hops }
-    .own = selbst gemacht
-    .faulty = Dieser Knoten ist fehlerhaft. Er kann Nachrichten fälschen oder nichts senden.
     .part = { $count } von { $all }
 details-content = Enthält
     .listed = Listet auf
@@ -359,11 +352,6 @@ blocks-lost =
     .secret = Mit seiner geheimen Kette bekommt er { $count } von { $all }.
 blocks-power = seine Rechenleistung: { $share }
 
-details-hops =
-    { $hop ->
-        [one] 1 Hop
-       *[other] { $hop } Hops
-    }
 details-type-hello = Ein Hello: öffnet eine Verbindung
 details-type-ping = Ein Ping: Bist du online?
 details-type-pong = Ein Pong: die Antwort auf einen Ping
@@ -487,3 +475,53 @@ event-payments =
     }
 payments-word =
     .t = { stage-forged }
+
+payments-reason-faulty =
+    Er ist fehlerhaft: Er kann Nachrichten fälschen, nichts senden oder Blöcke geheim halten.
+reason-version = Version { $version } von Zahlung { $payment }
+    .forged = eine gefälschte Version von Zahlung { $payment }
+reason-gossip =
+    Er hat { $version }, weil sie ihn zuerst erreicht hat: von { $node }, bei { $time }. Ein Knoten
+    behält die erste Version, die er bekommt.
+    .missing = Er hat Zahlung { $payment } noch nicht bekommen.
+    .none = Er hat noch keine Zahlung bekommen.
+reason-chain =
+    Er folgt der längsten gültigen Kette, die er bekommen hat. Sie hat { reason-blocks }, und der
+    letzte stammt von { $miner }.
+    .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
+    .longer =
+        Bei { $time } bekam er eine längere Kette, mit { $height } Blöcken statt { $old }. Sie endete
+        mit einem Block von { $miner }. Dafür gab er { reason-replaced } auf.
+    .as-long =
+        Bei { $time } wechselte er zu einer gleich langen Kette, die mit einem Block von { $miner }
+        endete. Manche Miner tun das bei Gleichstand. Dafür gab er { reason-replaced } auf.
+    .behind =
+        Andere Knoten haben eine Kette, die { reason-blocks } hat. Sie hat ihn nicht vollständig
+        erreicht.
+    .fork =
+        Andere Knoten haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
+        ist.
+reason-blocks =
+    { $height ->
+        [one] 1 Block
+       *[other] { $height } Blöcke
+    }
+reason-replaced =
+    { $count ->
+        [one] seinen letzten Block
+       *[other] seine letzten { $count } Blöcke
+    }
+reason-payment =
+    Seine Kette enthält { $version }, mit { $depth ->
+        [one] 1 Bestätigung
+       *[other] { $depth } Bestätigungen
+    }.
+    .missing = Zahlung { $payment } ist nicht in seiner Kette.
+reason-merchant =
+    Als Händler lieferte er die Ware bei { $time }, als { $version } genug Bestätigungen hatte.
+    .waits =
+        Als Händler liefert er die Ware, sobald die Zahlung mit { $count ->
+            [one] 1 Bestätigung
+           *[other] { $count } Bestätigungen
+        } in seiner Kette steht.
+    .unpaid = Diese Version ist nicht mehr in seiner Kette. Also ist die Ware nicht bezahlt.

@@ -1,4 +1,4 @@
-// What gossip and lotteries add to Details: the payments and the chain of a node, and what a
+// What gossip and lotteries add to Details: why a node has its payment or its chain, and what a
 // message contains.
 
 import { html } from 'lit';
@@ -6,52 +6,16 @@ import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { nodeNamesOf, timeText } from '../../ui/names.js';
-import { fact, note } from '../../views/details/parts.js';
+import { fact } from '../../views/details/parts.js';
 import { carriedBy, paymentsIn } from './messages.js';
 import { blockText, paymentName, versionLabel } from './names.js';
 import { followedIn, readersOf } from './readers.js';
+import { reasonOf } from './reason.js';
 
 /** @import { Context, Details } from '../../views/details/parts.js' */
 
 /** The most payments of a message that are listed. */
 const PAYMENTS_MAX = 12;
-
-/** What a node has of the followed payment. @param {Context} context @param {number} node */
-function followedFacts({ state, run }, node) {
-  const { header } = run.trace;
-  const wave = followedIn({ ...run, options: state.stage });
-  if (!wave) return [];
-  const label = t('details-holder.version', { payment: paymentName(wave) });
-  const decided = readersOf(run).network.decided(state.now, node, wave.id);
-  const decision = decided !== null && fact(t('details-decision'), versionLabel(decided));
-  const stored = wave.by[node];
-  if (!stored || stored.tick > state.now) return [fact(label, versionLabel(null)), decision];
-  const { from, hop, tick } = stored;
-  const source =
-    from === null
-      ? t('details-holder.own')
-      : t('details-holder.source', {
-          node: nodeNamesOf(header).name(from),
-          time: timeText(tick),
-          hop,
-        });
-  return [
-    fact(label, versionLabel(stored.value)),
-    fact(t('details-holder.received'), source),
-    decision,
-  ];
-}
-
-/** @param {Context} context @param {number} node */
-function chainFact({ state, run }, node) {
-  const { chain, network } = readersOf(run);
-  if (!chain || node >= network.nodeCount) return null;
-  const head = chain.head(state.now, node);
-  const blocks = t('narration-blocks', { height: chain.heightOf(head) });
-  const text = head === chain.best(state.now) ? blocks : t('details-holder.fork', { blocks });
-  return fact(t('details-holder.chain'), text);
-}
 
 /** The block or the payments in a message. @param {Context} context @param {number} id */
 function contentFact({ run }, id) {
@@ -79,7 +43,9 @@ export const details = {
     const region = regions[regionOf[node]];
     const stored = { count: payments.holds(now, node).count, all: payments.madeBy(now) };
     const unread = network.inboxes(now).get(node)?.length;
+    const followed = followedIn({ trace, options: context.state.stage });
     return {
+      reason: reasonOf(context.run, now, node, followed),
       subtitle: [
         ledger?.shop === node && t('stage-merchant'),
         index.faults.offline(now, node) && t('stage-offline'),
@@ -88,13 +54,10 @@ export const details = {
         .join(' · '),
       facts: [
         region && fact(t('details-holder.region'), region),
-        payments.list.length > 0 &&
+        payments.list.length > 1 &&
           fact(t('details-holder.payments'), t('details-holder.part', stored)),
-        ...followedFacts(context, node),
-        chainFact(context, node),
         unread && fact(t('details-holder.inbox'), unread),
       ],
-      sections: note(index.faults.faulty(now, node) && t('details-holder.faulty')),
     };
   },
 

@@ -128,15 +128,8 @@ payments-view-diagram = Payments
 
 details-holder =
     .payments = Payments
-    .chain = Chain
-    .fork = { $blocks }, not the chain of most nodes
     .region = Place
     .inbox = Unread messages
-    .version = Version of payment { $payment }
-    .received = Received
-    .source = from { $node } at { $time }, after { details-hops }
-    .own = made it itself
-    .faulty = This node is faulty. It may forge messages or send nothing.
     .part = { $count } of { $all }
 details-content = Contains
     .listed = Lists
@@ -377,11 +370,6 @@ blocks-power = its computing power: { $share }
 
 ## Details
 
-details-hops =
-    { $hop ->
-        [one] 1 hop
-       *[other] { $hop } hops
-    }
 details-type-hello = A hello: it opens a connection
 details-type-ping = A ping: are you online?
 details-type-pong = A pong: the answer to a ping
@@ -509,3 +497,51 @@ event-payments =
     }
 payments-word =
     .t = { stage-forged }
+
+## Why a node has its version of a payment, or its chain
+
+payments-reason-faulty = It is faulty: it may forge messages, send nothing, or keep blocks secret.
+reason-version = version { $version } of payment { $payment }
+    .forged = a forged version of payment { $payment }
+reason-gossip =
+    It has { $version }, because that reached it first: from { $node }, at { $time }. A node keeps
+    the first version that it gets.
+    .missing = It has not got payment { $payment } yet.
+    .none = It has not got any payment yet.
+reason-chain =
+    It follows the longest valid chain that it has got. That has { reason-blocks }, and
+    { $miner } mined the last one.
+    .empty = Its chain is empty: it has not got a block that it could add.
+    .longer =
+        At { $time } it got a longer chain, with { $height } blocks against its { $old }, which ended
+        in a block of { $miner }. For that it gave up { reason-replaced }.
+    .as-long =
+        At { $time } it changed to an equally long chain, which ended in a block of { $miner }. Some
+        miners do so in a tie. For that it gave up { reason-replaced }.
+    .behind = Other nodes have a chain of { reason-blocks }, which has not reached it in full.
+    .fork = Other nodes have another chain, of { reason-blocks }, which is not longer.
+reason-blocks =
+    { $height ->
+        [one] 1 block
+       *[other] { $height } blocks
+    }
+reason-replaced =
+    { $count ->
+        [one] its last block
+       *[other] its last { $count } blocks
+    }
+reason-payment =
+    Its chain has { $version }, with { $depth ->
+        [one] 1 confirmation
+       *[other] { $depth } confirmations
+    }.
+    .missing = Payment { $payment } is not in its chain.
+reason-merchant =
+    As the merchant, it delivered the goods at { $time }, when { $version } had enough
+    confirmations.
+    .waits =
+        As the merchant, it delivers the goods when the payment is in its chain with { $count ->
+            [one] 1 confirmation
+           *[other] { $count } confirmations
+        }.
+    .unpaid = That version has left its chain, so the goods are not paid for.

@@ -1,7 +1,7 @@
 // Algorithms in Python: the library's and the reader's.
 
-import { t } from '../../i18n/index.js';
-import { messageRound, valueFacts } from '../../views/details/values.js';
+import { messageRound } from '../../views/details/parts.js';
+import { programReason } from '../../views/details/reason.js';
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { formatOf } from './cards/content.js';
@@ -31,10 +31,10 @@ export default {
   narration,
   details: {
     // A replicated log is about its entries, not about values and decisions.
-    node: (context, node) =>
-      isReplicatedLog(context.run.trace)
-        ? {}
-        : { facts: valueFacts(context, node, t('details-not-yet')) },
+    node: ({ state, run }, node) => {
+      const hasLog = run.trace.header.settings.problem === 'log' || isReplicatedLog(run.trace);
+      return hasLog ? {} : { reason: programReason(run, state.now, node) };
+    },
     message: messageRound,
   },
   diagram: ({ trace }) => (formatOf(trace).hasLog ? logTable.mount : null),

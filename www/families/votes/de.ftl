@@ -44,17 +44,9 @@ votes-event-send = { event-send }
     .proposal = { CAPITALIZE($node) } schlägt { $peer } { $value } vor.
     .no-proposal = { CAPITALIZE($node) } schlägt { $peer } nichts vor ({ $value }).
 votes-view-diagram = Stimmen
-details-vote =
-    .observer = ein Beobachter beendet die Abstimmung
-    .proposal = Schlägt vor
-    .coin = Münze der letzten Runde
-    .faulty =
-        Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
-        Wert halten.
-    .heard = Zuletzt gehört
-    .no-messages =
-        Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
-        Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
+details-no-messages =
+    Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
+    Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
 neighbours-hears = Runde { $round }: Knoten { $name } hört
 neighbours-nothing = nichts
@@ -121,3 +113,50 @@ narration-turn =
        *[false] Er behält Wert { $value }.
     }
     .faulty = { CAPITALIZE($node) } ist fehlerhaft. Er kann seinen Nachbarn Beliebiges sagen.
+
+reason-vote =
+    Runde { $round }: { $count ->
+        [0] Er hört niemanden
+       *[other] { $votes }
+    }.
+    .silent = Von { $who } hat er keine Stimme.
+    .unknown = Was von { $who } kam, zeichnet dieser Lauf nicht auf. Es kann gelogen sein.
+    .own = Sein eigenes { $value } zählt auch als Stimme.
+    .keeps = Also behält er { $is }.
+    .changes = Also wechselt er von { $was } zu { $is }.
+    .not-yet = Er hat noch keine Stimmen gezählt.
+    .unchanged = Keine Abstimmung hat das geändert.
+    .last-change = Zuletzt ändert er seinen Wert in Runde { $round }.
+    .since = Seitdem hat keine Abstimmung das geändert.
+    .decided =
+        { $stable ->
+            [0] Er hat sich für diesen Wert entschieden.
+            [one] Nach 1 Runde ohne Änderung hat er sich für diesen Wert entschieden.
+           *[other] Nach { $stable } Runden ohne Änderung hat er sich für diesen Wert entschieden.
+        }
+reason-rule = { $value } hat die meisten Stimmen: { $count } von { $all }.
+    .strict =
+        { $isEnough ->
+            [true] { $value } hat mehr als die Hälfte der Stimmen: { $count } von { $all }.
+           *[false] Kein Wert hat mehr als die Hälfte der Stimmen.
+        }
+    .two-thirds =
+        { $isEnough ->
+            [true] { $value } hat mindestens zwei Drittel der Stimmen: { $count } von { $all }.
+           *[false] Kein Wert hat zwei Drittel der Stimmen.
+        }
+reason-tie =
+    .first = Das ist ein Gleichstand. Unter diesen Werten gewinnt der Nachbar mit der kleinsten Nummer.
+    .own = Das ist ein Gleichstand, bei dem ein Knoten seinen Wert behält.
+    .random = Das ist ein Gleichstand, den der Zufall entscheidet.
+    .lowest = Das ist ein Gleichstand, bei dem der erste Buchstabe gewinnt.
+reason-proposals = In Runde { $round } zählt er die Vorschläge: { $proposals }.
+    .value = { $count } für { $value }
+    .empty = { $count } für keinen Wert
+    .decides = Das reicht für eine Entscheidung. Also entscheidet er sich für { $value }.
+    .adopts =
+        Das reicht, um einen Wert zu übernehmen, aber nicht für eine Entscheidung. Also übernimmt er
+        { $value }.
+    .tosses =
+        Das reicht nicht, um einen Wert zu übernehmen. Also wirft er eine Münze. Sie zeigt
+        { $value }.

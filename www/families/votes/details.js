@@ -1,34 +1,14 @@
-// What votes add to Details: the values that a node has received, its proposal and its coin.
+// What votes add to Details: the reason for a node's value, and the round of a message.
 
 import { t } from '../../i18n/index.js';
-import { coloredText, countsText, valueLabel } from '../../ui/values.js';
-import { fact, note } from '../../views/details/parts.js';
-import { messageRound, valueFacts } from '../../views/details/values.js';
-import { heardBy } from './field/hearing.js';
+import { messageRound, note } from '../../views/details/parts.js';
+import { reasonOf } from './reason.js';
 
 /** @type {import('../../views/details/parts.js').Details} */
 export const details = {
-  node(context, node) {
-    const { state, run } = context;
-    const { header } = run.trace;
-    const { phases, roundAt, proposal, toss } = run.index.votes;
-    const round = roundAt(state.now);
-    const heard = heardBy(run, state.now, node).flatMap(({ value }) => value ?? []);
-    const hasObserver = phases === 1 && header.settings.stop !== 'decided';
-    return {
-      facts: [
-        valueFacts(context, node, t(hasObserver ? 'details-vote.observer' : 'details-not-yet')),
-        fact(t('details-vote.heard'), coloredText(countsText(header, heard))),
-        phases > 1 && [
-          fact(t('details-vote.proposal'), valueLabel(header, proposal(Math.max(round, 1), node))),
-          fact(t('details-vote.coin'), valueLabel(header, toss(round, node))),
-        ],
-      ],
-      sections: [
-        note(run.index.faults.faulty(state.now, node) && t('details-vote.faulty')),
-        note(!header.has_messages && t('details-vote.no-messages')),
-      ],
-    };
-  },
+  node: ({ state, run }, node) => ({
+    reason: reasonOf(run, state.now, node),
+    sections: note(!run.trace.header.has_messages && t('details-no-messages')),
+  }),
   message: messageRound,
 };

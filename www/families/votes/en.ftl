@@ -43,16 +43,9 @@ votes-event-send = { event-send }
     .proposal = { CAPITALIZE($node) } proposes { $value } to { $peer }.
     .no-proposal = { CAPITALIZE($node) } proposes nothing ({ $value }) to { $peer }.
 votes-view-diagram = Votes
-details-vote =
-    .observer = an observer ends the vote
-    .proposal = Proposes
-    .coin = Coin of the last round
-    .faulty =
-        This node is faulty, so its value does not count. An honest node would hold this value.
-    .heard = Heard last
-    .no-messages =
-        So large a run records only the values of the nodes. To see messages and lies, or to add
-        faults and search for them, choose at most 256 nodes.
+details-no-messages =
+    So large a run records only the values of the nodes. To see messages and lies, or to add
+    faults and search for them, choose at most 256 nodes.
 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
@@ -125,3 +118,48 @@ narration-turn =
        *[false] It keeps value { $value }.
     }
     .faulty = { CAPITALIZE($node) } is faulty. It may tell its neighbours anything.
+
+## Why a node holds its value
+
+reason-vote =
+    In round { $round }, { $count ->
+        [0] it hears nobody
+       *[other] { $votes }
+    }.
+    .silent = It has no vote from { $who }.
+    .unknown = This run does not record what { $who } said, who may have lied.
+    .own = Its own { $value } is a vote, too.
+    .keeps = So it keeps { $is }.
+    .changes = So it changes from { $was } to { $is }.
+    .not-yet = It has not counted any votes yet.
+    .unchanged = No vote has changed that.
+    .last-change = It last changes its value in round { $round }.
+    .since = No vote has changed that since.
+    .decided =
+        { $stable ->
+            [0] It has decided on this value.
+            [one] It has decided on this value, after 1 round without a change.
+           *[other] It has decided on this value, after { $stable } rounds without a change.
+        }
+reason-rule = { $value } has the most votes: { $count } of { $all }.
+    .strict =
+        { $isEnough ->
+            [true] { $value } has more than half of the votes: { $count } of { $all }.
+           *[false] No value has more than half of the votes.
+        }
+    .two-thirds =
+        { $isEnough ->
+            [true] { $value } has at least two thirds of the votes: { $count } of { $all }.
+           *[false] No value has two thirds of the votes.
+        }
+reason-tie =
+    .first = That is a tie. Among the tied values, the neighbour with the lowest number wins.
+    .own = That is a tie, in which a node keeps its value.
+    .random = That is a tie, which chance decides.
+    .lowest = That is a tie, in which the first letter wins.
+reason-proposals = In round { $round } it counts the proposals: { $proposals }.
+    .value = { $count } for { $value }
+    .empty = { $count } for no value
+    .decides = That is enough to decide. So it decides { $value }.
+    .adopts = That is enough to adopt a value, but not to decide. So it takes { $value }.
+    .tosses = That is not enough to adopt a value. So it tosses a coin, which shows { $value }.

@@ -3,7 +3,6 @@ details-all-messages =
         [one] 1 Nachricht
        *[other] { $all } Nachrichten
     }
-details-not-yet = noch nicht
 details-never = nie
 
 details-choice = Wessen Details gezeigt werden
@@ -13,16 +12,12 @@ details-role =
     .faulty = Fehlerhaft
     .crashed = Abgestürzt
     .client = Client, stimmt nicht ab
-details-input = Begann mit
-details-value = Hält
 details-neighbours = Nachbarn
     .some =
         { $count ->
             [0] niemand
            *[other] { $names } (insgesamt { $count })
         }
-details-decision = Entscheidung
-    .round = Runde { $round }
 details-state = Zustand und Timer
     .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
 details-timer = Timer „{ $name }“
@@ -57,3 +52,25 @@ details-outcome =
     .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
     .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
     .pending = Sie war noch unterwegs, als der Lauf endete.
+
+reason-nodes = { $count } Knoten
+reason-says =
+    { $who } { $count ->
+        [one] sagt
+       *[other] sagen
+    } { $value }
+reason-lies =
+    { CAPITALIZE($who) } { $count ->
+        [one] hat
+       *[other] haben
+    } ihn belogen.
+reason-input = Er hat mit { $value } begonnen.
+reason-undecided = Er hat sich nicht entschieden.
+reason-faulty =
+    Er ist fehlerhaft. Darum zählt sein Wert nicht, und er kann anderen etwas anderes sagen.
+reason-crashed = Er ist ausgefallen und tut jetzt nichts.
+reason-program =
+    .decides = Er hat sich bei { $time } für { $value } entschieden.
+    .takes = Er hat bei { $time } den Wert { $value } angenommen.
+    .cause = Der Auslöser: { $event }
+    .timer = In diesem Moment lief sein Timer „{ $name }“ ab.

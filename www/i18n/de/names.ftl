@@ -33,4 +33,5 @@ name-run =
        *[other] , { $faulty } fehlerhaft
     }
 name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
+name-list = { $first } und { $last }
 name-milliseconds = { $ms } ms

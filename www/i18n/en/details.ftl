@@ -5,7 +5,6 @@ details-all-messages =
         [one] 1 message
        *[other] { $all } messages
     }
-details-not-yet = not yet
 details-never = never
 
 ## A node.
@@ -17,16 +16,12 @@ details-role =
     .faulty = Faulty
     .crashed = Crashed
     .client = Client, does not vote
-details-input = Started with
-details-value = Holds
 details-neighbours = Neighbours
     .some =
         { $count ->
             [0] nobody
            *[other] { $names } ({ $count } in all)
         }
-details-decision = Decision
-    .round = round { $round }
 details-state = State and timers
     .truncated = This run is too long to record the states up to this moment.
 details-timer = Timer “{ $name }”
@@ -63,3 +58,26 @@ details-outcome =
     .missed = { CAPITALIZE($to) } was offline and missed it.
     .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
     .pending = It was still on its way when the run ended.
+
+## Why a node has its value. $who is a list of names, or `reason-nodes`.
+
+reason-nodes = { $count } nodes
+reason-says =
+    { $who } { $count ->
+        [one] says
+       *[other] say
+    } { $value }
+reason-lies =
+    { CAPITALIZE($who) } { $count ->
+        [one] has
+       *[other] have
+    } lied to it.
+reason-input = It has started with { $value }.
+reason-undecided = It has not decided.
+reason-faulty = It is faulty, so its value does not count, and it may tell others something else.
+reason-crashed = It has crashed, and does nothing now.
+reason-program =
+    .decides = It has decided { $value } at { $time }.
+    .takes = It has taken the value { $value } at { $time }.
+    .cause = The cause: { $event }
+    .timer = Its timer “{ $name }” fired at that moment.

@@ -25,4 +25,5 @@ name-run =
        *[other] , { $faulty } faulty
     }
 name-message = { CAPITALIZE($from) } to { $to }
+name-list = { $first } and { $last }
 name-milliseconds = { $ms } ms

@@ -10,11 +10,13 @@ import { timeText } from '../../ui/names.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @typedef {{ state: State, store: Store, run: Run, commands: Commands }} Context */
+/** @typedef {ReturnType<Commands['createQuery']>} Ask asks the core about the run */
+/** @typedef {{ state: State, store: Store, run: Run, commands: Commands, ask: Ask }} Context */
 /**
  * What a family of algorithms adds to a card.
  * @typedef {object} Additions
  * @property {string} [subtitle]
+ * @property {string} [reason] why a node has its value, with the markup of `coloredText`
  * @property {unknown[]} [facts]
  * @property {unknown} [sections] they follow the facts
  */
@@ -58,3 +60,11 @@ export const timeLink = ({ store }, tick) =>
   tick === null
     ? t('details-never')
     : link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick }));
+
+/** The round of a message, if the run has rounds. @param {Context} context @param {number} id */
+export function messageRound({ run: { trace, index } }, id) {
+  const { hasRounds, phases } = index.votes;
+  const when = { round: trace.messages.round[id], phase: trace.messages.phase[id] };
+  if (!hasRounds) return {};
+  return { subtitle: t(phases > 1 ? 'details-message.phase' : 'details-message.round', when) };
+}

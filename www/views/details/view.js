@@ -20,7 +20,7 @@ import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
-import { signersText } from '../../ui/events.js';
+import { sentences, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { defineView, inputValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
@@ -69,13 +69,26 @@ function roleOf({ state, run: { trace, index } }, node) {
   return tFor(trace.header, `details-role.${role}`);
 }
 
+/** The family's reason for the value of a node, and what a fault of the node means for it.
+ * @param {Context} context @param {number} node @param {string} [text] */
+function reason({ state: { now }, run: { trace, index } }, node, text) {
+  if (!text) return null;
+  const all = sentences(
+    text,
+    index.faults.byzantine(now, node) && tFor(trace.header, 'reason-faulty'),
+    index.faults.crashed(now, node) && t('reason-crashed'),
+  );
+  return html`<p class="reason">${coloredText(all)}</p>`;
+}
+
 /** @param {Context} context @param {number} node @param {unknown} familyView */
 function nodeCard(context, node, familyView) {
   const { state, store, run, commands } = context;
   const own = run.family.details.node(context, node);
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
-    ${familyView}${facts([...(own.facts ?? []), neighbours(context, node)])}
+    ${reason(context, node, own.reason)}${familyView}
+    ${facts([...(own.facts ?? []), neighbours(context, node)])}
     ${own.sections} ${nodeFaultMenu(state, store, run, node, commands)}
     ${nodeState(context, node)}`;
 }
@@ -186,12 +199,12 @@ function messageTimes(context, id) {
 }
 
 /** @param {State} state @param {Store} store @param {Commands} commands
- * @param {unknown} [familyView] the element that has it */
-export function card(state, store, commands, familyView = nothing) {
+ * @param {Context['ask']} ask @param {unknown} [familyView] the element that has it */
+export function card(state, store, commands, ask, familyView = nothing) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
     return html`<p class="quiet note">${t('panel-no-run')}</p>${familyView}`;
-  const context = { state, store, run, commands };
+  const context = { state, store, run, commands, ask };
   const { kind, id = 0 } = state.selection ?? {};
   return html`${
     kind === 'message'
@@ -204,11 +217,13 @@ export function card(state, store, commands, familyView = nothing) {
 const familyView = switchView(({ family }) => family?.details.view);
 
 /** @type {FamilyView} */
-export const mount = defineView(({ store }, { commands }) => {
+export const mount = defineView(({ store, update }, { commands }) => {
+  const ask = commands.createQuery(update);
   const own = document.createElement('div');
   return {
     reads: ['now', 'phase', 'selection', 'preview', 'stage'],
-    render: (state) => html`<article class="card">${card(state, store, commands, own)}</article>`,
+    render: (state) =>
+      html`<article class="card">${card(state, store, commands, ask, own)}</article>`,
     dispose: familyView(own, store, { commands }),
   };
 });

@@ -88,7 +88,7 @@ function listBox(store, targetAt, columns) {
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
-  const select = (target) => store.dispatch({ type: 'select', target });
+  const select = (target) => store.dispatch({ type: 'select', target, isOnStage: true });
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     const next = selectionAfter(event.key, n, store.state().selection, columns());

@@ -1,0 +1,139 @@
+// Why a general decides as it does. The votes and the majorities of OM(m) are the core's.
+
+import { capitalize, formatList, t } from '../../i18n/index.js';
+import { sentences } from '../../ui/events.js';
+import { namesIn, nodeName } from '../../ui/names.js';
+import { markedValue } from '../../ui/values.js';
+import {
+  liesText,
+  NAMED_MAX,
+  nodesText,
+  programReason,
+  valueText,
+  votesText,
+} from '../../views/details/reason.js';
+import { COMMANDER, isFlat, isOral, orderHeld, reportOf } from './orders.js';
+
+/** @import { Header, ReportTree } from '../../pkg/types.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Context } from '../../views/details/parts.js' */
+
+/** How the core's tree writes a report that has never come. */
+const SILENCE = 's';
+
+/** @param {ReportTree} tree @param {string} symbol @returns {number} how many reports have it */
+const countIn = ({ levels }, symbol) =>
+  levels.reduce((sum, { heard }) => sum + heard.split(symbol).length - 1, 0);
+
+/** Such as "the commander and the branches 1 and 5". @param {Header} header @param {number[]} ids */
+function branchesText(header, ids) {
+  const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeName(namesIn(header), id));
+  const args = { count: names.length, names: formatList(names) };
+  const branches = t(names.length > NAMED_MAX ? 'reason-branches.many' : 'reason-branches', args);
+  const commander = ids.includes(COMMANDER) && nodesText(header, [COMMANDER]);
+  return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
+}
+
+/** The votes of OM(m): the commander's order, and one for each other lieutenant.
+ * @param {Header} header @param {ReportTree} tree */
+function recursiveCount(header, tree) {
+  const [order, reports] = tree.levels;
+  const isDeep = tree.levels.length > 2;
+  const letters = order.heard + ((isDeep ? reports.answer : reports?.heard) ?? '');
+  const votes = [COMMANDER, ...(reports?.from ?? [])].map((from, i) => ({
+    from,
+    value: header.values.indexOf(letters[i]),
+  }));
+  const silent = votes.filter((_, i) => letters[i] === SILENCE).map(({ from }) => from);
+  const given = votes.filter((_, i) => letters[i] !== SILENCE);
+  const said = votesText(header, given, isDeep ? branchesText : nodesText);
+  const missing = countIn(tree, SILENCE) - silent.length;
+  const text = sentences(
+    said && `${capitalize(said)}.`,
+    silent.length > 0 &&
+      t('reason-om.silent', { who: nodesText(header, silent), count: silent.length }),
+  );
+  const remark = sentences(
+    isDeep && t('reason-om.branch'),
+    missing > 0 && t('reason-om.missing', { count: missing }),
+  );
+  return { text, remark, a: order.attack[0], r: order.retreat[0] };
+}
+
+/** The votes where each message is one. @param {ReportTree} tree */
+const flatCount = (tree) => ({
+  text: t('reason-om.flat'),
+  remark: '',
+  a: countIn(tree, 'a'),
+  r: countIn(tree, 'r'),
+});
+
+/** @param {Run} run @param {ReportTree} tree of a lieutenant who has decided */
+function decisionReason(run, tree) {
+  const { header } = run.trace;
+  const { text, remark, a, r } = isFlat(run) ? flatCount(tree) : recursiveCount(header, tree);
+  const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(header, letter));
+  const value = run.index.decision(tree.tick, tree.node);
+  const hasOrder = tree.levels[0].heard !== SILENCE;
+  const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
+  const received = tree.levels.flatMap(({ message }) => message).filter((id) => id !== null);
+  return sentences(
+    text,
+    t('reason-om.votes', { a, r, attack, retreat }),
+    a === r && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
+    t('reason-so', { value: valueText(header, value) }),
+    liesText(run, received),
+    remark,
+  );
+}
+
+/** @param {Context} context @param {number} node */
+function oralReason({ state, run, ask }, node) {
+  const { trace, index } = run;
+  if (node === COMMANDER) {
+    const value = markedValue(trace.header, reportOf(run).order ?? null);
+    return t('reason-om.commander', { value });
+  }
+  const tick = index.decidedAt(node);
+  if (tick !== null && tick <= state.now) {
+    const tree = ask({ report_tree: { tick, node } });
+    return tree?.node === node ? decisionReason(run, tree) : '';
+  }
+  const order = orderHeld(run, state.now, node);
+  return sentences(
+    order !== null && t('reason-om.order', { value: valueText(trace.header, order) }),
+    t('reason-undecided'),
+    t('reason-om.waits', { count: index.arrivals(state.now, node).length }),
+  );
+}
+
+/** Each of two generals follows the last message that it waits for. After a restart or a forged
+ * message the trace may not show which one that was.
+ * @param {Run} run @param {number} tick @param {number} node */
+function receiptReason(run, tick, node) {
+  const { header, events, messages } = run.trace;
+  const { decision, decidedAt, arrivals, faults } = run.index;
+  const rounds = Number(header.settings.rounds);
+  // General 1 gets the messages of odd rounds, and general 0 those of even ones.
+  const round = rounds % 2 === node ? rounds : rounds - 1;
+  const value = decision(tick, node);
+  const isDisturbed = faults.all.some(
+    (fault) => fault.tick <= tick && ['restart', 'inject', 'duplicate'].includes(fault.kind),
+  );
+  if (value === null || round === 0 || isDisturbed) return programReason(run, tick, node);
+  const ids = Array.from(arrivals(decidedAt(node) ?? 0, node), (event) => events.message[event]);
+  const id = ids.find((one) => messages.round[one] === round);
+  return sentences(
+    t('reason-receipt', { round }),
+    id === undefined
+      ? t('reason-receipt.missing')
+      : t('reason-receipt.arrived', { value: valueText(header, messages.value[id]) }),
+    t('reason-so', { value: valueText(header, value) }),
+  );
+}
+
+/** @param {Context} context @param {number} node @returns {string} */
+export const reasonOf = (context, node) =>
+  isOral(context.run)
+    ? oralReason(context, node)
+    : receiptReason(context.run, context.state.now, node);

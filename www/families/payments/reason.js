@@ -1,0 +1,109 @@
+// Why a node has its version of a payment, or its chain, and what has become of the merchant's
+// payment.
+
+import { t } from '../../i18n/index.js';
+import { sentences } from '../../ui/events.js';
+import { nodeNamesOf, timeText } from '../../ui/names.js';
+import { GENESIS } from './chain.js';
+import { paymentName, versionLetter, versionMarkup } from './names.js';
+import { VERSION } from './payments.js';
+import { readersOf } from './readers.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Chain } from './chain.js' */
+/** @import { Payment, Wave } from './payments.js' */
+
+/** Such as "version A of payment 1". @param {Payment} payment @param {number} value */
+const versionText = (payment, value) =>
+  t(value === VERSION.tampered ? 'reason-version.forged' : 'reason-version', {
+    payment: paymentName(payment),
+    version: versionMarkup(versionLetter(value)),
+  });
+
+/** @param {Run} run @param {number} tick @param {number} node @param {Wave | null} followed
+ *   without one, the reason is about the payment that the node has got last */
+function gossipReason(run, tick, node, followed) {
+  const { header, events } = run.trace;
+  const { payments } = readersOf(run);
+  const latest = payments.arrivals(tick, node).at(-1);
+  const wave = followed ?? (latest === undefined ? null : payments.wave(events.about[latest]));
+  if (!wave) return t('reason-gossip.none');
+  const stored = wave.by[node];
+  if (!stored || stored.from === null || stored.tick > tick)
+    return t('reason-gossip.missing', { payment: paymentName(wave) });
+  return t('reason-gossip', {
+    version: versionText(wave, stored.value),
+    node: nodeNamesOf(header).name(stored.from),
+    time: timeText(stored.tick),
+  });
+}
+
+/** The last time that a node replaced blocks of its chain.
+ * @param {Run} run @param {Chain} chain @param {number} tick @param {number} node */
+function switchText({ trace: { header, events } }, chain, tick, node) {
+  const heads = chain.headEvents(node).filter((event) => events.time[event] <= tick);
+  const at = heads.findLastIndex((event) => header.kinds[events.kind[event]] === 'reorganise');
+  if (at < 1) return '';
+  const [old, next] = [heads[at - 1], heads[at]].map(
+    (event) => chain.blocks[chain.positionOf(events.about[event]) ?? GENESIS],
+  );
+  return t(next.height > old.height ? 'reason-chain.longer' : 'reason-chain.as-long', {
+    time: timeText(events.time[heads[at]]),
+    miner: nodeNamesOf(header).name(next.miner),
+    height: next.height,
+    old: old.height,
+    count: events.round[heads[at]],
+  });
+}
+
+/** @param {Run} run @param {Chain} chain @param {number} tick @param {number} node */
+function chainReason(run, chain, tick, node) {
+  const [head, best] = [chain.head(tick, node), chain.best(tick)];
+  const last = chain.blocks[head];
+  const [height, other] = [head, best].map(chain.heightOf);
+  const miner = last && nodeNamesOf(run.trace.header).name(last.miner);
+  return sentences(
+    last ? t('reason-chain', { height, miner }) : t('reason-chain.empty'),
+    switchText(run, chain, tick, node),
+    !chain.within(best, head) &&
+      t(other > height ? 'reason-chain.behind' : 'reason-chain.fork', { height: other }),
+  );
+}
+
+/** What the chain of a node has of a payment: the followed one, or one for which the merchant is
+ * not paid, or the first.
+ * @param {Run} run @param {Chain} chain @param {number} tick @param {number} node
+ * @param {Wave | null} followed */
+function paymentText(run, chain, tick, node, followed) {
+  const { ledger } = readersOf(run);
+  const entries = ledger?.entries(tick) ?? [];
+  const chosen = entries.find(({ payment, unpaid }) =>
+    followed ? payment.id === followed.id : unpaid,
+  );
+  const entry = chosen ?? entries[0];
+  if (!ledger || !entry) return '';
+  const { payment, shipped, unpaid } = entry;
+  const found = chain.depthIn(payment.id, chain.head(tick, node));
+  const placement = found
+    ? t('reason-payment', { version: versionText(payment, found.value), depth: found.depth })
+    : t('reason-payment.missing', { payment: paymentName(payment) });
+  if (node !== ledger.shop) return placement;
+  if (!shipped) return sentences(placement, t('reason-merchant.waits', { count: ledger.ship }));
+  const version = versionText(payment, shipped.value);
+  return sentences(
+    placement,
+    t('reason-merchant', { version, time: timeText(shipped.tick) }),
+    unpaid && t('reason-merchant.unpaid'),
+  );
+}
+
+/** @param {Run} run @param {number} tick @param {number} node @param {Wave | null} followed */
+export function reasonOf(run, tick, node, followed) {
+  const { chain, network } = readersOf(run);
+  if (node >= network.nodeCount) return '';
+  if (!chain) return gossipReason(run, tick, node, followed);
+  return sentences(
+    chainReason(run, chain, tick, node),
+    paymentText(run, chain, tick, node, followed),
+  );
+}

@@ -1,0 +1,85 @@
+// Parts of the reason for a node's value that several families use. A reason is a few sentences
+// with the markup of `coloredText`. It has only facts of the trace.
+
+import { formatList, t, tFor } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { present } from '../../trace/decode.js';
+import { clipped } from '../../trace/fields.js';
+import { changesOf } from '../../trace/node-state.js';
+import { valueName } from '../../trace/votes.js';
+import { eventOf, eventText, sentences } from '../../ui/events.js';
+import { nodeNamesOf, timeText } from '../../ui/names.js';
+import { markedValue } from '../../ui/values.js';
+
+/** @import { Header } from '../../pkg/types.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/** @typedef {{ from: number, value: number }} Vote */
+
+/** More nodes are counted, not named. */
+export const NAMED_MAX = 7;
+/** The most characters of a timer's name. */
+const NAME_MAX = 32;
+
+/** @param {Header} header @param {number | null} value */
+export const valueText = (header, value) => markedValue(header, valueName(header, value));
+
+/** The names of some nodes, or their number. @param {Header} header @param {number[]} nodes */
+export const nodesText = (header, nodes) =>
+  nodes.length > NAMED_MAX
+    ? tFor(header, 'reason-nodes', { count: nodes.length })
+    : formatList(nodes.toSorted((a, b) => a - b).map(nodeNamesOf(header).name));
+
+/** @param {Vote[]} votes @returns {[number, Vote[]][]} by value, the most votes first */
+export const byValue = (votes) =>
+  [...groupBy(votes, ({ value }) => value)].sort(([, a], [, b]) => b.length - a.length);
+
+/** Such as "node 1 and node 4 say A; node 2 says B".
+ * @param {Header} header @param {Vote[]} votes @param {typeof nodesText} [namesOf] */
+export function votesText(header, votes, namesOf = nodesText) {
+  const parts = byValue(votes).map(([value, alike]) => {
+    const senders = alike.map(({ from }) => from);
+    const args = { who: namesOf(header, senders), value: valueText(header, value) };
+    return t('reason-says', { ...args, count: senders.length });
+  });
+  return parts.join('; ');
+}
+
+/** Says who has lied in some messages. @param {Run} run @param {number[]} ids */
+export function liesText({ trace: { header, messages }, index }, ids) {
+  const lies = ids.filter((id) => index.isLie(id));
+  const liars = [...new Set(lies.map((id) => messages.from[id]))];
+  if (liars.length === 0) return '';
+  return t('reason-lies', { who: nodesText(header, liars), count: liars.length });
+}
+
+/** The last event of some kinds in which a node takes a value, tosses a coin or decides.
+ * @param {Run} run @param {number} tick @param {number} node @param {string[]} kinds */
+export const lastEvent = ({ trace: { header, events }, index }, tick, node, kinds) =>
+  index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(header.kinds[events.kind[id]]));
+
+/** What has made a program act. @param {Run} run @param {number} id an event */
+function causeText(run, id) {
+  const { trace } = run;
+  const { tick, node } = eventOf(run, id);
+  const cause = present(trace.events.cause, id);
+  if (cause !== null) return t('reason-program.cause', { event: eventText(run, cause) });
+  const fired = changesOf(trace, tick, node, 'timer_fired').filter((one) => one.tick === tick);
+  if (fired.length !== 1) return '';
+  return t('reason-program.timer', { name: clipped(fired[0].name, NAME_MAX) });
+}
+
+/** The trace knows when a program got its value and what it handled then, but not its rule.
+ * @param {Run} run @param {number} tick @param {number} node */
+export function programReason(run, tick, node) {
+  const { header, events } = run.trace;
+  const decision = lastEvent(run, tick, node, ['decide']);
+  const id = decision ?? lastEvent(run, tick, node, ['hold']);
+  const isOpen = decision === undefined && run.index.votes.deciders.includes(node);
+  const open = isOpen && t('reason-undecided');
+  if (id === undefined) return sentences(open);
+  const args = { value: valueText(header, events.value[id]), time: timeText(events.time[id]) };
+  if (id !== decision && events.round[id] === 0) return sentences(t('reason-input', args), open);
+  const what = t(id === decision ? 'reason-program.decides' : 'reason-program.takes', args);
+  return sentences(what, causeText(run, id), open);
+}
