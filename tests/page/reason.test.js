@@ -259,7 +259,7 @@ test('a node of gossip names who gave it its version', () => {
   const met = coverage('version A', 'version B', 'forged', 'not got');
   const cases = reasons(
     (pick) =>
-      `alg=gossip&n=8&graph=ring&signatures=off&t=${pick(0, 2)}&client=conflicting&payments=${pick(1, 3)}&until=3s&` +
+      `alg=gossip&n=16&gossip=push&signatures=off&t=${pick(0, 5)}&client=conflicting&payments=${pick(1, 3)}&until=3s&` +
       faults(pick, 1500),
     RUNS / 2,
   );
