@@ -49,7 +49,7 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   const holder = third?.order[0].node ?? 0;
   await canvas.click({ position: plan.nodes[holder] });
   await expect(page.locator('.node-choice')).toHaveValue(String(holder));
-  await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
+  await expect(page.locator('.reason')).toContainText(/version [AB] of payment 3/);
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
