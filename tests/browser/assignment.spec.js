@@ -29,7 +29,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(page).toHaveURL(/n=3.*schedule=crash/);
   await cases.nth(2).getByRole('button', { name: 'Violated: agreement.' }).click();
   await expect(page).toHaveURL(/n=4.*schedule=crash/);
-  await expect(page.locator('.check-steps')).toContainText('crashes');
+  await expect(page.locator('.spacetime .story')).toContainText('crashes');
   await expect(status).toContainText('Points: 1 of 10.');
 
   await editor.press('ControlOrMeta+a');

@@ -166,7 +166,7 @@ const STATES = {
   'in the editor, with a counterexample': async (page) => {
     await page.goto('./?view=code#v=2&alg=missing-line&n=4');
     await page.locator('[data-action=check]').click();
-    await expect(page.locator('.check-steps')).toBeVisible();
+    await expect(page.locator('.spacetime .story')).toBeVisible();
   },
   'in the editor, with an error and prints': async (page) => {
     const py = encodeURIComponent(

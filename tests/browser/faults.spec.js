@@ -46,14 +46,14 @@ test('a second traitor breaks agreement, and undo and redo work', async ({ page 
   await expect.poll(() => address(page)).toContain('faulty=0,6');
   await expect(act(page, 'turn')).toContainText('loyal');
   await page.keyboard.press('End');
-  await expect(verdict).toContainText('Validity: vacuous');
+  await expect(verdict).toContainText('Validity does not apply');
   await page.keyboard.press('Control+z');
   await expect.poll(() => address(page)).not.toContain('faulty=0,6');
-  await expect(verdict).not.toContainText('Validity: vacuous');
+  await expect(verdict).not.toContainText('Validity does not apply');
   await page.keyboard.press('Control+Shift+z');
-  await expect(verdict).toContainText('Validity: vacuous');
+  await expect(verdict).toContainText('Validity does not apply');
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect(verdict).not.toContainText('Validity: vacuous');
+  await expect(verdict).not.toContainText('Validity does not apply');
 });
 
 test('a general that becomes a traitor lies from then on, and the playhead stays', async ({

@@ -33,7 +33,7 @@ test('verdicts and sentences still change after the browser has translated them'
   await page.keyboard.press('End');
   await expect(page.locator('#narration')).toContainText('decides to retreat');
   await expect(page.locator('#narration')).not.toContainText('[');
-  await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity: violated');
+  await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity is violated');
 });
 
 for (const [name, address, later] of [

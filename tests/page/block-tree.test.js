@@ -10,8 +10,7 @@ import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { badges } from '../../www/views/verdicts.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt } from './support/store.js';
-import { milestonesOf } from '../../www/trace/milestones.js';
+import { load, momentOf, sentenceAt } from './support/store.js';
 import { readersOf, showsBlockTree } from '../../www/families/payments/readers.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
@@ -148,7 +147,7 @@ test('many miners share a disc, and the selected one has its own', () => {
 
 test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
   const run = load(DOUBLE_SPEND);
-  const shipped = milestonesOf(run).find(({ kind }) => kind === 'ship')?.tick ?? 0;
+  const shipped = momentOf(run, 'first-confirm');
   const before = draw(sceneAt(run, { now: shipped - 50_000 }));
   assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
   assert.match(
@@ -165,21 +164,15 @@ test('a verdict says whether the merchant is paid, also for a payment without an
   const badge = (text, tick) =>
     badges(load(text), tick).find(({ name }) => name === 'no_double_spend');
   assert.equal(badge(DOUBLE_SPEND, 0)?.verdict, 'held');
-  assert.match(
-    badge(DOUBLE_SPEND, Infinity)?.help ?? '',
-    /The merchant has shipped the goods, but/,
-  );
+  assert.match(badge(DOUBLE_SPEND, Infinity)?.help ?? '', /The merchant has shipped, and loses/);
   assert.equal(badge(`${PRIVATE}&power=50,49,1`, Infinity)?.verdict, 'held');
   assert.equal(badge(`${PRIVATE}&power=15,15,70`, Infinity)?.verdict, 'violated');
 });
 
-test('the end names all violated properties, and gives the first reason', () => {
+test('the end names all violated properties', () => {
   const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
-  const sentence = narrationAt(run, run.trace.header.ticks);
-  assert.match(
-    sentence,
-    /\. Violated: finality, no double spend\. Node \d has replaced a confirmed/,
-  );
+  const sentence = sentenceAt(run, run.trace.header.ticks);
+  assert.match(sentence, /A confirmed block was lost\. A coin was spent twice\.$/);
 });
 
 test('a lottery is shown as its tree, unless the reader chooses the network', () => {

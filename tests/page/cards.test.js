@@ -16,7 +16,7 @@ import { tallyText } from '../../www/families/programs/cards/tallies.js';
 import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt } from './support/store.js';
+import { load, sentenceAt } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -88,14 +88,14 @@ test('a message has its kind as a label, and stops at a partition', () => {
   assert.deepEqual(hitTest(draw(at(0)), corner[0], corner[1]), { kind: 'node', id: 1 });
 });
 
-test('a screen reader and the narration tell what a card shows', () => {
+test('a screen reader and the story tell what a card shows', () => {
   assert.match(
     describeNode(at(620_000), 0),
     /^Node 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
   );
   assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
-  assert.equal(narrationAt(RUN, 500_000), 'Node 0 is now PRIMARY.');
-  assert.equal(narrationAt(RUN, 620_000), 'Node 0 commits its log up to entry 1.');
+  assert.match(sentenceAt(RUN, 500_000), /Node 0 becomes PRIMARY in view 1\./);
+  assert.equal(sentenceAt(RUN, 620_000), 'Node 0 commits its log up to entry 1.');
 });
 
 test('five cards fit on each screen', () => {
@@ -239,9 +239,9 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
   }
 });
 
-test('the narration of a log names the leaders, and how many nodes they reach', () => {
+test('the story of a log names the leaders, and how many nodes they reach', () => {
   assert.equal(
-    narrationAt(runOf('raft-log', 1), 360_000),
+    sentenceAt(runOf('raft-log', 1), 360_000),
     'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
       'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed. ' +
       'The run ends at its time limit of 358 ms.',

@@ -3,54 +3,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createScheduler } from '../../www/app/animation-frame.js';
-import { startPlayer } from '../../www/app/player.js';
-import { reduce } from '../../www/store/reducer.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
-import { createStore } from '../../www/store/store.js';
-import { decode } from '../../www/trace/decode.js';
 import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
-import { run } from './support/core.js';
-import { runOf } from './support/store.js';
+import { play } from './support/player.js';
 
-/** @import { Trace } from '../../www/trace/decode.js' */
-
-/** Plays seven generals with reduced motion.
- * @returns {{ trace: Trace, pass: (now: number) => number }} `pass` is the next frame, and returns
- *   the tick that it shows */
-function playing() {
-  const { buffer, report } = run('v=2&alg=om&n=7&t=2&rule=flat');
-  const trace = decode(buffer);
-  /** @type {((now: number) => void)[]} */
-  const frames = [];
-  const store = createStore(
-    reduce,
-    { ...INITIAL_STATE, phase: 'ready', ticks: trace.header.ticks },
-    (notify) => notify(),
-  );
-  store.setRun(runOf(trace, report));
-  startPlayer(
-    store,
-    createScheduler((callback) => frames.push(callback)),
-    () => true,
-  );
-  store.dispatch({ type: 'play', on: true });
-  return {
-    trace,
-    pass: (now) => {
-      frames.shift()?.(now);
-      return store.state().now;
-    },
-  };
-}
-
-test('with reduced motion time goes in steps of 800 ms, each to a tick at which something happens', () => {
-  const { trace, pass } = playing();
-  const steps = new Set();
-  for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
-  assert.equal(steps.size, 6, 'the start and five steps in four seconds');
-  const ticks = new Set(trace.events.time);
-  for (const tick of steps) assert.ok(tick === 0 || ticks.has(tick), `tick ${tick}`);
+test('with reduced motion, the picture changes only every 800 ms', () => {
+  /** @type {string[]} */
+  const shown = [];
+  play('v=2&alg=om&n=7&t=2&rule=flat', {
+    ms: 4200,
+    reducedMotion: true,
+    onFrame: (store) => shown.push(`${store.state().now} ${store.state().entry}`),
+  });
+  assert.equal(new Set(shown).size, 6, 'the start and five steps in four seconds');
 });
 
 test('while it plays, at most one sentence in a second and a half is read aloud', () => {

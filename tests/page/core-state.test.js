@@ -1,19 +1,18 @@
-// Compares the table, the details and the narration with the core, at two hundred moments of each
+// Compares the table, the details and the story with the core, at two hundred moments of each
 // of ten scenarios. For generals the core answers questions about a moment. For networks it runs
 // the scenario again up to that moment and returns what the peers hold. For votes it runs up to
 // that round.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { recentMessage } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { decode } from '../../www/trace/decode.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
-import { load, narrationAt } from './support/store.js';
+import { eventAt } from '../../www/views/story/step.js';
+import { load, storyTexts } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
-import { following } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Payments } from '../../www/families/payments/payments.js' */
@@ -65,10 +64,9 @@ GENERALS.forEach((text, position) => {
       const decided = index.decision(tick, node);
       const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
       if (decided !== null) assert.equal(trace.header.values[decided], answer);
-      const event = recentMessage(known, tick);
-      if (event === null) continue;
-      const told = eventOf(known, event);
-      assert.ok(told.tick <= tick, `what is told at ${tick} has happened`);
+      const stepped = index.previousTick(tick) ?? 0;
+      const told = eventOf(known, eventAt(known, stepped) ?? assert.fail());
+      assert.equal(told.tick, stepped);
       const { message } = told;
       if (message === null) continue;
       const { value, held, outcome } = trace.messages;
@@ -109,14 +107,6 @@ function compareTable(known, tick, core, items) {
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
     assert.equal(model.heads[column].falses, falses, `column of ${payment.counter} at ${tick}`);
-    const sentence = narrationAt(known, tick, { ...following(payment.id), ticks: Infinity });
-    for (const letter of ['a', 'b']) {
-      assert.equal(
-        countIn(sentence.split('. ')[0], letter),
-        inputs.filter((one) => one === letter).length,
-        `told at ${tick}`,
-      );
-    }
   });
   for (const name of core.keys()) {
     assert.ok(
@@ -128,7 +118,7 @@ function compareTable(known, tick, core, items) {
 
 NETWORKS.forEach((text, position) => {
   // Seed rows 40, 41.
-  test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
+  test(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
     const items = readersOf(known).payments;
     const until = known.trace.header.ticks;
@@ -156,11 +146,12 @@ VOTES.forEach((text, position) => {
       const round = 1 + roll(Math.min(votes.rounds, 25));
       const held = after.get(round) ?? heldAfter(text, round, header.n);
       after.set(round, held);
-      const tick = round === votes.rounds ? header.ticks : votes.endOf(round);
       held.forEach((value, node) =>
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
-      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, tick))?.[1];
+      const holdings = storyTexts(known)
+        .map((one) => new RegExp(`In round ${round}, .*now hold ([^.]*)`).exec(one)?.[1])
+        .find(Boolean);
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),

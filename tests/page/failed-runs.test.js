@@ -5,10 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cellText } from '../../www/views/many-runs/texts.js';
 import { encodeValue } from '../../www/trace/scenario.js';
-import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
 import { run, sample } from './support/core.js';
-import { storeAt } from './support/store.js';
+import { sentenceIn, storeAt } from './support/store.js';
 
 const PROGRAM = encodeValue("def start(me):\n    me.decide('a')\n    1//0\n");
 const ALONE = `v=2&alg=program&n=1&py=${PROGRAM}`;
@@ -19,7 +18,7 @@ test('the error has a badge and is the last sentence, and no property holds', ()
     const shown = badges(store.run() ?? assert.fail(), store.state().now);
     assert.equal(shown.at(-1)?.name, 'error');
     assert.equal(shown.find(({ name }) => name === 'termination')?.verdict, 'open');
-    assert.match(narrationOf(store.state(), store.run(), null), /Node 0 stopped.*line 3/);
+    assert.match(sentenceIn(store), /Node 0 stopped.*line 3/);
   }
 });
 
@@ -38,6 +37,6 @@ test('an error in a property is not called an error of the program', () => {
     'invariant_odd open',
     'property_error violated',
   ]);
-  const sentence = narrationOf(store.state(), store.run(), null);
+  const sentence = sentenceIn(store);
   assert.match(sentence, /^At 0 ms, the property “odd” has an error\. .*line 4/);
 });

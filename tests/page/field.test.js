@@ -13,7 +13,7 @@ import { withParams } from '../../www/trace/scenario.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { parse, sample } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { families, load, narrationAt } from './support/store.js';
+import { families, load, sentenceAt } from './support/store.js';
 
 /** @import { Family } from '../../www/store/family.js' */
 
@@ -155,7 +155,7 @@ test('the last sentence names the limit that has ended the run', () => {
     ['v=2&alg=ben-or&n=6&until=1ms', 'The run ends at its time limit of 1 ms.'],
   ]) {
     const run = load(text);
-    const sentence = narrationAt(run, run.trace.header.ticks);
+    const sentence = sentenceAt(run, run.trace.header.ticks);
     assert.ok(sentence.includes(words), `${text}: ${sentence}`);
   }
 });

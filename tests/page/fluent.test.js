@@ -134,8 +134,11 @@ test('every id that the page uses is defined', () => {
   );
 });
 
-/** A family's sentence is used where the one that it replaces is. @param {string} id */
-const replaced = (id) => id.replace(new RegExp(`^(${Object.keys(FAMILIES).join('|')})-`), '');
+/** The families and algorithms that have sentences of their own. */
+const OWNERS = [...Object.keys(FAMILIES), 'lottery'];
+
+/** Such a sentence is used where the one that it replaces is. @param {string} id */
+const replaced = (id) => id.replace(new RegExp(`^(${OWNERS.join('|')})-`), '');
 
 test('every id is used', () => {
   const references = [...catalogs.values()].flatMap((catalog) =>
@@ -150,7 +153,7 @@ test('every id is used', () => {
     ...inMarkup,
     ...references,
     ...elsewhere,
-    ...Object.keys(FAMILIES).flatMap((name) => ofFamilies.map((id) => `${name}-${id}`)),
+    ...OWNERS.flatMap((name) => ofFamilies.map((id) => `${name}-${id}`)),
   ]);
   const used = new Set(patterns.flatMap(idsMatching));
   assert.deepEqual(

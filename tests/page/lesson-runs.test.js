@@ -7,12 +7,11 @@ import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
-import { remarkOn } from '../../www/store/lesson-state.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
+import { changedLesson } from '../../www/store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { parseTime } from '../../www/trace/time.js';
 import { ask, run } from './support/core.js';
-import { load } from './support/store.js';
+import { load, sentenceAt } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
 import { cardOf } from '../../www/families/programs/cards/content.js';
 import { versionLetter } from '../../www/families/payments/names.js';
@@ -119,11 +118,19 @@ test('each remark is shown at some moment of a run of its step', () => {
     const runs = (texts.length > 0 ? texts : [plain]).map((text) => load(text));
     const last = Math.max(...runs.map(({ trace }) => trace.header.ticks));
     const ticks = last * (1 + (runs[0].family.epilogue ?? 0));
-    const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
+    const lesson = changedLesson(null, {
+      remarks,
+      phase: 'done',
+      runs: show.worlds.length > 0 ? runs : [],
+    });
     for (const remark of remarks) {
       const tick = remark.from ?? last;
       assert.ok(tick <= ticks, `${heading}: the run is over before “${remark.text}”`);
-      assert.equal(remarkOn({ ...INITIAL_STATE, lesson, now: tick, ticks }, runs), remark, heading);
+      assert.equal(
+        sentenceAt(runs[isAboutOneRun ? runs.length - 1 : 0], tick, { lesson, ticks }),
+        remark.text,
+        heading,
+      );
     }
   }
 });

@@ -9,14 +9,13 @@ import { errorText } from '../../www/i18n/core.js';
 import { LIBRARY } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
-import { endingOf } from '../../www/views/narration/narrate.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
 import { uncalledFunctions } from '../../www/views/editor/view.js';
-import { stepFrom } from '../../www/views/narration/step.js';
+import { stepFrom } from '../../www/views/story/step.js';
 import { picture } from '../../www/views/stage/view.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
-import { storeAt, inspect } from './support/store.js';
+import { endingOf, storeAt, inspect } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -63,7 +62,7 @@ test('a decision that is not valid stands beside what the nodes started with', (
   const said = (/** @type {string} */ settings) => {
     const store = storeAt(scenario("me.decide('a')", `n=3&t=0&${settings}`), 1);
     const run = /** @type {Run} */ (store.run());
-    return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
+    return [markupOf(verdicts(store.state(), run)), endingOf(run)];
   };
   for (const text of said('inputs=b,b,b'))
     assert.match(text, /decided A, but all honest nodes have started with B/);
@@ -117,7 +116,7 @@ test('a commander need not decide, and the others hold no value before they do',
     ],
   );
   assert.ok(log(run).includes('Node 1 decides B in round 2.'));
-  assert.match(plainText(endingOf(run)), /^All correct nodes agree on B/);
+  assert.match(endingOf(run), /^All correct nodes agree on B/);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
@@ -133,5 +132,6 @@ test('the log has each printed line once, also if nothing else happens at its mo
 test('beside the editor, a step is one event', () => {
   const store = storeAt(scenario("me.broadcast('a')", 'n=3'), 1, { view: 'code' });
   const run = /** @type {Run} */ (store.run());
-  assert.equal(stepFrom(store, -1), run.index.previousTick(run.trace.header.ticks));
+  store.dispatch(stepFrom(store, -1));
+  assert.equal(store.state().now, run.index.previousTick(run.trace.header.ticks));
 });

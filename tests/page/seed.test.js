@@ -5,14 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
-import { plainText } from '../../www/ui/values.js';
-import { endingOf } from '../../www/views/narration/narrate.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import * as stage from '../../www/views/stage/view.js';
 import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
-import { storeAt } from './support/store.js';
+import { endingOf, storeAt } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
@@ -211,7 +209,7 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
     const known = /** @type {Run} */ (store.run());
     return /** @type {Record<string, string>} */ ({
       ...known.report.verdict,
-      told: plainText(endingOf(known)),
+      told: endingOf(known),
     });
   };
   const text = scenarios().get('majority-same') ?? '';

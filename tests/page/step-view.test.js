@@ -11,7 +11,8 @@ import { treePicture } from '../../www/families/generals/tree.js';
 import { readLesson } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
-import { remarkOn, SHOW_ALL } from '../../www/store/lesson-state.js';
+import { storyOf } from '../../www/views/story/shown.js';
+import { changedLesson, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
 import { UNSURE } from '../../www/trace/votes.js';
@@ -21,7 +22,7 @@ import { hasSameInbox } from '../../www/families/generals/worlds/parts.js';
 import { violationIn } from '../../www/views/worlds.js';
 import { ask, parse, reportTree } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt } from './support/store.js';
+import { load, sentenceAt } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @param {string} name */
@@ -209,12 +210,9 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
   );
 });
 
-test('if the receipts stop early, the narration says that both generals retreat', () => {
+test('if the receipts stop early, the story says that both generals retreat', () => {
   const run = load('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-2');
-  assert.match(
-    narrationAt(run, run.trace.header.ticks),
-    /^The loyal generals decide to retreat\.$/,
-  );
+  assert.match(sentenceAt(run, run.trace.header.ticks), /^The loyal generals decide to retreat\.$/);
 });
 
 /** @param {string[]} lines after a run of four generals */
@@ -246,15 +244,16 @@ test('one remark at a time is shown: from its time on, in its runs, after the an
     '## B',
   );
   const [{ remarks }, next] = lesson?.steps ?? [];
-  const shown = (/** @type {number} */ n, /** @type {number} */ tick, phase = 'done') => {
-    const state = { ...INITIAL_STATE, now: tick, ticks: 1e6, lesson: { remarks, phase } };
-    return remarkOn(/** @type {any} */ (state), [load(`${OM}&n=${n}`)])?.text;
-  };
+  /** @param {number} n @param {'done' | 'asking'} [phase] */
+  const shown = (n, phase = 'done') =>
+    storyOf(
+      { ...INITIAL_STATE, phase: 'ready', lesson: changedLesson(null, { remarks, phase }) },
+      load(`${OM}&n=${n}`),
+    ).flatMap(({ text, isRemark }) => (isRemark ? text : []));
   assert.deepEqual(
-    [shown(4, 4), shown(4, 5), shown(4, 1e6), shown(5, 1e6), shown(4, 1e6, 'asking')],
-    [undefined, 'Early', 'Late', 'Five', undefined],
+    [shown(4), shown(5), shown(4, 'asking')],
+    [['Gone', 'Early', 'Late'], ['Gone', 'Early', 'Five'], []],
   );
-  assert.equal(shown(4, 3), 'Gone');
   assert.deepEqual(next.remarks, []);
 });
 
@@ -288,6 +287,6 @@ test('General 1 camps at the left, as it stands in the worlds', () => {
 
 test('a sentence about payments has neither their ids nor the letter of a forgery', () => {
   const run = load(stepsOf('gossip')[1].scenario);
-  const sentence = narrationAt(run, run.trace.header.ticks - 1);
+  const sentence = sentenceAt(run, run.trace.header.ticks - 1);
   assert.match(sentence, /^Payment 1 has reached .*forged ×\d/);
 });

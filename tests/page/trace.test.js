@@ -9,7 +9,6 @@ import { run } from './support/core.js';
 import { encode, kind, outcome } from './support/trace-buffer.js';
 import { runOf } from './support/store.js';
 import { orderHeld } from '../../www/families/generals/orders.js';
-import { milestonesOf } from '../../www/trace/milestones.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 
@@ -161,18 +160,8 @@ test('steps go to ticks with a row and stop at both ends', () => {
   assert.deepEqual([0, 5, 10, 60].map(index.previousTick), [null, 0, 0, 50]);
 });
 
-test('milestones, lies, silence and paths are found', () => {
+test('lies, silence and paths are found', () => {
   const { index } = small();
-  assert.deepEqual(
-    milestonesOf(small()).map(({ kind: name, tick }) => `${name} ${tick}`),
-    [
-      'first-wrong-decision 60',
-      'first-decision 60',
-      'first-lie 30',
-      'first-silence 40',
-      'last-decision 60',
-    ],
-  );
   assert.deepEqual([...index.lies], [3]);
   assert.ok(index.isLie(3) && !index.isLie(4), 'silence is not a lie');
   assert.deepEqual(

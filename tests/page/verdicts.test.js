@@ -5,12 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { suffixesOf } from '../../www/i18n/index.js';
 import { programIn } from '../../www/store/library.js';
-import { plainText } from '../../www/ui/values.js';
-import { endingOf } from '../../www/views/narration/narrate.js';
-import { narrationOf } from '../../www/views/narration/view.js';
 import { badges, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
-import { storeAt } from './support/store.js';
+import { endingOf, sentenceAt, storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @param {string} text */
@@ -23,10 +20,9 @@ function open(text) {
     ...run,
     markup,
     end: run.trace.header.ticks,
-    ending: plainText(endingOf(run)),
+    ending: endingOf(run),
     moments: [...new Set(run.trace.events.time)],
-    narration: (/** @type {number} */ tick) =>
-      narrationOf({ ...store.state(), now: tick }, run, null),
+    narration: (/** @type {number} */ tick) => sentenceAt(run, tick),
     shown: (/** @type {number} */ tick) =>
       Object.fromEntries(
         Array.from(

@@ -7,12 +7,11 @@ import { decode } from '../../www/trace/decode.js';
 import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
 import { badges } from '../../www/views/verdicts.js';
-import { endingOf } from '../../www/views/narration/narrate.js';
 import { layOutDiagram } from '../../www/families/votes/diagram.js';
 import { nodeInTable, roundInTable } from '../../www/families/votes/table.js';
 import { run as compute } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, narrationAt, runOf } from './support/store.js';
+import { endingOf, load, sentenceAt, runOf } from './support/store.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
@@ -66,11 +65,11 @@ for (const text of RUNS) {
   test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
     const run = open(text);
     for (const tick of moments(run)) {
-      const sentence = narrationAt(run.run, Math.max(tick, 1));
+      const sentence = sentenceAt(run.run, Math.max(tick, 1));
       assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
       assert.doesNotMatch(sentence, /undefined|null|NaN/);
     }
-    const ending = plainText(endingOf(run.run));
+    const ending = endingOf(run.run);
     const { convergence, agreement = 'held', termination } = run.report.verdict;
     const agreed = (convergence ?? termination) === 'held' && agreement === 'held';
     assert.equal(/^All .* agree on/.test(ending), agreed, ending);

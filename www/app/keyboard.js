@@ -4,7 +4,7 @@ import { html } from 'lit';
 import { isFramed } from '../platform/browser.js';
 import { SPEEDS } from '../store/state.js';
 import { TABS } from '../views/index.js';
-import { stepFrom } from '../views/narration/step.js';
+import { stepFrom } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -50,8 +50,8 @@ function actionsOf(store, commands) {
     dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
   return {
     play: () => dispatch({ type: 'play', on: !state.playing }),
-    next: () => dispatch({ type: 'seek', now: stepFrom(store, 1) }),
-    previous: () => dispatch({ type: 'seek', now: stepFrom(store, -1) }),
+    next: () => dispatch(stepFrom(store, 1)),
+    previous: () => dispatch(stepFrom(store, -1)),
     start: () => dispatch({ type: 'seek', now: 0 }),
     end: () => dispatch({ type: 'seek', now: state.ticks }),
     slower: () => changeSpeed(-1),

@@ -1,9 +1,15 @@
 // Turns real time into ticks while the state says "playing". The only place that moves the
-// playhead by itself; every picture then follows from the tick.
+// playhead by itself; every picture then follows from the tick. It leaves time to read each entry of
+// the story: the run slows down, so that it does not reach the next entry too early.
 
-import { shownRemark } from '../store/lesson-state.js';
 import { playedFor, startOf } from '../trace/playback-speed.js';
+import { sentences } from '../ui/events.js';
+import { plainText } from '../ui/values.js';
+import { currentEntry, shownEntry, storyOf } from '../views/story/shown.js';
 
+/** @import { Entry } from '../views/story/entries.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Scheduler } from './animation-frame.js' */
 
@@ -11,8 +17,16 @@ import { playedFor, startOf } from '../trace/playback-speed.js';
 const GAP_MAX_MS = 250;
 /** With reduced motion, pictures stand still this long. */
 const STEP_MS = 800;
-/** The run waits while the reader reads a new remark of a lesson: so long for each character. */
+/** The time to read an entry at 1x: so long for each character, and at least so long. */
 const CHARACTER_MS = 45;
+const ENTRY_MS_MIN = 2000;
+
+/** @param {Entry | undefined} entry @returns {number} in ms at 1x */
+function readingTime(entry) {
+  if (!entry) return 0;
+  const { length } = plainText(sentences(entry.text, entry.wrong));
+  return Math.max(CHARACTER_MS * length, ENTRY_MS_MIN);
+}
 
 /**
  * @param {Store} store
@@ -21,9 +35,33 @@ const CHARACTER_MS = 45;
  * @returns {() => void} stop
  */
 export function startPlayer(store, scheduler, reducedMotion) {
+  /** The time of the last move; 0 before the first. */
   let last = 0;
+  /** The playhead, not rounded to a tick. */
   let exact = 0;
-  let reading = { text: '', until: 0 };
+  /** The entry that is shown, and the time that is left to read it, in ms at 1x. */
+  let reading = { entry: /** @type {Entry | undefined} */ (undefined), left: 0 };
+
+  /** @param {State} state @param {Run} run @param {number} ms at 1x */
+  function advance(state, run, ms) {
+    const story = storyOf(state, run);
+    const index = currentEntry(state, story);
+    const [entry, next] = [story[index], story[index + 1]];
+    // A new entry is painted only now, so the time that has passed does not count for it.
+    const left = entry === reading.entry ? reading.left : readingTime(entry) + ms;
+    reading = { entry, left: left - ms };
+    if (reading.left > 0 && entry.isRemark && next) return;
+    const played = playedFor(run, Math.max(exact, startOf(run.trace)), ms);
+    const wanted = reducedMotion() ? (run.index.nextTick(played - 1) ?? state.ticks) : played;
+    if (next && reading.left <= 0 && wanted > next.tick - 1) {
+      exact = next.tick;
+      store.dispatch({ type: 'tick', now: exact, entry: index + 1 });
+      return;
+    }
+    const distance = next ? Math.max(next.tick - 1 - exact, 0) : Infinity;
+    exact = Math.min(wanted, exact + distance * (reading.left > 0 ? ms / left : 1));
+    store.dispatch({ type: 'tick', now: exact, entry: next ? index : undefined });
+  }
 
   /** @param {number} now */
   function update(now) {
@@ -33,28 +71,22 @@ export function startPlayer(store, scheduler, reducedMotion) {
       last = 0;
       return;
     }
-    if (last === 0 || Math.abs(exact - state.now) > 1) exact = state.now || startOf(run.trace);
-    const passed = last === 0 ? 0 : now - last;
-    const text = shownRemark(state, run)?.text ?? '';
-    if (text !== reading.text)
-      reading = { text, until: now + (CHARACTER_MS * text.length) / state.speed };
-    if (now < reading.until) {
+    if (last === 0 || Math.abs(exact - state.now) > 1) exact = state.now;
+    last ||= now;
+    const passed = now - last;
+    if (passed >= (reducedMotion() ? STEP_MS : 1)) {
       last = now;
-    } else if (!reducedMotion()) {
-      last = now;
-      exact = playedFor(run, exact, Math.min(passed, GAP_MAX_MS) * state.speed);
-      store.dispatch({ type: 'tick', now: exact });
-    } else if (last === 0) {
-      last = now;
-    } else if (passed >= STEP_MS) {
-      last = now;
-      exact = run.index.nextTick(playedFor(run, exact, STEP_MS * state.speed) - 1) ?? state.ticks;
-      store.dispatch({ type: 'tick', now: exact });
+      const ms = reducedMotion() ? STEP_MS : Math.min(passed, GAP_MAX_MS);
+      advance(state, run, ms * state.speed);
     }
     scheduler.update(update);
   }
 
   return store.subscribe((state, before) => {
-    if (state.playing && !before.playing) scheduler.update(update);
+    if (!state.playing || before.playing) return;
+    // The reader has had time for the entry that stood there while the run was paused.
+    const isRead = before.scenario === state.scenario && before.lesson === state.lesson;
+    reading = { entry: isRead ? shownEntry(before, store.run()) : undefined, left: 0 };
+    scheduler.update(update);
   });
 }

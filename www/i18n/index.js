@@ -84,9 +84,11 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
  */
 export const t = (id, args) => format(bundles(), id, args);
 
-/** A family replaces a sentence by one whose id has the family's name in front.
- * @param {{ family: string }} subject a scenario, or the header of a run @param {string} id */
-export const idFor = ({ family }, id) => (has(`${family}-${id}`) ? `${family}-${id}` : id);
+/** An algorithm or a family replaces a sentence by one whose id has its name in front.
+ * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
+ * @param {string} id */
+export const idFor = ({ algorithm, family }, id) =>
+  [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
 
 /** A sentence in the words of a family.
  * @param {{ family: string }} subject @param {string} id @param {Arguments} [args] */

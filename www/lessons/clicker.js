@@ -1,6 +1,7 @@
 // The keys with which a lecturer presents a lesson, among them those of a clicker.
 
-import { milestonesOf } from '../trace/milestones.js';
+import { currentEntry, storyOf } from '../views/story/shown.js';
+
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonControl } from './control.js' */
 
@@ -28,11 +29,11 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
   return true;
 }
 
-/** Goes to the next moment that the timeline marks. @param {Store} store */
-function nextMark(store) {
-  const [{ now, ticks }, run] = [store.state(), store.run()];
-  const later = (run ? milestonesOf(run) : []).map((one) => one.tick).filter((tick) => tick > now);
-  if (later.length > 0) store.dispatch({ type: 'seek', now: Math.min(ticks, ...later) });
+/** Goes to the next entry of the story. @param {Store} store */
+function nextEntry(store) {
+  const story = storyOf(store.state(), store.run());
+  const entry = currentEntry(store.state(), story) + 1;
+  if (story[entry]) store.dispatch({ type: 'seek', now: story[entry].tick, entry });
 }
 
 /**
@@ -43,7 +44,7 @@ function nextMark(store) {
 const keysFor = (store, control) => ({
   PageDown: () => advance(store, control, 1),
   PageUp: () => advance(store, control, -1),
-  m: () => nextMark(store),
+  m: () => nextEntry(store),
   b: () => {
     document.body.classList.toggle('blank');
   },

@@ -12,6 +12,7 @@ import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { lessonActions } from '../ui/fault-menus.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
+import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
 import { amountOf, decodeValue } from '../trace/scenario.js';
@@ -292,10 +293,16 @@ function runsPart(sets, { opened }, { watch }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
+/** Earlier remarks stay readable. A single one stands above the stage anyway.
+ * @param {import('../views/story/entries.js').Entry[]} story @param {Store} store */
+const remarks = (story, store) =>
+  story.length > 1 && story.some(({ isRemark }) => isRemark) ? storyList(store, story) : nothing;
+
 /** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
+  const soFar = entriesSoFar();
   const actions = el.ownerDocument.createElement('div');
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
@@ -320,11 +327,12 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${runsPart(lesson.runSets, state, control)}
       ${trial ? trialPart(trial, store, lesson, control) : nothing}
+      ${remarks(soFar(store), store)}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
-    reads: [...reads, hasEnded],
+    reads: [...reads, hasEnded, () => entryIndex(store)],
     render: template,
     dispose: lessonActions(actions, store, control),
     updated: ({ lesson }, before) => {

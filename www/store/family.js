@@ -2,12 +2,11 @@
 // app/families.js loads it. Nothing else knows which one it is.
 
 /** @import { Size } from '../draw/pen.js' */
-/** @import { MilestoneEvents } from '../trace/milestones.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { EventWords, RunEvent } from '../ui/events.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
-/** @import { Narration } from '../views/narration/narrate.js' */
+/** @import { Entry } from '../views/story/entries.js' */
 /** @import { Scene, Skin } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
 /** @import { Commands } from './commands/index.js' */
@@ -26,7 +25,7 @@
  * @property {(scene: Scene, size: Size) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers
- * @property {Narration} narration the sentence above the stage
+ * @property {(run: Run) => Entry[]} story the main events, by time; the same list for the same run
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm
@@ -34,7 +33,7 @@
  * @property {FamilyView} [toolbar] over the stage
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual
- * @property {(run: Run) => MilestoneEvents} [milestones] replace those of lies and decisions
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the end
  * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [epilogue] a lesson plays on after the end, for this share of the run's time

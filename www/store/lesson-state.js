@@ -1,8 +1,6 @@
 // The state of the open lesson, and what it does not allow.
 
-import { current } from './history.js';
 import { listenerOf } from '../trace/run.js';
-import { decodeValue } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
@@ -27,13 +25,13 @@ import { decodeValue } from '../trace/scenario.js';
  */
 
 /**
- * What a step says about its run at some moments. It replaces the sentence above the stage.
+ * What a step says about its run at some moments. It is an entry of the run's story.
  * @typedef {object} Remark
  * @property {string} text
  * @property {number | null} node which the stage marks meanwhile
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
- * @property {number | null} until the tick from which it is gone
+ * @property {number | null} until the tick from which the run's own story goes on
  * @property {number} line
  */
 
@@ -112,29 +110,13 @@ export function followedNode({ lesson, selection }, run) {
   return listenerOf(run, selection?.kind === 'node' ? [selection.id, named] : [named]);
 }
 
-/** The remark that fits one of these runs at the playhead; of several, the last in the text. None
- * fits while a question is open, or a run that the reader has changed at a node.
- * @param {Pick<State, 'lesson' | 'now' | 'ticks' | 'history'>} state
- * @param {readonly Pick<Run, 'trace'>[]} runs @returns {Remark | undefined} */
-export function remarkOn({ lesson, now, ticks, history }, runs) {
-  if (!lesson?.remarks || lesson.phase === 'asking' || current(history)?.edit) return undefined;
-  return lesson.remarks.findLast(({ from, until, settings }) =>
-    runs.some(
-      ({ trace: { header } }) =>
-        now < (until ?? Infinity) &&
-        now >= Math.min(from ?? header.ticks, ticks) &&
-        Object.entries(settings).every(
-          ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
-        ),
-    ),
-  );
-}
+/** Among so few nodes, the messages of all are shown even if one node is followed. */
+const FEW_NODES = 4;
 
-/** The remark above the stage. @param {State} state @param {Run | null} run */
-export function shownRemark(state, run) {
-  if (!run || state.phase !== 'ready') return undefined;
-  return remarkOn(state, state.lesson?.runs.length ? state.lesson.runs : [run]);
-}
+/** Whether only the messages to the followed node are shown.
+ * @param {{ followedNode: number | null, trace: Run['trace'] }} scene */
+export const isFiltered = ({ followedNode: node, trace }) =>
+  node !== null && trace.header.n > FEW_NODES;
 
 /** @param {LessonState | null} lesson null if it opens now @param {Partial<LessonState>} change
  * @returns {LessonState} */

@@ -89,12 +89,19 @@ const CHANGES = {
   descriptionLoaded: (_, { description }) => ({ description }),
   tick: (state, action) => {
     const now = clampTick(state, action.now);
-    return { now, playing: state.playing && now < state.ticks };
+    const { entry = null } = action;
+    return { now, entry, playing: state.playing && (now < state.ticks || entry !== null) };
   },
-  seek: (state, { now }) => ({ now: clampTick(state, now), playing: false }),
+  seek: (state, { now, entry = null, isStep = false }) => ({
+    now: clampTick(state, now),
+    entry,
+    isStep,
+    playing: false,
+  }),
   play: (state, { on }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
-    return { playing: true, now: state.now >= state.ticks ? 0 : state.now };
+    const again = state.now >= state.ticks ? { now: 0, entry: null } : {};
+    return { playing: true, isStep: false, ...again };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({

@@ -54,7 +54,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} message what it does now, or why it has ended early
  * @property {CheckReport | null} report
  * @property {(Grade | null)[]} grades of each case; null until it is known
- * @property {number} step of the counterexample that the reader chose last
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
  *   last, and the scenario that it replaced
  */
@@ -67,6 +66,8 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
  * @property {number} now the playhead, a tick @property {number} ticks the last tick
+ * @property {number | null} entry of the story, if one was chosen among those at the playhead
+ * @property {boolean} isStep the playhead has come here by a single step
  * @property {boolean} playing @property {number} speed
  * @property {Target | null} selection @property {Target | null} hover
  * @property {StageOptions} stage
@@ -93,7 +94,8 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
- *   | { type: 'tick', now: number } | { type: 'seek', now: number }
+ *   | { type: 'tick', now: number, entry?: number }
+ *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'hover', target: Target | null }
@@ -115,7 +117,6 @@ export const NO_CHECK = Object.freeze({
   done: null,
   report: null,
   grades: [],
-  step: 0,
   opened: null,
   message: '',
 });
@@ -124,6 +125,8 @@ export const NO_CHECK = Object.freeze({
 export const NO_RUN = Object.freeze({
   now: 0,
   ticks: 0,
+  entry: null,
+  isStep: false,
   playing: false,
   selection: null,
   hover: null,
@@ -140,7 +143,7 @@ export const INITIAL_STATE = Object.freeze({
   family: null,
   speed: 1,
   stage: {},
-  view: 'details',
+  view: 'story',
   theme: 'auto',
   dialog: null,
   description: null,

@@ -76,6 +76,18 @@ function linear(times, heights) {
   };
 }
 
+/** For a slider from 0 to 1. Half of its length is proportional to time, and half is divided equally
+ * between some ticks. So ticks that lie close together can be told apart.
+ * @param {number[]} ticks ascending @param {number} end the last tick @returns {TimeScale} */
+export function spreadOut(ticks, end) {
+  const times = [...new Set([0, ...ticks, Math.max(end, 1)])];
+  const last = times.length - 1;
+  return linear(
+    times,
+    times.map((tick, i) => (tick / times[last] + i / last) / 2),
+  );
+}
+
 /** Stretches a scale so that some ticks have given heights. Of several, the last counts.
  * @param {TimeScale} scale @param {{ tick: number, height: number }[]} marks both ascending
  * @param {number} after the height that follows the last mark @returns {TimeScale} */

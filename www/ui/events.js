@@ -9,7 +9,7 @@ import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { valueName } from '../trace/votes.js';
-import { nodeNamesOf, timeText } from './names.js';
+import { nodeNamesOf, nodesText, timeText } from './names.js';
 import { coloredText, markedValue, shape } from './values.js';
 import { tickOf } from '../trace/time.js';
 
@@ -103,7 +103,7 @@ export function argumentsOf(run, event) {
     held: markedValue(trace.header, held),
     changed: letter !== held,
     round: (kind === 'decide' && index.votes.decidedIn(node)) || trace.events.round[id],
-    side: detail?.side.map(name).join(', '),
+    side: detail && nodesText(trace.header, detail.side),
     payload: detail?.payload,
   };
 }

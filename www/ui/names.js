@@ -2,7 +2,7 @@
 
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
-import { capitalize, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
+import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
 import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
@@ -30,6 +30,18 @@ export const nodeNamesOf = (header) => ({
   },
 });
 
+/** A longer list of nodes is only counted. */
+const LISTED_MAX = 6;
+
+/** @param {Header} header @param {number[]} nodes
+ * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes" */
+export function nodesText(header, nodes) {
+  if (nodes.length === 1) return nodeNamesOf(header).name(nodes[0]);
+  if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
+  const list = formatList(nodes.map((node) => nodeName(namesIn(header), node)));
+  return tFor(header, 'node-list', { list });
+}
+
 /** @param {Pick<State, 'preview'>} state @param {number} node @returns {string} for headings */
 export function fullName({ preview }, node) {
   const valid = preview?.valid;
@@ -56,8 +68,15 @@ export function messageName({ header, messages }, id) {
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
 }
 
-/** @param {number} tick @returns {string} in milliseconds */
+/** From this tick on, a time is written in seconds. */
+const SECONDS_FROM = 10_000_000;
+
+/** @param {number} tick @returns {string} with its unit */
 export function timeText(tick) {
+  if (tick >= SECONDS_FROM) {
+    const seconds = formatNumber(tick / 1_000_000, { maximumFractionDigits: 2 });
+    return t('name-seconds', { seconds });
+  }
   const ms = formatNumber(tick / 1000, { maximumFractionDigits: tick < 100_000 ? 1 : 0 });
   return t('name-milliseconds', { ms });
 }

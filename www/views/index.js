@@ -4,7 +4,7 @@
 import { html, render } from 'lit';
 import { t, tFor } from '../i18n/index.js';
 import { switchView } from '../ui/view.js';
-import * as details from './details/view.js';
+import * as story from './story/list.js';
 
 /** @import { FamilyView } from '../store/family.js' */
 /** @import { State } from '../store/state.js' */
@@ -13,7 +13,7 @@ import * as details from './details/view.js';
 /** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
 
 /** From left to right. Each has the name of the view with which it opens. */
-export const TABS = ['details', 'diagram', 'events', 'many-runs', 'code'];
+export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /** A view whose code is loaded when it is first opened.
  * @param {() => Promise<{ mount: FamilyView }>} load @returns {FamilyView} */
@@ -43,10 +43,11 @@ export function ownDiagram(store) {
 /** By their name in links (`?view=name`) and in the id of their title (`view-name`).
  * @type {Record<string, { tab: string, mount: FamilyView }>} */
 export const VIEWS = {
-  details: { tab: 'details', mount: details.mount },
+  story: { tab: 'story', mount: story.mount },
+  details: { tab: 'details', mount: lazy(() => import('./details/view.js')) },
   diagram: { tab: 'diagram', mount: switchView((_, store) => ownDiagram(store) ?? spacetime) },
   spacetime: { tab: 'diagram', mount: spacetime },
-  events: { tab: 'events', mount: lazy(() => import('./events.js')) },
+  events: { tab: 'story', mount: lazy(() => import('./events.js')) },
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
   code: { tab: 'code', mount: lazy(() => import('./editor/view.js')) },
 };
@@ -56,7 +57,7 @@ export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 
 /** The name of the view in the panel. A link may name the stage, or something unknown.
  * @param {Pick<State, 'view'>} state */
-export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'details');
+export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /** @param {Pick<State, 'preview'>} state @param {string} name */
 export const viewTitle = ({ preview }, name) =>

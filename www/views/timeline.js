@@ -1,49 +1,27 @@
-// The timeline: a slider for the playhead, with the rounds and important events as marks,
-// and the buttons to play and step.
+// The timeline: a slider for the playhead, with the numbers of the story's entries, and the buttons
+// to play and step.
 
 import { html, svg } from 'lit';
 import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { placeLabels } from '../draw/text-layout.js';
-import { t, tFor } from '../i18n/index.js';
-import { milestonesOf } from '../trace/milestones.js';
+import { t } from '../i18n/index.js';
+import { spreadOut } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
-import { stepFrom } from './narration/step.js';
+import { storyOf } from './story/shown.js';
+import { stepFrom } from './story/step.js';
 
-/** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
 const PAGE_STEP = 0.1;
-/** Of more rounds, only some are marked. */
-const ROUNDS_MAX = 30;
-/** The labels of so many milestones are placed before those of the rounds. */
-const BEFORE_ROUNDS = 2;
 
-/** @param {State} state @param {number} tick */
-const share = (state, tick) => (state.ticks > 0 ? Math.min(tick / state.ticks, 1) : 0);
-/** @param {State} state @param {number} tick */
-const percent = (state, tick) => `${(100 * share(state, tick)).toFixed(3)}%`;
-
-/** The starts of rounds and the milestones. Their labels are placed in this order.
- * @param {State} state @param {Run} run @returns {{ kind: string, tick: number, text: string
- *   }[]} */
-export function marks({ lesson }, run) {
-  const bands = run.index.roundBands();
-  const rounds = bands
-    .filter((_, i) => i % Math.ceil(bands.length / ROUNDS_MAX) === 0)
-    .map(({ round, from }) => ({
-      kind: 'round',
-      tick: from,
-      text: t('timeline-round', { round }),
-    }));
-  // Milestones would be those of only one world.
-  const milestones = (lesson?.runs.length ? [] : milestonesOf(run)).map((one) => ({
-    ...one,
-    text: tFor(run.trace.header, `timeline-mark.${one.kind}`),
-  }));
-  return milestones.toSpliced(BEFORE_ROUNDS, 0, ...rounds);
+/** Where the ticks of the run are on the slider. @param {Store} store */
+function scaleOf(store) {
+  const state = store.state();
+  const ticks = storyOf(state, store.run()).map(({ tick }) => Math.min(tick, state.ticks));
+  return spreadOut(ticks, state.ticks);
 }
 
 /** @param {State} state */
@@ -61,10 +39,11 @@ function positionLabels(el) {
   if (spans.length === 0) return;
   const width = line.clientWidth;
   const starts = placeLabels(
-    spans.map((span, rank) => ({
-      x: Number(span.dataset.share) * width,
+    spans.map((span, index) => ({
+      x: Number(span.dataset.share) * width - span.offsetWidth / 2,
       width: span.offsetWidth,
-      rank,
+      // Of entries at one tick, the last is the most important.
+      rank: -index,
     })),
     width,
   );
@@ -80,24 +59,26 @@ function seekTo(store, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
   const along = Math.min(Math.max((event.clientX - left) / Math.max(width, 1), 0), 1);
-  store.dispatch({ type: 'seek', now: store.state().ticks * along });
+  store.dispatch({ type: 'seek', now: scaleOf(store).moment(along) });
 }
 
 /** @param {State} state @param {Store} store */
 function slider(state, store) {
   const run = store.run();
   const ready = state.phase === 'ready' && run;
+  const { height: share, moment } = scaleOf(store);
+  const percent = (/** @type {number} */ tick) => `${(100 * share(tick)).toFixed(3)}%`;
   const page = (/** @type {number} */ sign) =>
-    store.dispatch({ type: 'seek', now: state.now + sign * PAGE_STEP * state.ticks });
-  const x = percent(state, state.now);
-  const all = ready ? marks(state, run) : [];
-  const lines = all.map(
-    ({ kind, tick }) => svg`<line class="mark mark-${kind}"
-    x1=${percent(state, tick)} x2=${percent(state, tick)} y1="4" y2="20" />`,
+    store.dispatch({ type: 'seek', now: moment(share(state.now) + sign * PAGE_STEP) });
+  const x = percent(state.now);
+  const story = storyOf(state, run);
+  const lines = story.map(
+    ({ tick }) => svg`<line class="mark"
+    x1=${percent(tick)} x2=${percent(tick)} y1="12" y2="24" />`,
   );
-  const labels = all.map(
-    ({ kind, tick, text }) => html`<span class="label label-${kind}"
-    data-share=${share(state, tick)}>${text}</span>`,
+  const labels = story.map(
+    ({ tick, wrong }, i) => html`<span class="label" ?data-wrong=${wrong && tick <= state.now}
+    data-share=${share(tick)}>${i + 1}</span>`,
   );
   return html`<div class="line">
     <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
@@ -115,7 +96,7 @@ function slider(state, store) {
         if (event.key === 'PageDown') page(-1);
       }}>
       <svg class="bands" aria-hidden="true">
-        <rect class="rail" y="9.5" width="100%" height="5" rx="2.5" />${lines}
+        ${lines}<rect class="rail" y="9.5" width="100%" height="5" rx="2.5" />
         <rect class="played" y="9.5" width=${x} height="5" rx="2.5" />
         <circle class="knob" cx=${x} cy="12" r="9" />
       </svg>
@@ -134,10 +115,11 @@ function button(label, icon, onClick, off, extra = '') {
 function controls(state, store) {
   const off = state.phase !== 'ready';
   const seek = (/** @type {number} */ tick) => () => store.dispatch({ type: 'seek', now: tick });
+  const step = (/** @type {1 | -1} */ by) => () => store.dispatch(stepFrom(store, by));
   const { playing, ticks, speed } = state;
   return html`<div class="tools">
     ${button(t('timeline-start'), icons.toStart, seek(0), off)}
-    ${button(t('timeline-previous'), icons.stepBack, () => seek(stepFrom(store, -1))(), off)}
+    ${button(t('timeline-previous'), icons.stepBack, step(-1), off)}
     ${button(
       playing ? t('timeline-pause') : t('timeline-play'),
       playing ? icons.pause : icons.play,
@@ -145,7 +127,7 @@ function controls(state, store) {
       off,
       'tool-play',
     )}
-    ${button(t('timeline-next'), icons.stepForward, () => seek(stepFrom(store, 1))(), off)}
+    ${button(t('timeline-next'), icons.stepForward, step(1), off)}
     ${button(t('timeline-end'), icons.toEnd, seek(ticks), off)}
     <label class="speed"><span class="unseen">${t('timeline-speed')}</span>
       <select @change=${(/** @type {Event} */ event) =>
@@ -158,19 +140,20 @@ function controls(state, store) {
 }
 
 export const mount = defineView(({ el, store }) => {
-  let positionedFor = '';
+  /** The story whose numbers are in place. @type {unknown} */
+  let positionedFor;
   const observer = new ResizeObserver(() => positionLabels(el));
   const onUpdate = (/** @type {State} */ state) => {
-    const key = `${state.scenario} ${state.phase}`;
-    if (key === positionedFor) return;
-    positionedFor = key;
+    const story = storyOf(state, store.run());
+    if (story === positionedFor) return;
+    positionedFor = story;
     // Called after the page has laid out the timeline. Reading widths here would force an extra
     // layout.
     observer.unobserve(el);
     observer.observe(el);
   };
   return {
-    reads: ['now', 'phase', 'playing', 'speed', 'scenario', 'ticks'],
+    reads: ['now', 'phase', 'playing', 'speed', 'ticks', (state) => storyOf(state, store.run())],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
     updated: onUpdate,
     dispose: () => observer.disconnect(),

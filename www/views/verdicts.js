@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { titleOfProperty, violationText } from '../i18n/core.js';
-import { has, t } from '../i18n/index.js';
+import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
 import { TAMPERED, valueName } from '../trace/votes.js';
 import { nodeNamesOf } from '../ui/names.js';
@@ -16,6 +16,9 @@ import { defineView } from '../ui/view.js';
 /** @import { Run } from '../trace/run.js' */
 /** @typedef {{ name: string, verdict: Verdict, label: string, help: string }} Badge */
 
+/** More badges with the same verdict become one, unless they are violated. */
+const ALIKE_MAX = 4;
+
 /** The core's reason, with the values as the stage shows them. A family may have its own words.
  * @param {Header} header @param {Violation} violation @returns {string} for `coloredText` */
 export function reasonText(header, violation) {
@@ -23,7 +26,7 @@ export function reasonText(header, violation) {
     const index = text === 't' && !header.program ? TAMPERED : header.values.indexOf(text);
     return index < 0 ? text : markedValue(header, valueName(header, index));
   });
-  const own = `${header.family}-violation.${violation.reason}`;
+  const own = idFor(header, `violation.${violation.reason}`);
   if (!has(own)) return violationText({ ...violation, values });
   const names = violation.nodes.map(nodeNamesOf(header).name);
   return t(own, { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) });
@@ -33,14 +36,39 @@ export function reasonText(header, violation) {
 export const definitionText = ({ name, kind, definition }) =>
   t(`property-${definition}`, { name, kind });
 
+/** A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
+ * @param {Pick<Header, 'properties'>} subject @param {string} name of a property, or of an error
+ * @param {Verdict} verdict */
+export function labelOf({ properties }, name, verdict) {
+  const isPython = properties.find((one) => one.name === name)?.definition === 'python';
+  const property = titleOfProperty(name);
+  if (verdict !== 'violated') return t('verdict-label', { property, verdict });
+  if (isPython) return t('verdict-violated.python', { property });
+  const own = `verdict-violated.${name}`;
+  return t(has(own) ? own : 'verdict-violated', { property });
+}
+
 /** @param {PropertyInfo} property @param {Verdict} verdict @param {string} [reason]
  * @returns {Badge} */
 function badgeOf(property, verdict, reason = '') {
   const { name, definition } = property;
   const own = `property-${definition}.${verdict}`;
   const here = reason || t(has(own) ? own : 'verdict-here', { verdict });
-  const label = t('verdict-label', { property: titleOfProperty(name), verdict });
+  const label = labelOf({ properties: [property] }, name, verdict);
   return { name, verdict, label, help: sentences(definitionText(property), here) };
+}
+
+/** Where many badges are held, or many are open, one stands for them.
+ * @param {Badge[]} all @param {'held' | 'open'} verdict @returns {Badge[]} */
+function joined(all, verdict) {
+  const alike = all.filter((badge) => badge.verdict === verdict);
+  if (alike.length <= ALIKE_MAX) return all;
+  const label = t(`verdict-many.${verdict}`, { count: alike.length });
+  const help = alike.map((badge) => badge.label).join(', ');
+  return [
+    ...all.filter((badge) => !alike.includes(badge)),
+    { name: verdict, verdict, label, help },
+  ];
 }
 
 /** One for each property of a run, and one for each error up to this tick.
@@ -54,7 +82,7 @@ export function badges(run, tick) {
   });
   /** @param {string} name @param {string} help */
   const addError = (name, help) =>
-    all.push({ name, verdict: 'violated', label: t(`verdict-failure.${name}`), help });
+    all.push({ name, verdict: 'violated', label: labelOf(header, name, 'violated'), help });
   if (output?.error && hasCome(header, output.error, tick)) addError('error', failureText(run));
   if (error && hasCome(header, error, tick)) addError('property_error', violationText(error));
   return all;
@@ -65,7 +93,7 @@ export function verdicts({ now, preview }, run) {
   const all = run
     ? badges(run, now)
     : (preview?.valid?.properties ?? []).map((property) => badgeOf(property, 'open'));
-  const items = all.map(
+  const items = joined(joined(all, 'held'), 'open').map(
     ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
       data-verdict-name=${name} data-verdict=${verdict} title=${help}>
       ${icons.verdict[verdict]}<span>${label}</span><span class="unseen"> ${help}</span>

@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { titleOfProperty } from '../i18n/core.js';
 import { has, t } from '../i18n/index.js';
-import { sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas } from '../ui/view.js';
@@ -36,16 +35,6 @@ const DESCRIBED_MAX = 12;
 /** @param {Run} run @param {number} tick @returns {string | null} the first violated property */
 export const violationIn = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
-
-/** The sentence above the worlds.
- * @param {readonly Run[]} runs @param {number} tick @param {boolean} hasEnded */
-export function narrateWorlds(runs, tick, hasEnded) {
-  const broken = runs.map((run, i) => {
-    const name = violationIn(run, tick);
-    return name !== null && t('worlds-violated', { world: i + 1, property: titleOfProperty(name) });
-  });
-  return sentences(...broken) || t(hasEnded ? 'worlds-end' : 'worlds-moment');
-}
 
 /** Until a question is answered, the playhead may still be that of the step before.
  * @param {State} state @returns {World[]} */

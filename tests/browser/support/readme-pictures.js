@@ -24,7 +24,7 @@ const STEPS = {
   },
   async check(page) {
     await page.locator('[data-action=check]').click();
-    await page.locator('.check-steps').waitFor();
+    await page.locator('.spacetime .story').waitFor();
   },
 };
 

@@ -9,7 +9,8 @@ import { call, parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
-import { narrate } from '../../../www/views/narration/narrate.js';
+import { sentenceOf } from '../../../www/views/story/sentence.js';
+import { sentences } from '../../../www/ui/events.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Store } from '../../../www/store/store.js' */
@@ -66,9 +67,27 @@ export function storeAt(text, share = 0.5, change = {}) {
 export const inspect = (store, selection) =>
   markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({}), call));
 
-/** The narration of a run at a tick.
+/** @param {{ text: string, wrong?: string }} entry of a story @returns {string} */
+export const textOf = ({ text, wrong }) => plainText(sentences(text, wrong));
+
+/** The entries of a run's story, as texts. @param {Run} known */
+export const storyTexts = (known) => known.family.story(known).map(textOf);
+
+/** The last entry of a run's story. @param {Run} known */
+export const endingOf = (known) => storyTexts(known).at(-1) ?? '';
+
+/** The sentence above the stage at a tick.
  * @param {Run} known @param {number} tick @param {Partial<State>} [change] */
-export function narrationAt(known, tick, change) {
+export function sentenceAt(known, tick, change) {
   const { ticks } = known.trace.header;
-  return plainText(narrate({ ...INITIAL_STATE, now: tick, ticks, ...change }, known, null));
+  return textOf(
+    sentenceOf({ ...INITIAL_STATE, phase: 'ready', now: tick, ticks, ...change }, known),
+  );
 }
+
+/** The sentence above the stage. @param {Pick<Store, 'state' | 'run'>} store */
+export const sentenceIn = (store) => textOf(sentenceOf(store.state(), store.run()));
+
+/** The tick of a moment that a link can name. @param {Run} known @param {string} name */
+export const momentOf = (known, name) =>
+  known.family.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;

@@ -144,9 +144,6 @@ generals-view-diagram = Ausführungsgraph
 
 ## Sentences that only generals have.
 
-narration-generals =
-    { generals-name-run }, { details-all-messages }. Entscheiden die loyalen Generäle am Ende
-    gleich?
 generals-details-role =
     .honest = Loyal
     .faulty = Verräter
@@ -190,15 +187,6 @@ tree-legend =
     von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
 
-ending-generals =
-    { $validity ->
-        [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber befohlen
-            hat.
-        [vacuous] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
-            fehlerhaft.
-       *[other] Die loyalen Generäle entscheiden sich für { $value }.
-    }
-    .nobody = Kein loyaler General ist übrig, der entscheidet.
 stage-city = die feindliche Stadt
 stage-receipt =
     { $number ->
@@ -281,3 +269,47 @@ reason-om =
 reason-receipt = Er folgt der letzten Nachricht, auf die er wartet: der aus Runde { $round }.
     .arrived = Diese Nachricht ist angekommen und sagt { $value }.
     .missing = Diese Nachricht ist nicht angekommen.
+
+generals-node-list = die Generäle { $list }
+    .many = { $count } Generäle
+generals-story-participants =
+    { $n ->
+        [one] Es gibt 1 General.
+       *[other] Es gibt { $n } Generäle.
+    }
+generals-story-faulty =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] ist ein Verräter.
+       *[other] sind Verräter.
+    }
+generals-story-lie =
+    { CAPITALIZE($node) } lügt: Er hat { INFLECT($source, "von") } { $held } gehört, sagt
+    { INFLECT($peer, "dem") } aber { $value }.
+generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
+story-generals = Entscheiden die loyalen Generäle am Ende gleich?
+    .nobody = Kein loyaler General ist übrig, der entscheidet.
+    .bound = OM(m) braucht höchstens m Verräter und mehr als 3m Generäle, und hier ist m = { $m }.
+    .agreed =
+        { $validity ->
+            [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber
+                befohlen hat.
+            [vacuous] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+                fehlerhaft.
+           *[other] Die loyalen Generäle entscheiden sich für { $value }.
+        }
+story-order = Der Befehlshaber schickt an { $nodes } den Befehl { $value }.
+    .all = Der Befehlshaber befiehlt allen { $value }.
+    .split = Die Befehle sind verschieden.
+story-relay =
+    { $round ->
+        [2] Runde 2: Jeder General sagt den anderen, was ihm der Befehlshaber gesagt hat.
+       *[other] Runde { $round }: Jeder General gibt weiter, was er in der Runde davor gehört hat.
+    }
+story-vote =
+    { CAPITALIZE($node) } zählt { $rule ->
+        [flat] jede Nachricht als Stimme
+       *[recursive] den Befehl und eine Stimme für jeden anderen General
+    }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
+        [true] Das ist ein Gleichstand, also
+       *[false] Also
+    } entscheidet er sich für { $value }.

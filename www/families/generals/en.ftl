@@ -140,9 +140,6 @@ generals-view-diagram = Execution graph
 
 ## Sentences that only generals have.
 
-narration-generals =
-    { generals-name-run }, { details-all-messages }. Watch whether the loyal generals decide the
-    same.
 generals-details-role =
     .honest = Loyal
     .faulty = Traitor
@@ -188,13 +185,6 @@ tree-legend = A flag is a message. Each circle is the majority of its flag and t
 
 ## The stage
 
-ending-generals =
-    { $validity ->
-        [held] The loyal generals decide to { $value }, as the commander ordered.
-        [vacuous] The loyal generals decide to { $value }. The commander is faulty.
-       *[other] The loyal generals decide to { $value }.
-    }
-    .nobody = No loyal general is left to decide.
 stage-city = the enemy city
 stage-receipt =
     { $number ->
@@ -243,7 +233,7 @@ inbox-so = so it
     .r = retreats
     .tie = a tie,
 
-## Narration and events
+## The story and events
 
 event-claim = { $node } said { $value }
     .nested = { $node } said that { $claim }
@@ -286,3 +276,44 @@ reason-om =
 reason-receipt = It follows the last message that it waits for, that of round { $round }.
     .arrived = That message has arrived, and says { $value }.
     .missing = That message has not arrived.
+
+generals-node-list = Generals { $list }
+    .many = { $count } generals
+generals-story-participants =
+    { $n ->
+        [one] There is 1 general.
+       *[other] There are { $n } generals.
+    }
+generals-story-faulty =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] is a traitor.
+       *[other] are traitors.
+    }
+generals-story-lie =
+    { CAPITALIZE($node) } lies: it heard { $held } from { $source }, but tells { $peer } { $value }.
+generals-story-decided = The loyal generals have decided: { $counts }.
+story-generals = Watch whether the loyal generals decide the same.
+    .nobody = No loyal general is left to decide.
+    .bound = OM(m) needs at most m traitors and more than 3m generals, and here m is { $m }.
+    .agreed =
+        { $validity ->
+            [held] The loyal generals decide to { $value }, as the commander ordered.
+            [vacuous] The loyal generals decide to { $value }. The commander is faulty.
+           *[other] The loyal generals decide to { $value }.
+        }
+story-order = The commander orders { $nodes } to { $value }.
+    .all = The commander orders all to { $value }.
+    .split = The orders differ.
+story-relay =
+    { $round ->
+        [2] Round 2: each general tells the others what the commander told it.
+       *[other] Round { $round }: each general passes on what it heard in the round before.
+    }
+story-vote =
+    { CAPITALIZE($node) } counts { $rule ->
+        [flat] every message as a vote
+       *[recursive] the order and one vote for each other general
+    }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
+        [true] That is a tie, so it
+       *[false] So it
+    } decides to { $value }.

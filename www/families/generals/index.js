@@ -6,9 +6,9 @@ import { controls } from './controls.js';
 import { details } from './details.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
-import { event, narration } from './narrate.js';
 import { orderHeld } from './orders.js';
 import * as reports from './reports.js';
+import { event, story } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
 
@@ -32,7 +32,7 @@ export default {
   controls,
   skin: () => camps,
   describe: (scene, node) => describeValues(scene, node, orderHeld(scene, scene.now, node)),
-  narration,
+  story,
   event,
   details,
   diagram: () => graph.mount,

@@ -116,16 +116,6 @@ payments-event-confirm =
     } endgültig.
 payments-event-reverse = Für { $node } war { $value } endgültig, aber jetzt wird sie rückgängig gemacht.
 payments-event-ship = Der Händler ({ $node }) liefert die Ware für { $value }.
-payments-timeline-mark =
-    .first-payment = erste Zahlung
-    .first-tampered = erste gefälschte Zahlung
-    .first-crash = erster Knoten offline
-    .partition = Netz geteilt
-    .heal = Netz verbunden
-    .first-block = erster Block
-    .first-confirm = erste endgültige Zahlung
-    .ship = Ware geliefert
-    .first-reverse = erste Zahlung rückgängig
 payments-view-diagram = Zahlungen
 
 ## Sentences that only payments have.
@@ -364,20 +354,6 @@ details-type-response = Eine Antwort mit Zahlungen
 details-type-block = Ein Block
 details-type-block_request = Eine Anfrage nach einem Block
 
-ending-network =
-    .gossip =
-        { $count ->
-            [0] Es gab keine Zahlungen.
-           *[other]
-                Die ehrlichen Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
-                { $agreed } von { event-payments } einig.
-        }
-    .no-blocks = Kein Block wurde geschürft.
-    .final =
-        { $final } von { event-payments } { $final ->
-            [one] ist
-           *[other] sind
-        } für alle endgültig.
 stage-merchant = Händler
     .loss = verliert { $amount }
 stage-client = Client
@@ -414,52 +390,10 @@ narration-decide = Entscheide diese Zahlung (Nr. { $payment }):
     .neighbours = Nachbarn
     .ben-or = Ben-Or
     .program = Dein Programm
-narration-intro =
-    .lottery =
-        { narration-participants } Der Zufall entscheidet, welcher Knoten den nächsten Block schürft.
-        Bekommen alle Knoten dieselbe Kette?
-    .gossip =
-        { narration-participants } { $clients ->
-            [0] Kein Client macht
-            [one] 1 Client macht
-           *[other] { $clients } Clients machen
-        } { $conflict ->
-            [true] Zahlungen in zwei Versionen, { $a } und { $b }.
-           *[false] Zahlungen.
-        } Welche Version bekommt jeder Knoten?
-narration-payment =
-    { $count ->
-        [0] Zahlung { $payment } hat noch keinen Knoten erreicht.
-       *[other] Zahlung { $payment } hat { $count } von { narration-nodes } erreicht: { $counts }.
-    }
-    .decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
-    .future = Der Client hat Zahlung { $payment } noch nicht gemacht.
-    .none =
-        { $links ->
-            [0] Es gibt noch keine Zahlungen.
-           *[other] Die Knoten verbinden sich miteinander. Es gibt noch keine Zahlungen.
-        }
-narration-blocks =
-    { $height ->
-        [one] 1 Block
-       *[other] { $height } Blöcken
-    }
-narration-chains =
-    { $all ->
-        [true] Alle ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
-       *[false]
-            { $same ->
-                [1] Jeder der { $nodeCount } ehrlichen Knoten hat eine andere Kette.
-               *[other]
-                    { $same } von { $nodeCount } ehrlichen Knoten haben dieselbe Kette mit
-                    { narration-blocks }. Die anderen haben eine andere.
-            }
-    }
-    .nobody = Es gibt keinen korrekten Knoten.
 event-version =
     { $letter ->
         [u] keine Version
-        [t] eine gefälschte Version ({ $value })
+        [t] eine gefälschte Version
        *[other] Version { $value }
     } { $payment ->
         [none] einer Zahlung
@@ -525,3 +459,78 @@ reason-merchant =
            *[other] { $count } Bestätigungen
         } in seiner Kette steht.
     .unpaid = Diese Version ist nicht mehr in seiner Kette. Also ist die Ware nicht bezahlt.
+
+story-gossip = Jeder behält die Version einer Zahlung, die er zuerst bekommt, und gibt sie weiter.
+    .end =
+        { $count ->
+            [0] Es gab keine Zahlungen.
+           *[other]
+                Die korrekten Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
+                { $agreed } von { event-payments } einig.
+        }
+story-spread = Zahlung { $payment } hat { $count } von { $n } Knoten erreicht: { $counts }.
+
+lottery-node-name = Miner { $name }
+lottery-node-list = die Miner { $list }
+    .many = { $count } Miner
+lottery-story-participants = Es gibt { $n } Miner.
+lottery-story-faulty =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] ist der Angreifer.
+       *[other] sind der Angreifer.
+    }
+lottery-violation =
+    .fork = { CAPITALIZE($first) } und { $last } haben verschiedene bestätigte Blöcke.
+    .reversed = { CAPITALIZE($first) } hat ihn ersetzt.
+    .merchant = Der Händler hat geliefert und verliert.
+
+story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
+    .attacker =
+        Er hat { $share } der Rechenleistung{ $strategy ->
+            [private] {" "}und versucht, eine Münze zweimal auszugeben.
+            [selfish] {" "}und hält seine Blöcke zurück, damit die der anderen verfallen.
+           *[other] {"."}
+        }
+story-block = { CAPITALIZE($node) } schürft Block { $height } und sendet ihn an die anderen.
+    .secret = Der Angreifer schürft einen eigenen Block { $height } und hält ihn geheim.
+story-fork =
+    { CAPITALIZE($node) } schürft einen zweiten Block { $height }, neben dem von { $rival }. Die
+    Kette gabelt sich.
+story-publication =
+    Der Angreifer veröffentlicht seine geheime Kette bis Block { $secret }. Die öffentliche Kette
+    endet mit Block { $open }.
+story-switch =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] wechselt zu einer längeren Kette und gibt
+       *[other] wechseln zu einer längeren Kette und geben
+    } { $left ->
+        [one] 1 Block
+       *[other] { $left } Blöcke
+    } auf.
+story-payment =
+    { $payment ->
+        [only] die Zahlung
+       *[other] Zahlung { $payment }
+    }
+    .block = Block { $height } enthält { story-payment } an den Händler, { $merchant }.
+    .shipped =
+        Der Händler sieht { $confirmations ->
+            [one] 1 Bestätigung
+           *[other] { $confirmations } Bestätigungen
+        } für { story-payment } und liefert die Ware.
+    .reversed = Die neue Kette des Händlers enthält { story-payment } nicht mehr.
+    .end =
+        { $unpaid ->
+            [0] Der Händler ist bezahlt.
+           *[other] Der Händler bekommt für { $shipped ->
+                [one] seine Ware
+               *[other] { $unpaid } von { $shipped } Lieferungen
+            } kein Geld.
+        }
+story-chains =
+    .same = Alle korrekten Miner haben dieselbe Kette, bis Block { $height }.
+    .confirmed = Die korrekten Miner sind sich über alle bestätigten Blöcke einig.
+    .different = Von { $nodeCount } korrekten Minern haben höchstens { $same } dieselbe Kette.
+    .attacker = Der Angreifer hat { $count } der Blöcke geschürft.
+    .nobody = Es gibt keinen korrekten Miner.
+    .no-blocks = Kein Block wurde geschürft.

@@ -112,16 +112,6 @@ payments-event-confirm =
     }.
 payments-event-reverse = For { $node } { $value } was final, but now it is reversed.
 payments-event-ship = The merchant ({ $node }) delivers the goods for { $value }.
-payments-timeline-mark =
-    .first-payment = first payment
-    .first-tampered = first forged payment
-    .first-crash = first node offline
-    .partition = network split
-    .heal = network connected
-    .first-block = first block
-    .first-confirm = first final payment
-    .ship = goods delivered
-    .first-reverse = first reversal
 payments-view-diagram = Payments
 
 ## Sentences that only payments have.
@@ -384,20 +374,6 @@ details-type-block_request = A request for a block
 
 ## The stage
 
-ending-network =
-    .gossip =
-        { $count ->
-            [0] There were no payments.
-           *[other]
-                The honest nodes received { $share } of the payments. They agreed on { $agreed } of
-                { event-payments }.
-        }
-    .no-blocks = No block was mined.
-    .final =
-        { $final } of { event-payments } { $final ->
-            [one] is
-           *[other] are
-        } final for all of them.
 stage-merchant = merchant
     .loss = loses { $amount }
 stage-client = client
@@ -428,7 +404,7 @@ stage-layout-network = Network
 stage-follow = Show
     .all = all payments
 
-## Narration and events
+## The story and events
 
 narration-decide = Decide this payment (no. { $payment }):
     .om = OM
@@ -436,52 +412,10 @@ narration-decide = Decide this payment (no. { $payment }):
     .neighbours = Neighbours
     .ben-or = Ben-Or
     .program = Your program
-narration-intro =
-    .lottery =
-        { narration-participants } Chance decides which node mines the next block. Watch whether all
-        nodes get the same chain.
-    .gossip =
-        { narration-participants } { $clients ->
-            [0] No client makes
-            [one] 1 client makes
-           *[other] { $clients } clients make
-        } { $conflict ->
-            [true] payments in two versions, { $a } and { $b }.
-           *[false] payments.
-        } Watch which version each node gets.
-narration-payment =
-    { $count ->
-        [0] Payment { $payment } has reached no node yet.
-       *[other] Payment { $payment } has reached { $count } of { narration-nodes }: { $counts }.
-    }
-    .decided = The honest nodes have decided: { $counts }.
-    .future = The client has not made payment { $payment } yet.
-    .none =
-        { $links ->
-            [0] There are no payments yet.
-           *[other] The nodes connect to each other. There are no payments yet.
-        }
-narration-blocks =
-    { $height ->
-        [one] 1 block
-       *[other] { $height } blocks
-    }
-narration-chains =
-    { $all ->
-        [true] All honest nodes have the same chain of { narration-blocks }.
-       *[false]
-            { $same ->
-                [1] Each of the { $nodeCount } honest nodes has a different chain.
-               *[other]
-                    { $same } of { $nodeCount } honest nodes have the same chain of { narration-blocks }.
-                    The others have another one.
-            }
-    }
-    .nobody = There is no correct node.
 event-version =
     { $letter ->
         [u] no version
-        [t] a forged version ({ $value })
+        [t] a forged version
        *[other] version { $value }
     } of { $payment ->
         [none] a payment
@@ -545,3 +479,86 @@ reason-merchant =
            *[other] { $count } confirmations
         }.
     .unpaid = That version has left its chain, so the goods are not paid for.
+
+story-gossip = Each keeps the version of a payment that it gets first, and passes it on.
+    .end =
+        { $count ->
+            [0] There were no payments.
+           *[other]
+                The correct nodes received { $share } of the payments. They agreed on { $agreed } of
+                { event-payments }.
+        }
+story-spread = Payment { $payment } has reached { $count } of { $n } nodes: { $counts }.
+
+## The story of a lottery. These replace sentences of the same id without “lottery-”.
+
+lottery-node-name = miner { $name }
+lottery-node-list = miners { $list }
+    .many = { $count } miners
+lottery-story-participants =
+    { $n ->
+        [one] There is 1 miner.
+       *[other] There are { $n } miners.
+    }
+lottery-story-faulty =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] is the attacker.
+       *[other] are the attacker.
+    }
+lottery-violation =
+    .fork = { CAPITALIZE($first) } and { $last } have different confirmed blocks.
+    .reversed = { CAPITALIZE($first) } has replaced it.
+    .merchant = The merchant has shipped, and loses.
+
+## Sentences that only a lottery has.
+
+story-lottery = Chance decides who mines the next block. The longest chain counts.
+    .attacker =
+        It has { $share } of the computing power{ $strategy ->
+            [private] , and tries to spend a coin twice.
+            [selfish] , and holds its blocks back to make those of others stale.
+           *[other] {"."}
+        }
+story-block = { CAPITALIZE($node) } mines block { $height }, and sends it to the others.
+    .secret = The attacker mines a block { $height } of its own, and keeps it secret.
+story-fork =
+    { CAPITALIZE($node) } mines a second block { $height }, beside that of { $rival }. The chain
+    forks.
+story-publication =
+    The attacker publishes its secret chain up to block { $secret }. The public chain ends with
+    block { $open }.
+story-switch =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] changes to a longer chain, and gives
+       *[other] change to a longer chain, and give
+    } up { $left ->
+        [one] 1 block.
+       *[other] { $left } blocks.
+    }
+story-payment =
+    { $payment ->
+        [only] the payment
+       *[other] payment { $payment }
+    }
+    .block = Block { $height } has { story-payment } to the merchant, { $merchant }.
+    .shipped =
+        The merchant sees { $confirmations ->
+            [one] 1 confirmation
+           *[other] { $confirmations } confirmations
+        } of { story-payment }, and ships the goods.
+    .reversed = The merchant’s new chain no longer has { story-payment }.
+    .end =
+        { $unpaid ->
+            [0] The merchant is paid.
+           *[other] The merchant is not paid for { $shipped ->
+                [one] its goods.
+               *[other] { $unpaid } of { $shipped } shipments.
+            }
+        }
+story-chains =
+    .same = All correct miners have the same chain, up to block { $height }.
+    .confirmed = The correct miners agree on all confirmed blocks.
+    .different = Of { $nodeCount } correct miners, at most { $same } share a chain.
+    .attacker = The attacker has mined { $count } of the blocks.
+    .nobody = There is no correct miner.
+    .no-blocks = No block was mined.

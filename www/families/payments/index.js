@@ -4,11 +4,12 @@ import { t } from '../../i18n/index.js';
 import { describeMiner, blocks } from './blocks/skin.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
+import { event } from './events.js';
 import { manyRuns } from './many-runs.js';
-import { event, narration } from './narrate.js';
 import { contentOf } from './network/nodes.js';
 import { network } from './network/skin.js';
-import { milestones, readersOf, showsBlockTree } from './readers.js';
+import { readersOf, showsBlockTree } from './readers.js';
+import { decideButtons, story } from './story.js';
 import * as table from './table/view.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
@@ -45,9 +46,9 @@ export default {
       chain !== null && describeMiner(scene, node),
     ];
   },
-  narration,
+  story,
+  next: decideButtons,
   event,
-  milestones,
   details,
   diagram: (run) => (readersOf(run).payments.list.length > 0 ? table.mount : null),
   toolbar: toolbar.mount,

@@ -2,7 +2,6 @@
 // is, and whether goods were shipped or the payment was reversed. The core reports shipping and
 // reversal; the depth follows from the merchant's own chain.
 
-import { GENESIS } from './chain.js';
 import { groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -17,10 +16,9 @@ import { groupBy } from '../../trace/binary-search.js';
  * @property {Moment | null} seen the first version that it received
  * @property {number} depth its confirmations now, 0 if the chain does not contain it
  * @property {Moment | null} shipped
- * @property {Moment | null} reversed when a payment that was final, or for which goods were
- *   shipped, left the chain. The core reports this for final payments; for the others it follows
- *   from the merchant's chain.
- * @property {boolean} unpaid goods were shipped, and their payment is not in the chain now
+ * @property {Moment | null} reversed when it last left the chain after it was final
+ * @property {boolean} unpaid goods were shipped, and their payment was reversed and has not become
+ *   final again
  * @property {number} lost the value of these goods; an honest client's payments have none
  */
 /**
@@ -44,19 +42,18 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
   const [shipped, reversed] = /** @type {const} */ (['ship', 'reverse']).map((kind) =>
     momentsByPayment(events, kinds.events(kind), shop),
   );
-  const gone = departures(events, shop, chain);
   /** @type {(tick: number, payment: Payment) => Entry} */
   const entry = (tick, payment) => {
     const held = payments.held(tick, shop, payment.position);
     const now = chain.depthIn(payment.id, chain.head(tick, shop));
     const sent = shipped(tick, payment).at(0) ?? null;
-    const paid = now !== null && sent !== null && now.value === sent.value;
+    const paid = payments.settled(tick, shop, payment.position)?.value === sent?.value;
     return {
       payment,
       seen: held && { tick: held.since, value: held.value },
       depth: now?.depth ?? 0,
       shipped: sent,
-      reversed: reversed(tick, payment).at(-1) ?? (sent && gone(tick, payment.id, sent)),
+      reversed: reversed(tick, payment).at(-1) ?? null,
       unpaid: sent !== null && !paid,
       lost: sent && !paid ? (payment.versions[sent.value]?.amount ?? 0) : 0,
     };
@@ -83,30 +80,4 @@ function momentsByPayment(events, list, shop) {
     (byPayment.get(id) ?? [])
       .filter((event) => events.time[event] <= tick)
       .map((event) => ({ tick: events.time[event], value: events.value[event] }));
-}
-
-/**
- * Finds when a payment left the merchant's chain after the goods were shipped. Each result is
- * cached.
- * @param {Trace['events']} events @param {number} shop @param {Chain} chain
- * @returns {(tick: number, payment: number, sent: Moment) => Moment | null} null if it has not by
- *   the tick
- */
-function departures(events, shop, chain) {
-  const heads = Array.from(chain.headEvents(shop), (event) => ({
-    tick: events.time[event],
-    head: chain.positionOf(events.about[event]) ?? GENESIS,
-  }));
-  /** @type {Map<number, number | undefined>} */
-  const known = new Map();
-  return (tick, payment, sent) => {
-    if (!known.has(payment)) {
-      const found = heads.find(
-        (one) => one.tick > sent.tick && chain.depthIn(payment, one.head)?.value !== sent.value,
-      );
-      known.set(payment, found?.tick);
-    }
-    const left = known.get(payment) ?? Infinity;
-    return left <= tick ? { tick: left, value: sent.value } : null;
-  };
 }

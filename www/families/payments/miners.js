@@ -18,6 +18,8 @@ import { listOf } from '../../trace/scenario.js';
  *   secret
  * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the
  *   block
+ * @property {(position: number) => number} publishedAt the tick at which a block is first sent;
+ *   infinite if it never is
  * @property {(tick: number, node: number) => number} tip the block that it extends
  */
 
@@ -44,10 +46,12 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
   const own = groupBy(chain.blocks, ({ miner }) => miner);
   /** @type {Miners['hides']} */
   const hides = (tick, node) => SECRETIVE.includes(strategy) && index.faults.faulty(tick, node);
+  /** @type {Miners['publishedAt']} */
+  const publishedAt = (position) => sent.get(chain.blocks[position].id) ?? Infinity;
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => {
     const block = chain.blocks[position];
-    return block && hides(block.tick, block.miner) && tick < (sent.get(block.id) ?? Infinity);
+    return block && hides(block.tick, block.miner) && tick < publishedAt(position);
   };
   /** A private chain is not the chain of its miner until it is published.
    * @type {Miners['tip']} */
@@ -58,7 +62,7 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
     if (last ? !isSecret(now, last.position) : !hides(0, node)) return head;
     return last?.position ?? GENESIS;
   }
-  return { shares: power.map((one) => one / total), hides, isSecret, tip };
+  return { shares: power.map((one) => one / total), hides, publishedAt, isSecret, tip };
 });
 
 /** @param {Run['trace']} trace @returns {Map<number, number>} the tick, by the id of a block */

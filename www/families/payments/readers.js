@@ -2,7 +2,6 @@
 
 import { memoizeWeak } from '../../trace/memoize.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { TAMPERED } from '../../trace/votes.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
 import { paymentsOf } from './payments.js';
@@ -34,19 +33,3 @@ export function followedIn(scene) {
 /** @param {{ trace: Trace, options: StageOptions }} scene */
 export const showsBlockTree = (scene) =>
   scene.options.layout !== 'network' && readersOf(scene).chain !== null;
-
-/** @type {NonNullable<import('../../store/family.js').Family['milestones']>} */
-export function milestones({ trace }) {
-  const { events } = byKind(trace);
-  return [
-    ['first-reverse', events('reverse')[0]],
-    ['ship', events('ship')[0]],
-    ['first-tampered', events('store').find((event) => trace.events.value[event] === TAMPERED)],
-    ['partition', events('partition')[0]],
-    ['heal', events('heal')[0]],
-    ['first-confirm', events('confirm')[0]],
-    ['first-crash', events('offline')[0]],
-    ['first-payment', events('produce')[0]],
-    ['first-block', events('mine')[0]],
-  ];
-}

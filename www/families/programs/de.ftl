@@ -46,8 +46,7 @@ stage-timer = Restzeit
 stage-no-answers = keine
 stage-lost-or-withheld = verloren oder verschwiegen
 
-narration-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
-narration-leader =
+story-leader =
     { CAPITALIZE($node) } führt{ $epoch ->
         [none] {""}
        *[other] {" "}in { $epoch }
@@ -56,15 +55,20 @@ narration-leader =
         [minority] , erreicht aber nur { $count } von { $n } Knoten.
        *[all] {"."}
     }
-narration-log =
+story-log =
     { $count ->
         [0] Kein Eintrag des Logs ist festgeschrieben.
         [one] Ein Eintrag des Logs ist festgeschrieben.
        *[other] { $count } Einträge des Logs sind festgeschrieben.
     }
-narration-state =
-    .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
+story-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }.
+story-state =
+    .role =
+        { CAPITALIZE($node) } wird „{ $role }“{ $epoch ->
+            [none] {"."}
+           *[other] {" "}in { $epoch }.
+        }
+    .epoch = { CAPITALIZE($node) } erreicht als Erster { $epoch }.
     .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
-    .replace = { CAPITALIZE($node) } ersetzt Eintrag { $index } seines Logs.
 
 lesson-picture-programs = Logs

@@ -48,10 +48,9 @@ stage-timer = time left
 stage-no-answers = none
 stage-lost-or-withheld = lost or withheld
 
-## Narration and events
+## The story and events
 
-narration-sender = Node 0 is the commander and starts with { $value }. Watch whether the others agree.
-narration-leader =
+story-leader =
     { CAPITALIZE($node) } leads{ $epoch ->
         [none] {""}
        *[other] {" "}{ $epoch }
@@ -60,15 +59,20 @@ narration-leader =
         [minority] , but reaches only { $count } of { $n } nodes.
        *[all] {"."}
     }
-narration-log =
+story-log =
     { $count ->
         [0] No entry of the log is committed.
         [one] One entry of the log is committed.
        *[other] { $count } entries of the log are committed.
     }
-narration-state =
-    .role = { CAPITALIZE($node) } is now { $role }.
+story-sender = Node 0 is the commander and starts with { $value }.
+story-state =
+    .role =
+        { CAPITALIZE($node) } becomes { $role }{ $epoch ->
+            [none] {"."}
+           *[other] {" "}in { $epoch }.
+        }
+    .epoch = { CAPITALIZE($node) } is the first to reach { $epoch }.
     .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
-    .replace = { CAPITALIZE($node) } replaces entry { $index } of its log.
 
 lesson-picture-programs = Logs

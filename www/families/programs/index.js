@@ -11,7 +11,7 @@ import { cards, describeCard } from './cards/skin.js';
 import { controls } from './controls.js';
 import * as logTable from './log-table.js';
 import { manyRuns } from './many-runs.js';
-import { narration } from './narrate.js';
+import { story } from './story.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
@@ -28,7 +28,7 @@ export default {
   controls,
   skin: (scene, size) => (layOut(scene, size) ? cards : dots),
   describe: (scene, node) => [...describeCard(scene, node), ...describeValues(scene, node)],
-  narration,
+  story,
   details: {
     // A replicated log is about its entries, not about values and decisions.
     node: ({ state, run }, node) => {

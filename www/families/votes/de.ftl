@@ -89,30 +89,26 @@ field-caption =
     .other = Nachbarn stehen nicht nebeneinander
 field-brush = Ziehen malt Anfangswerte:
     .node = { CAPITALIZE($node) } bemalen
-field-round =
-    In Runde { $round } { $changed ->
-        [0] hat kein ehrlicher Knoten seinen Wert geändert.
-        [one] hat 1 ehrlicher Knoten seinen Wert geändert.
-       *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
-    }
 
-narration-broadcast =
-    { $complete ->
-        [true] Jeder Knoten sagt allen anderen seinen Wert.
-       *[false] Jeder Knoten sagt seinen Nachbarn seinen Wert.
+story-enough =
+    { $rule ->
+        [strict] mehr als der Hälfte der Stimmen
+        [two_thirds] zwei Dritteln der Stimmen
+       *[plurality] den meisten Stimmen
     }
-narration-proposals = Jeder Knoten schlägt einen Wert vor, den er oft genug gehört hat: { $counts }.
-    .empty =
-        { $count ->
-            [one] 1 Knoten schlägt nichts vor ({ $value }).
-           *[other] { $count } Knoten schlagen nichts vor ({ $value }).
-        }
-narration-turn =
-    { CAPITALIZE($node) } hat { $counts } gehört. { $changed ->
-        [true] Er wechselt von { $before } zu { $value }.
-       *[false] Er behält Wert { $value }.
-    }
-    .faulty = { CAPITALIZE($node) } ist fehlerhaft. Er kann seinen Nachbarn Beliebiges sagen.
+story-rule =
+    .majority = In jeder Runde hört jeder Knoten alle anderen und nimmt den Wert mit { story-enough }.
+    .neighbours =
+        In jeder Runde hört jeder Knoten nur seine Nachbarn und nimmt den Wert mit { story-enough }.
+    .ben-or =
+        In jeder Runde schlägt jeder Knoten einen Wert vor, den er oft genug gehört hat. Schlagen zu
+        wenige einen vor, wirft er eine Münze.
+story-round =
+    In Runde { $round } { $changed ->
+        [one] hat 1 korrekter Knoten seinen Wert geändert.
+       *[other] haben { $changed } korrekte Knoten ihren Wert geändert.
+    } Die korrekten Knoten halten jetzt { $counts }.
+story-frozen = Was jeder Knoten hört, lässt ihn bei seinem Wert bleiben.
 
 reason-vote =
     Runde { $round }: { $count ->

@@ -92,32 +92,29 @@ field-caption =
     .other = neighbours do not stand beside each other
 field-brush = Drag to paint starting values:
     .node = Paint { $node }
-field-round =
+
+## The story and events
+
+story-enough =
+    { $rule ->
+        [strict] more than half of the votes
+        [two_thirds] two thirds of the votes
+       *[plurality] the most votes
+    }
+story-rule =
+    .majority = In each round, every node hears all others, and takes the value with { story-enough }.
+    .neighbours =
+        In each round, every node hears only its neighbours, and takes the value with
+        { story-enough }.
+    .ben-or =
+        In each round, every node proposes a value that it heard often enough. If too few propose
+        one, it tosses a coin.
+story-round =
     In round { $round }, { $changed ->
-        [0] no honest node changed its value.
-        [one] 1 honest node changed its value.
-       *[other] { $changed } honest nodes changed their value.
-    }
-
-## Narration and events
-
-narration-broadcast =
-    { $complete ->
-        [true] Every node tells all others its value.
-       *[false] Every node tells its neighbours its value.
-    }
-narration-proposals = Every node proposes a value that it heard often enough: { $counts }.
-    .empty =
-        { $count ->
-            [one] 1 node proposes nothing ({ $value }).
-           *[other] { $count } nodes propose nothing ({ $value }).
-        }
-narration-turn =
-    { CAPITALIZE($node) } heard { $counts }. { $changed ->
-        [true] It changes from { $before } to { $value }.
-       *[false] It keeps value { $value }.
-    }
-    .faulty = { CAPITALIZE($node) } is faulty. It may tell its neighbours anything.
+        [one] 1 correct node changed its value.
+       *[other] { $changed } correct nodes changed their value.
+    } The correct nodes now hold { $counts }.
+story-frozen = What each node hears lets it keep its value.
 
 ## Why a node holds its value
 

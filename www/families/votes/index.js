@@ -9,9 +9,9 @@ import { hearingText } from './field/hearing.js';
 import { field } from './field/skin.js';
 import { hasRoundTable, isField } from './form.js';
 import { manyRuns } from './many-runs.js';
-import { event, narration } from './narrate.js';
 import { describeTurn, neighbours } from './neighbours/skin.js';
 import * as tools from './neighbours/tools.js';
+import { event, story } from './story.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
@@ -56,7 +56,7 @@ export default {
     ...describeValues(scene, node),
     isField(scene) ? hearingText(scene.run, scene.now, node) : describeTurn(scene, node),
   ],
-  narration,
+  story,
   event,
   details,
   diagram: () => diagram.mount,

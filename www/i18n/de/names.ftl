@@ -1,4 +1,6 @@
 node-name = Knoten { $name }
+node-list = die Knoten { $list }
+    .many = { $count } Knoten
 node-client = Client { $name }
 # INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ.
 # "von" und "zu" enthalten die Präposition.
@@ -34,4 +36,5 @@ name-run =
     }
 name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
 name-list = { $first } und { $last }
+name-seconds = { $seconds } s
 name-milliseconds = { $ms } ms

@@ -13,7 +13,7 @@ lesson-trial = Du hast alle ausprobiert
 worlds-number = Welt { $world }
 worlds-moment = Du siehst alle Welten im selben Moment.
 worlds-end = Die Läufe sind zu Ende.
-worlds-violated = In Welt { $world } ist { $property } verletzt.
+worlds-violated = Welt { $world }: { $label }.
 worlds-verdict =
     { $name ->
         [agreement] Überein{ "\u00AD" }stimmung

@@ -1,19 +1,27 @@
 verdict-list = Bisherige Urteile
 verdict-label =
     { $verdict ->
-        [violated] { CAPITALIZE($property) }: verletzt
-        [vacuous] { CAPITALIZE($property) }: entfällt
+        [vacuous] { CAPITALIZE($property) } entfällt
        *[other] { CAPITALIZE($property) }
     }
+verdict-violated = { CAPITALIZE($property) } ist verletzt
+    .python = „{ CAPITALIZE($property) }“ gilt nicht
+    .convergence = Die Knoten konvergieren nicht
+    .delivery = Eine Zahlung kam nicht an
+    .same_chain = Die Ketten sind verschieden
+    .finality = Ein bestätigter Block ging verloren
+    .no_double_spend = Eine Münze wurde zweimal ausgegeben
+    .error = Das Programm hat einen Fehler
+    .property_error = Eine Eigenschaft hat einen Fehler
+verdict-many =
+    .held = { $count } Eigenschaften gelten
+    .open = { $count } Eigenschaften sind offen
 verdict-here =
     { $verdict ->
         [held] Hier stimmt das.
         [vacuous] Von diesem Lauf verlangt das nichts.
        *[other] Hier ist das noch offen.
     }
-verdict-failure =
-    .error = Fehler im Programm
-    .property_error = Fehler in einer Eigenschaft
 
 property-generals-agreement = Alle loyalen Generäle entscheiden gleich.
 property-generals-validity = Die loyalen Generäle gehorchen einem loyalen Befehlshaber.

@@ -2,21 +2,22 @@
 
 ## The tabs. All five must fit into one row of 320 pixels.
 
+tab-story = Verlauf
 tab-details = Details
 tab-diagram = Diagramm
 tab-code = Code
-tab-events = Ereignisse
 tab-many-runs = Viele Läufe
 
 ## The title of each view in views/index.js.
 
 view-stage = Animation
+view-story = { tab-story }
 view-details = Details
 view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Raum-Zeit
 view-many-runs = Viele Läufe
-view-events = Ereignisse
+view-events = Alle Ereignisse
 
 ## Around the views.
 

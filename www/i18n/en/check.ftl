@@ -12,8 +12,6 @@ check-shrinking = Found a violation. Removing the faults that it does not need.
 check-stopped = The search was stopped.
 check-failed = The algorithm could not be checked. { $reason }
 check-folded = Further steps that led to it
-check-counterexample = Counterexample
-check-violated = { CAPITALIZE($property) } is violated
 check-choice =
     .n = { $n } { $n ->
             [one] node

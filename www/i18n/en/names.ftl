@@ -1,6 +1,8 @@
 ## Nodes. $name is a number or the name that the scenario gives.
 
 node-name = node { $name }
+node-list = nodes { $list }
+    .many = { $count } nodes
 node-client = client { $name }
 # What INFLECT($node, "form") gives in any sentence. A language with cases selects on $form, whose
 # names it chooses itself, and for irregular names on $key, which is the name with hyphens for spaces.
@@ -26,4 +28,5 @@ name-run =
     }
 name-message = { CAPITALIZE($from) } to { $to }
 name-list = { $first } and { $last }
+name-seconds = { $seconds } s
 name-milliseconds = { $ms } ms

@@ -13,7 +13,7 @@ lesson-trial = You have tried them all
 worlds-number = World { $world }
 worlds-moment = All worlds are shown at the same moment.
 worlds-end = The runs have ended.
-worlds-violated = In world { $world }, { $property } is violated.
+worlds-violated = World { $world }: { $label }.
 worlds-verdict =
     { CAPITALIZE($property) } { $verdict ->
         [held] holds.

@@ -3,19 +3,27 @@
 verdict-list = Verdicts so far
 verdict-label =
     { $verdict ->
-        [violated] { CAPITALIZE($property) }: violated
-        [vacuous] { CAPITALIZE($property) }: vacuous
+        [vacuous] { CAPITALIZE($property) } does not apply
        *[other] { CAPITALIZE($property) }
     }
+verdict-violated = { CAPITALIZE($property) } is violated
+    .python = “{ CAPITALIZE($property) }” does not hold
+    .convergence = The nodes do not converge
+    .delivery = A payment did not arrive
+    .same_chain = The chains differ
+    .finality = A confirmed block was lost
+    .no_double_spend = A coin was spent twice
+    .error = The program has an error
+    .property_error = A property has an error
+verdict-many =
+    .held = { $count } properties hold
+    .open = { $count } properties are open
 verdict-here =
     { $verdict ->
         [held] Here this is true.
         [vacuous] It demands nothing of this run.
        *[other] Here this is still open.
     }
-verdict-failure =
-    .error = Error in the program
-    .property_error = Error in a property
 
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 

@@ -2,21 +2,22 @@
 
 ## The tabs. All five must fit into one row of 320 pixels.
 
+tab-story = Story
 tab-details = Details
 tab-diagram = Diagram
 tab-code = Code
-tab-events = Events
 tab-many-runs = Many runs
 
 ## The title of each view in views/index.js.
 
 view-stage = Animation
+view-story = { tab-story }
 view-details = Details
 view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Space-time
 view-many-runs = Many runs
-view-events = Events
+view-events = All events
 
 ## Around the views.
 

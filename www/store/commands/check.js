@@ -90,23 +90,20 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
   /** @param {Partial<Check>} change */
   const set = (change) => dispatch({ type: 'check', change });
 
-  /** Opens the counterexample at a step.
-   * @param {number} [step] after the story comes the violation, which is the default */
-  async function showCounterexample(step) {
+  /** Opens the counterexample at its violation. */
+  async function showCounterexample() {
     const { scenario, story = [], violation } = state().check.report ?? {};
     if (!scenario || !violation) return;
     if (!showsCounterexample(state()) || state().phase !== 'ready') {
       set({ opened: { scenario, base: baseScenario(state()) } });
       if (!(await openRun(scenario, { from: 'settings', confirmed: true }))) return;
     }
-    step ??= story.length;
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
-    const id = (story.at(step) ?? last)?.node ?? violation.nodes.at(-1);
-    dispatch({ type: 'seek', now: tickOf(story.at(step) ?? violation) });
+    const id = last?.node ?? violation.nodes.at(-1);
+    dispatch({ type: 'seek', now: tickOf(violation), entry: story.length });
     // The workbench shows the lines and the variables of the selected node.
     if (state().view === 'code' && id !== undefined)
       dispatch({ type: 'select', target: { kind: 'node', id } });
-    set({ step });
   }
 
   let part = new AbortController();

@@ -5,7 +5,6 @@ import { EngineError } from '../../worker/supervised-worker.js';
 import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
-import { milestonesOf } from '../../trace/milestones.js';
 import { decode } from '../../trace/decode.js';
 import { EXAMPLES } from '../examples.js';
 import { showNotice } from '../state.js';
@@ -148,10 +147,11 @@ function firstTick(store, preview, { from, moment }) {
   // The reader of a control wants to know what it changes.
   if (from === 'controls') return Infinity;
   const run = store.run();
-  const milestones = run ? milestonesOf(run) : [];
-  const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.tick ?? preview.valid?.at ?? 0;
-  const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
+  if (!run || !moment) return preview.valid?.at ?? 0;
+  const story = run.family.story(run);
+  const found = story.find(({ names }) => names?.includes(moment));
+  if (found) return found.tick;
+  const allowed = [...new Set(story.flatMap(({ names = [] }) => names))].join(', ');
   const message = t('notice-no-moment', { moment, allowed });
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
   return 0;

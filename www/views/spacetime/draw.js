@@ -152,7 +152,7 @@ function drawMark(pen, kind, value, r) {
 /** Writes the numbers of a counterexample's steps on the lifelines.
  * @param {Pen} pen @param {SpacetimeLayout} layout */
 function drawSteps(pen, { steps, x }) {
-  steps.forEach(({ node, y, isCurrent }, index) => {
+  steps.forEach(({ node = null, y, isCurrent }, index) => {
     if (node === null) return;
     pen.ellipse(x(node), y, STEP_RADIUS).paint(isCurrent ? 'step-now' : 'step');
     pen.text(String(index + 1), x(node), y + 4, 'label-strong');

@@ -94,13 +94,13 @@ function viewportOf(box, run, state, scale) {
 function follow({ scrollTo }, state, previous, isHeld) {
   if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
     scrollTo(state.now);
-  } else if ((state.now !== previous.now || state.check !== previous.check) && !isHeld) {
+  } else if ((state.now !== previous.now || state.entry !== previous.entry) && !isHeld) {
     scrollTo(state.now);
   }
 }
 
 /** @type {Mount<ViewServices>} */
-export const mount = defineView((host, { commands }) => {
+export const mount = defineView((host) => {
   const { store, query, update } = host;
   /** @type {SpacetimeLayout | null} */
   let painted = null;
@@ -157,11 +157,11 @@ export const mount = defineView((host, { commands }) => {
       if (run && !run.trace.header.has_messages)
         return html`<p class="quiet pad">${t('spacetime-no-messages')}</p>`;
       const steps = stepsOf(state, run);
-      const violation = steps.length > 0 && state.check.report?.violation;
+      const report = steps.length > 0 && state.check.report;
       return html`<div class="spacetime">
-        ${violation ? heading(violation, state.check.report?.folded ?? []) : tools(scale, run ? leastZoom(run) : 0, setScale)}
+        ${report ? heading(steps, report) : tools(scale, run ? leastZoom(run) : 0, setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
-          ${run && violation ? stepList(steps, run, commands.showCounterexample) : nothing}
+          ${run && report ? stepList(store, steps, run) : nothing}
           <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"
             aria-label="${t('spacetime-title')}. ${t('spacetime-keys')}"
             @click=${onClick} @keydown=${onKey}></canvas></div></div></div>`;

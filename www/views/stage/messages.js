@@ -6,7 +6,8 @@ import { boxAround, overlap } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { valueName } from '../../trace/votes.js';
-import { highlightOf, isFiltered, isMessageShown } from './scene.js';
+import { isFiltered } from '../../store/lesson-state.js';
+import { highlightOf, isMessageShown } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */

@@ -2,8 +2,9 @@
 // shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
 // message look like.
 
-import { followedNode, invitesActions, remarkOn, stepShows } from '../../store/lesson-state.js';
+import { followedNode, invitesActions, isFiltered, stepShows } from '../../store/lesson-state.js';
 import { namesIn } from '../../ui/names.js';
+import { shownEntry } from '../story/shown.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -64,7 +65,7 @@ import { namesIn } from '../../ui/names.js';
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
   const { now, selection, hover } = state;
-  const remark = remarkOn(state, [run]);
+  const entry = shownEntry(state, run);
   return {
     run,
     trace: run.trace,
@@ -76,24 +77,16 @@ export function sceneOf(run, state) {
     paused: !state.playing,
     options: state.stage,
     followedNode: followedNode(state, run),
-    /** The node that the remark of a lesson is about. */
-    remarked: remark?.node ?? null,
-    /** The tick at which that remark began. The picture must not be older. */
-    remarkedAt: Math.min(now, remark?.from ?? 0),
+    /** The node that the story is about now. */
+    remarked: entry?.node ?? null,
+    /** The tick of that entry of the story. The picture must not be older. */
+    remarkedAt: entry?.tick ?? 0,
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
   };
 }
-
-/** Among so few nodes, the messages of all are shown even if one node is followed. */
-const FEW_NODES = 4;
-
-/** Whether only the messages to the followed node are shown.
- * @param {Pick<Scene, 'followedNode' | 'trace'>} scene */
-export const isFiltered = ({ followedNode: node, trace }) =>
-  node !== null && trace.header.n > FEW_NODES;
 
 /** @param {Scene} scene @param {number} id a message */
 export const isMessageShown = (scene, id) =>

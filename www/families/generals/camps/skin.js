@@ -8,7 +8,8 @@ import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
-import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../../../views/stage/scene.js';
+import { isFiltered } from '../../../store/lesson-state.js';
+import { faultOf, highlightOf, nodeOpacity } from '../../../views/stage/scene.js';
 import { COMMANDER, isOral, orderHeld, tracedGeneral } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import {

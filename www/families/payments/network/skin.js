@@ -7,7 +7,6 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { kindOf } from '../../../trace/fields.js';
 import { byKind } from '../../../trace/events-by-kind.js';
-import { milestonesOf } from '../../../trace/milestones.js';
 import { valueName } from '../../../trace/votes.js';
 import { layOut } from '../../../views/stage/dots/layout.js';
 import { drawCheck, drawNodes } from '../../../views/stage/dots/nodes.js';
@@ -17,6 +16,7 @@ import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
 import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
+import { story } from '../story.js';
 import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
 import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
@@ -130,7 +130,7 @@ function legend(frame) {
   /** Which symbols occur, the most important first.
    * @type {Record<keyof typeof SYMBOLS, unknown>} */
   const occurs = {
-    'stage-forged': milestonesOf(frame.run).some(({ kind }) => kind === 'first-tampered'),
+    'stage-forged': story(frame.run).some(({ names }) => names?.includes('first-tampered')),
     'stage-pie': !followed && !chain && trace.header.clients > 0,
     'stage-height': chain && !followed,
     'stage-behind': chain && !followed,

@@ -1,20 +1,15 @@
-// The narration of networks: every moment has a sentence, the sentence at the end agrees with the
-// run, each phase has its verdicts, and rare events also have sentences.
+// The story of a network: its last entry agrees with the run, each phase has its verdicts, and rare events also have sentences.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { endingOf } from '../../www/views/narration/narrate.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
 import { paymentResults } from '../../www/families/payments/table/results.js';
 import { countPayments, shareHeld } from '../../www/families/payments/counts.js';
 import { has, suffixesOf, t } from '../../www/i18n/index.js';
-import { narrationOf } from '../../www/views/narration/view.js';
 import { badges } from '../../www/views/verdicts.js';
-import { parse } from './support/core.js';
-import { load, narrationAt } from './support/store.js';
-import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
+import { endingOf, load } from './support/store.js';
+import { realIndex, smallIndex } from './support/network-run.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -29,39 +24,6 @@ const small = () => ({ ...smallIndex(), report: realIndex(IDEAL).report });
 const rowAt = (run, tick) =>
   Object.fromEntries(badges(run, tick).map(({ name, verdict }) => [name, verdict]));
 
-test('before the first message the page says what to look for, and no sentence is empty', () => {
-  for (const text of [CRASHES, IDEAL, LOTTERY]) {
-    const run = realIndex(text);
-    const { ticks } = run.trace.header;
-    /** @type {import('../../www/store/state.js').State} */
-    const state = { ...INITIAL_STATE, phase: 'ready', preview: parse(text), ticks };
-    assert.equal(narrationOf(state, run, 'Look here.'), 'Look here.');
-    assert.match(plainText(narrationOf(state, run, null)), /[Ww]atch w/);
-    for (let i = 1; i <= 60; i++) {
-      for (const followedItem of [null, run.net.list[1].id]) {
-        const tick = Math.floor((ticks * i) / 60);
-        const sentence = narrationOf(
-          { ...state, now: tick, ...following(followedItem) },
-          run,
-          null,
-        );
-        assert.ok(/[.”]$/.test(plainText(sentence)), `${text} ${tick}: ${sentence}`);
-        assert.doesNotMatch(plainText(sentence), /undefined|null|NaN|[{}]/);
-      }
-    }
-  }
-});
-
-test('for a followed item the page says who has it, or that it does not exist yet', () => {
-  const run = small();
-  assert.match(narrationAt(run, 3000, { ...following(ITEM) }), /2 of 4 nodes: A ×1 · B ×1\.$/);
-  assert.match(
-    plainText(narrationAt(run, 4500, { ...following(ITEM) })),
-    /^Payment 1 has reached 3 of 4 nodes: A ×1 · B ×2\.$/,
-  );
-  assert.match(narrationAt(run, 900, { ...following(ITEM) }), /has not made payment/);
-});
-
 test('the sentence about the end has the numbers of the run', () => {
   const crashes = realIndex(CRASHES);
   const cells = crashes.net.list.reduce(
@@ -74,14 +36,14 @@ test('the sentence about the end has the numbers of the run', () => {
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
-  assert.match(endingOf(realIndex(LOTTERY)), /honest nodes have the same chain of \d+ blocks/);
+  assert.match(endingOf(realIndex(LOTTERY)), /correct miners have the same chain, up to block \d+/);
 });
 
 test('the sentence about the end of a lottery agrees with the table', () => {
   const run = realIndex(LOTTERY);
   const { ticks } = run.trace.header;
   assert.equal(paymentResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
-  assert.match(endingOf(run), /2 of 2 payments are final/);
+  assert.match(endingOf(run), /The merchant is paid/);
 });
 
 test('coverage never falls, and delivery is violated only at the end', () => {
@@ -150,7 +112,7 @@ test('no chain holds both versions of a payment', () => {
 test('a lottery without a correct node says so', () => {
   for (const strategy of ['selfish', 'private']) {
     const run = load(`v=2&alg=lottery&n=3&t=3&strategy=${strategy}`);
-    assert.match(plainText(endingOf(run)), /^There is no correct node\./);
+    assert.match(endingOf(run), /^There is no correct miner\./);
   }
 });
 

@@ -1,18 +1,20 @@
 // The sentence above the stage, which screen readers get too, with a button for what to do next.
-// While there is no run, the sentence says why.
+// It is the latest entry of the story. While there is no run, the sentence says why.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { exampleOf } from '../../store/examples.js';
-import { shownRemark } from '../../store/lesson-state.js';
-import { coloredText, plainText } from '../../ui/values.js';
+import { current } from '../../store/history.js';
+import { plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
-import { sentences } from '../../ui/events.js';
+import { eventText, sentences } from '../../ui/events.js';
+import { editText } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
 import { defineView } from '../../ui/view.js';
-import { narrateWorlds } from '../worlds.js';
-import { narrate } from './narrate.js';
+import { entryText } from './list.js';
+import { shownEntry } from './shown.js';
+import { eventAt } from './step.js';
 
+/** @import { Entry } from './entries.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -26,15 +28,31 @@ import { narrate } from './narrate.js';
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
 
-/** @param {State} state @param {Run | null} run @param {string | null} hint
- * @returns {string} */
-export function narrationOf(state, run, hint) {
-  const remark = shownRemark(state, run);
-  if (remark) return remark.text;
-  const { phase, lesson } = state;
-  if (lesson?.runs.length)
-    return narrateWorlds(lesson.runs, state.now, state.now > 0 && state.now >= state.ticks);
-  if (phase === 'ready' && run) return narrate(state, run, hint);
+/** @param {State} state @param {Run | null} run @returns {Pick<Entry, 'text' | 'wrong'>} */
+export function sentenceOf(state, run) {
+  if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
+  const text = newEditText(state, run) ?? stepText(state, run);
+  return text ? { text } : (shownEntry(state, run) ?? { text: '' });
+}
+
+/** What the reader has just changed, if it had an effect. @param {State} state @param {Run} run */
+function newEditText({ history, now, playing, entry }, run) {
+  const edit = current(history)?.edit;
+  const isMissed = run.report.schedule?.some(({ missed }) => missed !== null);
+  if (edit?.tick !== now || playing || entry !== null || isMissed) return null;
+  return `${editText(edit, run)}.`;
+}
+
+/** The event to which the reader has stepped. Of worlds, it would be that of only one.
+ * @param {State} state @param {Run} run */
+function stepText({ isStep, now, lesson }, run) {
+  const event = isStep && !lesson?.runs.length ? eventAt(run, now) : undefined;
+  return event === undefined ? null : eventText(run, event);
+}
+
+/** @param {State} state */
+function whyNoRun(state) {
+  const { phase } = state;
   const valid = state.preview?.valid;
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
@@ -49,7 +67,7 @@ function action(state, store, commands) {
   const run = store.run();
   if (!run || state.phase !== 'ready' || state.playing) return null;
   if (state.now >= state.ticks)
-    return state.lesson ? null : run.family.narration.next?.(run, state, commands);
+    return state.lesson ? null : run.family.next?.(run, state, commands);
   if (state.now > 0) return null;
   return html`<button class="big" data-action="big-play"
     @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play} ${t('narration-button.play')}</button>`;
@@ -63,27 +81,11 @@ function announcement(state, sentence) {
   return sentences(plainText(sentence), ...messages);
 }
 
-export const mount = defineView(({ store }, /** @type {Services} */ services) => {
-  let narration = '';
-  return {
-    render(state) {
-      narration = narrationOf(state, store.run(), exampleOf(state.scenario)?.sentence ?? null);
-      return html`<p class="narration-text">${coloredText(narration)}</p>
-        ${action(state, store, services.commands)}`;
-    },
-    updated(state) {
-      services.announce(announcement(state, narration));
-    },
-    reads: [
-      'now',
-      'phase',
-      'playing',
-      'notices',
-      'scenario',
-      'history',
-      'stage',
-      'description',
-      'lesson',
-    ],
-  };
-});
+export const mount = defineView(({ store }, /** @type {Services} */ services) => ({
+  render: (state) => html`<p class="narration-text">${entryText(sentenceOf(state, store.run()))}</p>
+    ${action(state, store, services.commands)}`,
+  updated(state) {
+    const { text, wrong } = sentenceOf(state, store.run());
+    services.announce(announcement(state, sentences(text, wrong)));
+  },
+}));

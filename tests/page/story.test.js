@@ -1,0 +1,236 @@
+// The stories of real runs. They are compared with the core's report and with the trace, and played
+// with a clock that the test moves.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readersOf } from '../../www/families/payments/readers.js';
+import { setLanguage } from '../../www/i18n/index.js';
+import { EXAMPLES } from '../../www/store/examples.js';
+import { tickOf } from '../../www/trace/time.js';
+import { storyOf, currentEntry } from '../../www/views/story/shown.js';
+import { badges, labelOf, verdicts } from '../../www/views/verdicts.js';
+import { parse } from './support/core.js';
+import { sampleOf } from './support/long.js';
+import { FRAME_MS, play } from './support/player.js';
+import { endingOf, load, momentOf, sentenceAt, storeAt } from './support/store.js';
+import { storyTexts, textOf } from './support/store.js';
+import { markupOf } from './support/template.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2';
+
+/** @param {string} keys */
+const endOf = (keys) => endingOf(load(`v=2&alg=om&${keys}`));
+
+// Seed row 18.
+test('each kind of end has its own sentence', () => {
+  assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\. Validity is violated\./);
+  assert.match(endOf('n=4&t=1'), /decide to attack, as the commander ordered\.$/);
+  assert.match(endOf('n=3&t=1'), /more than 3m generals.*but General 1 decides to retreat/);
+  assert.match(endOf('n=7&faulty=0&m=2&strategy=split'), /The commander is faulty\.$/);
+  assert.match(
+    endOf('n=4&m=0&faulty=0&strategy=split'),
+    /retreat ×2 · attack ×1.*Agreement is vio/,
+  );
+  assert.match(endOf('n=2&t=2'), /No loyal general/);
+});
+
+test('the story of four generals tells the lie, and how the vote went', () => {
+  const run = load('v=2&alg=om&n=4&t=1');
+  assert.match(
+    sentenceAt(run, momentOf(run, 'first-lie')),
+    /General 3 lies: it heard attack from the commander, but tells General \d retreat\./,
+  );
+  assert.match(
+    storyTexts(run).join(' '),
+    /2 for attack, 1 for retreat\. So it decides to attack\./,
+  );
+});
+
+test('the story of a double spend tells the shipment, the publication and the reversal', () => {
+  const story = storyTexts(load(DOUBLE_SPEND));
+  assert.match(story.join(' '), /keeps it secret.*ships the goods.*no longer has the payment/);
+  assert.match(story.join(' '), /publishes its secret chain up to block 3/);
+  assert.match(story.at(-1) ?? '', /The merchant is not paid.*A coin was spent twice\.$/);
+});
+
+test('a violation shows from the first wrong decision on', () => {
+  const run = load('v=2&alg=om&n=7&t=2&rule=flat');
+  const tick = momentOf(run, 'first-wrong-decision');
+  assert.notEqual(run.index.verdict(tick - 1, 'validity').verdict, 'violated');
+  assert.equal(run.index.verdict(tick, 'validity').verdict, 'violated');
+});
+
+test('a story uses the names that the scenario gives', () => {
+  const story = storyTexts(load('v=2&alg=om&n=4&t=1&names=,Bob,Eve')).join(' ');
+  assert.match(story, /General Bob/);
+  assert.doesNotMatch(story, /General [12]/);
+});
+
+test('a badge is a plain statement, and many that hold become one', () => {
+  const labels = (/** @type {string} */ text) =>
+    badges(load(text), Infinity).map(({ label }) => label);
+  assert.deepEqual(labels(DOUBLE_SPEND), [
+    'Same chain',
+    'A confirmed block was lost',
+    'A coin was spent twice',
+  ]);
+  assert.ok(labels('v=2&alg=om&n=4&faulty=0').includes('Validity does not apply'));
+  assert.equal(labelOf({ properties: [] }, 'error', 'violated'), 'The program has an error');
+  const raft = storeAt('v=2&alg=raft&n=3&requests=on', 1);
+  const count = raft.run()?.trace.header.properties.length ?? 0;
+  assert.ok(count > 4);
+  const shown = markupOf(verdicts(raft.state(), raft.run()));
+  assert.deepEqual(shown.match(/\d+ properties hold|<li/g), ['<li', `${count} properties hold`]);
+});
+
+/** Settings of each family, and how long its runs take in ms. Faults come in this time. */
+const FAMILIES = {
+  generals: [
+    ['om&n=4&t=1&strategy=equivocate', 60],
+    ['om&n=6&t=2&faulty=random&strategy=split', 250],
+    ['om&n=5&t=1&rule=flat&strategy=silent&loss=0.1', 80],
+    ['two-generals&n=2&rounds=5', 40],
+  ],
+  votes: [
+    ['neighbours&n=16&t=2&strategy=equivocate', 900],
+    ['neighbours&n=12&graph=ring&update=sync&stop=decided', 100],
+    ['majority&n=7&t=2&strategy=same&values=3', 40],
+    ['ben-or&n=6&t=1&rounds=20', 80],
+  ],
+  payments: [
+    ['lottery&n=4&t=1&strategy=private&power=0.4&confirmations=2&blocks=8', 6000],
+    ['lottery&n=5&t=1&strategy=selfish&power=0.4&confirmations=2&blocks=8', 6000],
+    ['lottery&n=5&client=conflicting&payments=2&confirmations=1&blocks=6&delay=300ms', 5000],
+    ['gossip&n=9&t=2&gossip=push&signatures=off&client=conflicting', 40],
+  ],
+  programs: [
+    ['raft&n=3&requests=on&until=800ms', 500],
+    ['floodset&n=4&f=0', 10],
+    ['phase-king&n=4&t=1&faulty=random&strategy=equivocate', 40],
+    ['paxos&n=3&until=600ms', 40],
+  ],
+};
+
+/** @param {(string | number)[][]} kinds @param {number} seed */
+function scenarioOf(kinds, seed) {
+  const [keys, ms] = kinds[seed % kinds.length];
+  const at = (/** @type {number} */ prime) => 1 + ((seed * prime) % Number(ms));
+  const [early, late] = [at(7919), at(7919) + at(104_729)];
+  const schedule = [
+    `crash-1-at-${early}ms`,
+    `crash-0-at-${early}ms,restart-0-at-${late}ms`,
+    `isolate-1-at-${early}ms,heal-at-${late}ms`,
+    `isolate-0-at-${early}ms`,
+    'drop-0-to-1-msg-1',
+  ][seed % 5];
+  return `v=2&alg=${keys}&seed=${seed}&schedule=${schedule}`;
+}
+
+/** @param {Run} run @param {string} text its scenario */
+function compareWithReport(run, text) {
+  const { header } = run.trace;
+  const story = run.family.story(run);
+  const ticks = story.map(({ tick }) => tick);
+  assert.deepEqual(
+    ticks,
+    ticks.toSorted((a, b) => a - b),
+    text,
+  );
+  assert.deepEqual([ticks[0], ticks.at(-1)], [0, header.ticks], text);
+  for (const entry of story) assert.match(textOf(entry), /^[^{}]+[.?”]$/, text);
+  assert.doesNotMatch(storyTexts(run).join(), /undefined|null|NaN/, text);
+  const violatedAt = run.report.violations.map((one) => Math.min(tickOf(one), header.ticks));
+  run.report.violations.forEach(({ property }, i) => {
+    const label = labelOf(header, property, 'violated');
+    const first = story.find(({ wrong }) => wrong?.includes(label));
+    assert.equal(first?.tick, violatedAt[i], `${label}: ${text}`);
+  });
+  for (const { tick, wrong } of story.slice(0, -1))
+    assert.ok(!wrong || violatedAt.includes(tick), text);
+  const last = story[story.length - 1];
+  for (const { name } of header.properties) {
+    const isTold = last.wrong?.includes(labelOf(header, name, 'violated'));
+    assert.equal(isTold, run.report.verdict[name] === 'violated', `${name}: ${text}`);
+  }
+  for (const { kind, tick } of run.index.faults.all)
+    assert.ok(kind === 'request' || ticks.includes(tick), `${kind}: ${text}`);
+}
+
+/** The last entry must not claim a success that a verdict denies, or the other way round.
+ * @param {Run} run @param {string} text its scenario */
+function compareClaims(run, text) {
+  const { verdict } = run.report;
+  const last = endingOf(run);
+  if (/agree on \S+ after|loyal generals decide to/.test(last))
+    assert.equal(verdict.convergence ?? verdict.agreement, 'held', text);
+  if (/share a chain/.test(last)) assert.notEqual(verdict.same_chain, 'held', text);
+  if (/the same chain|all confirmed/.test(last))
+    assert.notEqual(verdict.same_chain, 'violated', text);
+  assert.equal(/Still open/.test(last), Object.values(verdict).includes('open'), text);
+}
+
+const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
+
+for (const [family, kinds] of Object.entries(FAMILIES)) {
+  test(`a story has each fault and violation at its moment, and ends as the verdicts do: ${family}`, () => {
+    let violated = 0;
+    const seeds = sampleOf(SEEDS, 7);
+    for (const text of seeds.map((seed) => scenarioOf(kinds, seed))) {
+      const run = load(text);
+      compareWithReport(run, text);
+      compareClaims(run, text);
+      violated += Math.sign(run.report.violations.length);
+    }
+    assert.ok(violated > seeds.length / 10 && violated < seeds.length, `${violated} violated`);
+  });
+}
+
+test('the core reports a reversal whenever a shipped payment leaves the merchant’s chain', () => {
+  let reversals = 0;
+  for (const seed of sampleOf(SEEDS, 7).filter((one) => one % 2 === 0)) {
+    const text = scenarioOf(FAMILIES.payments, seed);
+    const run = load(text);
+    const { ledger, chain } = readersOf(run);
+    if (!ledger || !chain) continue;
+    for (const event of chain.headEvents(ledger.shop)) {
+      const tick = run.trace.events.time[event];
+      for (const { payment, shipped, unpaid } of ledger.entries(tick)) {
+        const inChain = chain.depthIn(payment.id, chain.head(tick, ledger.shop));
+        if (!shipped || inChain?.value === shipped.value) continue;
+        assert.ok(unpaid, `${text} at ${tick}`);
+        reversals++;
+      }
+    }
+  }
+  assert.ok(reversals > 0);
+});
+
+const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).valid.cost.band !== 'refuse');
+
+test('played at 1x, every example shows each entry for at least two seconds', () => {
+  for (const { name, text } of sampleOf(PLAYABLE, 4)) {
+    /** @type {number[]} */
+    const shownFor = [];
+    const end = play(text, {
+      isAtOnce: true,
+      onFrame(store) {
+        const index = currentEntry(store.state(), storyOf(store.state(), store.run()));
+        shownFor[index] = (shownFor[index] ?? 0) + FRAME_MS;
+      },
+    });
+    const story = storyOf(end.state(), end.run());
+    assert.equal(shownFor.length, story.length, name);
+    // The last entry stays.
+    story.slice(0, -1).forEach((_, i) => assert.ok(shownFor[i] >= 2000, `${name}, entry ${i}`));
+    assert.ok(story.length >= 3 && story.length <= 14, `${name} has ${story.length} entries`);
+  }
+});
+
+test('the examples have their stories in German, too', async (context) => {
+  context.after(() => setLanguage('en'));
+  await setLanguage('de');
+  for (const { text } of sampleOf(PLAYABLE, 4))
+    assert.doesNotMatch(storyTexts(load(text)).join(' '), /\b(the|is|of|and)\b/, text);
+});

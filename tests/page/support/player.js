@@ -1,0 +1,40 @@
+// Plays a run with a clock that the test moves.
+
+import { startPlayer } from '../../../www/app/player.js';
+import { reduce } from '../../../www/store/reducer.js';
+import { createStore } from '../../../www/store/store.js';
+import { storeAt } from './store.js';
+
+/** @import { Store } from '../../../www/store/store.js' */
+
+export const FRAME_MS = 50;
+
+/**
+ * Presses Play at the start of a run, and plays until its end or for some time.
+ * @param {string} text
+ * @param {{ ms?: number, reducedMotion?: boolean, isAtOnce?: boolean,
+ *   onFrame?: (store: Store) => void }} options `isAtOnce`: the run plays as soon as it is opened
+ * @returns {Store}
+ */
+export function play(text, { ms = Infinity, reducedMotion = false, isAtOnce = false, onFrame }) {
+  const still = storeAt(text, 0);
+  const before = { ...still.state(), scenario: isAtOnce ? '' : text };
+  /** @type {(() => void)[]} */
+  const paints = [];
+  /** @type {((now: number) => void)[]} */
+  const updates = [];
+  const store = createStore(
+    (state, action) => ({ ...reduce(state, action), scenario: text }),
+    before,
+    (notify) => paints.push(notify),
+  );
+  store.setRun(still.run());
+  startPlayer(store, { update: (task) => updates.push(task), paint() {} }, () => reducedMotion);
+  store.dispatch({ type: 'play', on: true });
+  for (let now = FRAME_MS; now <= ms && store.state().playing; now += FRAME_MS) {
+    updates.shift()?.(now);
+    for (const paint of paints.splice(0)) paint();
+    onFrame?.(store);
+  }
+  return store;
+}

@@ -1,0 +1,144 @@
+// The story of a run of generals, and the sentences about its events.
+
+import { t } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { sentences } from '../../ui/events.js';
+import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { markedValue } from '../../ui/values.js';
+import {
+  decidedText,
+  decisionEntries,
+  decisionsOf,
+  lieEntries,
+  silenceEntries,
+  valueText,
+} from '../../views/story/decisions.js';
+import { participantsText, tell } from '../../views/story/entries.js';
+import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from '../../views/story/entries.js' */
+
+export const story = memoizeWeak((/** @type {Run} */ run) =>
+  tell(run, {
+    start: sentences(participantsText(run), t('story-generals')),
+    events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
+    end: endText(run),
+  }),
+);
+
+/** @param {Run} run @returns {Entry[]} */
+function oralEntries(run) {
+  const { messages } = run.trace;
+  const relays = run.index.roundBands().filter(({ round }) => round > 1);
+  const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
+  return [
+    ...orderEntries(run),
+    ...relays.map(({ round, earliest }) => ({ tick: earliest, text: t('story-relay', { round }) })),
+    ...lieEntries(run, falseRelays),
+    ...silenceEntries(run),
+    ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
+  ];
+}
+
+/** In OM(m), the commander gives an order and decides nothing. @param {Run} run */
+const generalsDecisions = (run) =>
+  decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
+
+/** Whether Theorem 1 of Lamport, Shostak and Pease does not apply.
+ * @param {Run['trace']['header']} header */
+function isBeyondTheorem({ n, faulty, settings }) {
+  const m = Number(settings.m);
+  return faulty.length > m || n <= 3 * m;
+}
+
+/** What the commander tells whom. @param {Run} run @returns {Entry[]} */
+function orderEntries(run) {
+  const { header, messages } = run.trace;
+  const orders = run.index
+    .inFlightDuring(0, header.ticks)
+    .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
+  if (orders.length === 0) return [];
+  const lie = orders.find(run.index.isLie);
+  const isFaulty = header.byzantine.includes(COMMANDER);
+  // Of a loyal commander's order that is changed on its way, the fault tells.
+  const said = isFaulty ? messages.value : messages.held;
+  const texts = Array.from(
+    groupBy(orders, (id) => said[id]),
+    ([value, ids]) => {
+      const to = ids.map((id) => messages.to[id]).sort((a, b) => a - b);
+      const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
+      return t(id, { nodes: nodesText(header, to), value: valueText(run, value) });
+    },
+  );
+  return [
+    {
+      tick: messages.departed[lie ?? orders[0]],
+      text: sentences(isFaulty && texts.length > 1 && t('story-order.split'), ...texts),
+      names: lie === undefined ? [] : ['first-lie'],
+    },
+  ];
+}
+
+/** How a lieutenant comes to its decision. @param {Run} run @param {number} event */
+function voteText(run, event) {
+  const { header, events } = run.trace;
+  const node = events.node[event];
+  const [retreat, attack] = isFlat(run)
+    ? ['r', 'a'].map((one) => run.index.heard(events.time[event], node)[header.values.indexOf(one)])
+    : (reportOf(run).votes?.[node] ?? []);
+  return t('story-vote', {
+    node: nodeNamesOf(header).name(node),
+    rule: isFlat(run) ? 'flat' : 'recursive',
+    attack,
+    retreat,
+    a: markedValue(header, 'a'),
+    r: markedValue(header, 'r'),
+    isTie: attack === retreat,
+    value: valueText(run, events.value[event]),
+  });
+}
+
+/** @param {Run} run */
+function endText(run) {
+  const { header } = run.trace;
+  const { decisions, verdict } = run.report;
+  const loyal = decisions.filter((_, node) => node !== COMMANDER && !header.faulty.includes(node));
+  if (loyal.length === 0) return t('story-generals.nobody');
+  // Only in OM(m) does validity mean obedience.
+  const validity = isOral(run) ? verdict.validity : 'other';
+  const isAgreed = verdict.agreement === 'held' && verdict.termination === 'held';
+  const value = markedValue(header, loyal[0]);
+  const isExplained = isOral(run) && !isFlat(run) && isBeyondTheorem(header);
+  return sentences(
+    isAgreed
+      ? t('story-generals.agreed', { value, validity })
+      : decidedText(run, generalsDecisions(run)),
+    run.report.violations.length > 0 &&
+      isExplained &&
+      t('story-generals.bound', { m: Number(header.settings.m) }),
+  );
+}
+
+/** A report is quoted with all who have passed it on.
+ * @type {NonNullable<import('../../store/family.js').Family['event']>} */
+export function event({ trace: { header }, index }, { node, message, letter, lie }) {
+  const sources = message === null ? [] : index.path(message).slice(0, -1);
+  const names = sources.map(nodeNamesOf(header).name);
+  const value = markedValue(header, letter);
+  const claim = names.reduce(
+    (said, source) =>
+      t(said ? 'event-claim.nested' : 'event-claim', { node: source, claim: said, value }),
+    '',
+  );
+  return {
+    variants: [
+      lie && (sources.length > 0 ? 'false-relay' : 'false-order'),
+      sources.length > 0 && 'relay',
+      node === COMMANDER && 'commander',
+    ],
+    args: { source: names.at(-1), claim },
+    hasFields: !header.program,
+  };
+}

@@ -1,0 +1,112 @@
+// The entries of a story about nodes that hold values, lie about them, and decide on one.
+
+import { t, tFor } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { present } from '../../trace/decode.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { valueName } from '../../trace/votes.js';
+import { eventText, sentences } from '../../ui/events.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { countsText, markedValue } from '../../ui/values.js';
+import { firstEvent, firstOf, participantsText } from './entries.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from './entries.js' */
+
+/** The first decision is told for so many different values. */
+const VALUES_MAX = 3;
+
+/** @param {Run} run @param {number | null} value @returns {string} for `coloredText` */
+export const valueText = ({ trace: { header } }, value) =>
+  markedValue(header, valueName(header, value));
+
+/** @param {Run} run */
+export function inputsText(run) {
+  const { correct, heldAfter } = run.index.votes;
+  const inputs = correct.map((node) => heldAfter(0, node));
+  const counts = countsText(run.trace.header, inputs);
+  return sentences(participantsText(run), correct.length > 0 && t('story-inputs', { counts }));
+}
+
+/** The first of some lies, and how many there are.
+ * @param {Run} run @param {Uint32Array} lies messages, by departure @returns {Entry[]} */
+export function lieEntries(run, lies) {
+  if (lies.length === 0) return [];
+  const { header, messages } = run.trace;
+  const { name } = nodeNamesOf(header);
+  const [id] = lies;
+  const text = tFor(header, 'story-lie', {
+    node: name(messages.from[id]),
+    peer: name(messages.to[id]),
+    source: name(run.index.path(id).at(-2) ?? messages.from[id]),
+    held: valueText(run, messages.held[id]),
+    value: valueText(run, messages.value[id]),
+  });
+  const count = lies.length - 1;
+  return [
+    {
+      // At the start, no message can be seen yet.
+      tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
+      text: sentences(text, count > 0 && t('story-lie.more', { count })),
+      names: ['first-lie'],
+    },
+  ];
+}
+
+/** The first message that a faulty node does not send. @param {Run} run */
+export const silenceEntries = (run) =>
+  firstEvent(run, byKind(run.trace).events('withhold'), ['first-silence']);
+
+/** @param {Run} run @returns {number[]} the events in which nodes that do not lie decide */
+export function decisionsOf({ trace, index }) {
+  const { events } = trace;
+  return [...byKind(trace).events('decide')].filter(
+    (event) =>
+      present(events.value, event) !== null &&
+      !index.faults.byzantine(events.time[event], events.node[event]),
+  );
+}
+
+/**
+ * The first decision for each value, and then how all have decided.
+ * @param {Run} run @param {number[]} decisions events
+ * @param {(event: number) => string} [textOf] @returns {Entry[]}
+ */
+export function decisionEntries(run, decisions, textOf = (event) => eventText(run, event)) {
+  const { time, value } = run.trace.events;
+  const byValue = groupBy(decisions, (event) => value[event]);
+  const firsts = Array.from(byValue.values(), ([first]) => first);
+  const last = decisions[decisions.length - 1];
+  /** @param {number} event @returns {Entry} */
+  function entryOf(event) {
+    const isLast = time[event] === time[last];
+    const names = isLast ? ['first-decision', 'last-decision'] : ['first-decision'];
+    return { tick: time[event], text: textOf(event), names };
+  }
+  const entries = firstOf(firsts, VALUES_MAX, entryOf);
+  // The last entry of a story tells of a decision that ends the run.
+  if (decisions.length === firsts.length || time[last] === run.trace.header.ticks) return entries;
+  const text = decidedText(run, decisions);
+  return [...entries, { tick: time[last], text, names: ['last-decision'] }];
+}
+
+/** @param {Run} run @param {number[]} decisions events @returns {string} empty if there is none */
+export function decidedText({ trace: { header, events } }, decisions) {
+  const values = decisions.map((event) => events.value[event]);
+  if (values.length === 0) return '';
+  return tFor(header, 'story-decided', { counts: countsText(header, values) });
+}
+
+/** The common value, if the verdicts say that there is one. @param {Run} run */
+export function agreementText(run) {
+  const { header } = run.trace;
+  const { verdict, decisions, rounds, measures } = run.report;
+  const { termination, convergence = termination, agreement = convergence } = verdict;
+  const decision = decisions.find((one, node) => one !== null && !header.faulty.includes(node));
+  if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
+  const value = valueText(run, header.values.indexOf(decision));
+  return sentences(
+    t('story-agreed', { value, rounds, hasRounds: run.index.votes.hasRounds }),
+    measures.lost_rounds > 0 && t('story-agreed.lost', { rounds: measures.lost_rounds }),
+  );
+}

@@ -1,0 +1,183 @@
+// The story of a run: a short list of its main events. A family gives those that it knows. The
+// faults, the violations and the end are added here, in the same way for all families.
+
+import { limitText, titleOfProperty, violationText } from '../../i18n/core.js';
+import { t, tFor } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { tickOf } from '../../trace/time.js';
+import { eventText, failureText, sentences } from '../../ui/events.js';
+import { nodesText } from '../../ui/names.js';
+import { labelOf, reasonText } from '../verdicts.js';
+
+/** @import { Header, Violation } from '../../pkg/types.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * One moment of a story. Its sentences have the markup of `coloredText`.
+ * @typedef {object} Entry
+ * @property {number} tick
+ * @property {string} text
+ * @property {string} [wrong] what is violated at this moment; it follows the text, in red
+ * @property {string[]} [names] by which a link can name the moment, as in `at=first-lie`
+ * @property {number | null} [node] which the stage marks meanwhile
+ * @property {number | null} [event] of the trace, which space-time marks
+ * @property {number | null} [message] which space-time highlights
+ * @property {boolean} [isRemark] a lesson says it, and the run waits while it is read
+ */
+
+/** How a link names the first violation. */
+const VIOLATION = 'first-wrong-decision';
+/** Of the faults of one kind, so many are told. */
+const FAULTS_MAX = 6;
+/** Entries of one tick become one, as long as it has at most so many characters. */
+const JOINED_MAX = 150;
+
+/**
+ * @param {Run} run
+ * @param {object} told what the family tells
+ * @param {string} told.start
+ * @param {Entry[]} told.events in any order; those of one tick stay in this one
+ * @param {string} told.end without the violations and the limit
+ * @returns {Entry[]} by time
+ */
+export function tell(run, { start, events, end }) {
+  const { ticks } = run.trace.header;
+  const all = [...faultEntries(run), ...lossEntries(run), ...events];
+  const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
+  const violations = violationsOf(run);
+  for (const { tick, wrong } of violations.filter((one) => one.tick < ticks)) {
+    const entry = entries.findLast((one) => one.tick === tick);
+    if (entry && entry.text.length + wrong.length <= JOINED_MAX)
+      Object.assign(entry, { wrong, names: [...(entry.names ?? []), VIOLATION] });
+    else entries.push({ tick, text: '', wrong, names: [VIOLATION] });
+  }
+  entries.sort((a, b) => a.tick - b.tick);
+  const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
+  const last = { ...lastEntry(run, end, violations), names };
+  return [{ tick: 0, text: start }, ...entries, last];
+}
+
+/** @param {Entry[]} entries @returns {Entry[]} by time */
+function joined(entries) {
+  /** @type {Entry[]} */
+  const result = [];
+  for (const entry of entries.toSorted((a, b) => a.tick - b.tick)) {
+    const last = result.at(-1);
+    if (last?.tick === entry.tick && last.text.length + entry.text.length <= JOINED_MAX) {
+      last.text = sentences(last.text, entry.text);
+      last.names = [...(last.names ?? []), ...(entry.names ?? [])];
+    } else result.push(entry);
+  }
+  return result;
+}
+
+/** @param {Run} run @returns {{ tick: number, wrong: string, labels: string[] }[]} those of one
+ *   tick together, with the reason of the first */
+function violationsOf(run) {
+  const { header } = run.trace;
+  const byTick = groupBy(run.report.violations, (one) => Math.min(tickOf(one), header.ticks));
+  return Array.from(byTick, ([tick, all]) => {
+    const labels = all.map(({ property }) => `${labelOf(header, property, 'violated')}.`);
+    return {
+      tick,
+      labels,
+      wrong: sentences(...labels.toSpliced(1, 0, whyViolated(header, all[0]))),
+    };
+  });
+}
+
+/** That the run is over goes without saying in its last entry.
+ * @param {Header} header @param {Violation} violation */
+function whyViolated(header, violation) {
+  const isObvious = ['stop', 'rest'].includes(violation.end?.code ?? '');
+  return reasonText(header, isObvious ? { ...violation, end: null } : violation);
+}
+
+/** How the run ended. It names every verdict of the core that is violated or open.
+ * @param {Run} run @param {string} end @param {ReturnType<typeof violationsOf>} violations
+ * @returns {Entry} */
+function lastEntry(run, end, violations) {
+  const { report } = run;
+  const { ticks } = run.trace.header;
+  const wrong = violations.flatMap((one) => (one.tick < ticks ? one.labels : one.wrong));
+  const error = failureText(run) || (report.property_error && violationText(report.property_error));
+  if (error) return { tick: ticks, text: '', wrong: sentences(...wrong, error) };
+  const open = Object.keys(report.verdict).filter((name) => report.verdict[name] === 'open');
+  // The reason of such a violation names the limit already.
+  const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
+  const text = sentences(
+    end,
+    report.limit && !isLimitTold && limitText(report.limit),
+    open.length > 0 && t('story-open', { properties: open.map(titleOfProperty).join(', ') }),
+  );
+  return { tick: ticks, text: text || t('story-over'), wrong: sentences(...wrong) };
+}
+
+/** The requests that a scenario makes by itself are no faults. @param {Run} run */
+function faultsOf({ index, report }) {
+  const scheduled = new Set(report.schedule?.map(({ event }) => event));
+  return index.faults.all.filter(({ kind, event }) => kind !== 'request' || scheduled.has(event));
+}
+
+/** @param {Run} run @returns {Entry[]} */
+function faultEntries(run) {
+  const kinds = groupBy(faultsOf(run), ({ kind }) => kind);
+  return [...kinds.values()].flatMap((faults) =>
+    firstOf(faults, FAULTS_MAX, ({ event }) => eventEntry(run, event)),
+  );
+}
+
+/** The messages that are lost by chance. @param {Run} run */
+function lossEntries(run) {
+  const isLossy = Number(run.trace.header.settings.loss) > 0;
+  return isLossy ? firstEvent(run, byKind(run.trace).events('lose')) : [];
+}
+
+/** @param {Run} run @param {number} event @returns {Entry} */
+const eventEntry = (run, event) => ({
+  tick: run.trace.events.time[event],
+  text: eventText(run, event),
+});
+
+/**
+ * Tells the first of some things of one kind. The last entry says how many are left out.
+ * @template T
+ * @param {T[]} all @param {number} most @param {(one: T) => Entry} entryOf @returns {Entry[]}
+ */
+export function firstOf(all, most, entryOf) {
+  const told = all.slice(0, most).map(entryOf);
+  const count = all.length - told.length;
+  if (count === 0) return told;
+  const last = told[told.length - 1];
+  return told.with(-1, { ...last, text: sentences(last.text, t('story-more', { count })) });
+}
+
+/**
+ * Like `firstOf`, but it begins again after each crash, partition or the like, so that the reader
+ * learns what a fault has led to.
+ * @template {{ tick: number }} T
+ * @param {Run} run @param {T[]} all by time @param {number} most
+ * @param {(one: T) => Entry} entryOf @returns {Entry[]}
+ */
+export function firstAfterEachFault(run, all, most, entryOf) {
+  const faults = faultsOf(run).filter(({ message }) => message === null);
+  const told = faults.slice(0, FAULTS_MAX);
+  const periods = groupBy(all, ({ tick }) => told.findLastIndex((fault) => fault.tick <= tick));
+  return [...periods.values()].flatMap((some) => firstOf(some, most, entryOf));
+}
+
+/** The first of some events of one kind, if there is any.
+ * @param {Run} run @param {Iterable<number>} events @param {string[]} [names] @returns {Entry[]} */
+export const firstEvent = (run, events, names) =>
+  firstOf([...events], 1, (event) => ({ ...eventEntry(run, event), names }));
+
+/** How many nodes take part, and which are Byzantine. @param {Run} run */
+export function participantsText({ trace: { header } }) {
+  const { n, clients, byzantine } = header;
+  const count = byzantine.length;
+  return sentences(
+    tFor(header, 'story-participants', { n: n - clients }),
+    count > 0 && tFor(header, 'story-faulty', { count, nodes: nodesText(header, byzantine) }),
+  );
+}

@@ -1,0 +1,73 @@
+// A story as a numbered list, in which each entry leads to its moment. It is the tab Story.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { timeText } from '../../ui/names.js';
+import { coloredText } from '../../ui/values.js';
+import { defineView, isHovered } from '../../ui/view.js';
+import { currentEntry, storyOf } from './shown.js';
+
+/** @import { Store } from '../../store/store.js' */
+/** @import { Entry } from './entries.js' */
+
+/** @param {Pick<Entry, 'text' | 'wrong'>} entry */
+export const entryText = ({ text, wrong }) =>
+  html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
+
+/** @param {Store} store @param {Entry[]} story the one that is shown, or its beginning
+ * @param {(index: number) => number} [gapBefore] an entry, in px */
+export function storyList(store, story, gapBefore = () => 0) {
+  const current = currentEntry(store.state(), story);
+  /** @param {Entry} entry @param {number} index */
+  function item(entry, index) {
+    const { tick, node = null, wrong } = entry;
+    function show() {
+      store.dispatch({ type: 'seek', now: tick, entry: index });
+      // The workbench shows the lines and the variables of the selected node.
+      if (store.state().view === 'code' && node !== null)
+        store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
+    }
+    return html`<li .style=${`margin-block-start: ${gapBefore(index)}px`}>
+      <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
+        <b class="story-number" ?data-wrong=${wrong}>${index + 1}</b>
+        <span class="story-text">${entryText(entry)}</span>
+        <span class="story-time">${timeText(tick)}</span></button></li>`;
+  }
+  return html`<ol class="story" aria-label=${t('view-story')}>${story.map(item)}</ol>`;
+}
+
+/** The entries so far. Those that the reader has seen stay when the playhead goes back.
+ * @returns {(store: Store) => Entry[]} */
+export function entriesSoFar() {
+  let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
+  return (store) => {
+    const story = storyOf(store.state(), store.run());
+    const count = currentEntry(store.state(), story) + 1;
+    if (story !== seen.story || count > seen.count) seen = { story, count };
+    return story.slice(0, seen.count);
+  };
+}
+
+/** @param {Store} store @returns {number} it changes when a list must be rendered again */
+export const entryIndex = (store) =>
+  currentEntry(store.state(), storyOf(store.state(), store.run()));
+
+/** @type {import('../../store/family.js').FamilyView} */
+export const mount = defineView(({ el, store }) => {
+  const soFar = entriesSoFar();
+  return {
+    reads: [(state) => storyOf(state, store.run()), () => entryIndex(store)],
+    render() {
+      if (!store.run()) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+      return html`${storyList(store, soFar(store))}
+        <button class="plain link story-events" id="view-events"
+          @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>`;
+    },
+    // Only the list scrolls, and not the page, which on a phone shows the stage.
+    updated(_, previous) {
+      const entry = /** @type {HTMLElement | null} */ (el.querySelector('[aria-current=step]'));
+      if (!previous || !entry || isHovered(el)) return;
+      el.scrollTop = entry.offsetTop - el.clientHeight / 2;
+    },
+  };
+});

@@ -1,0 +1,137 @@
+// The story that the page shows, and its entry at the playhead. It is the story of the run, of its
+// counterexample, or of the worlds of a lesson. The remarks of a lesson replace parts of it.
+
+import { storyText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { exampleOf } from '../../store/examples.js';
+import { showsCounterexample } from '../../store/fault-model.js';
+import { current } from '../../store/history.js';
+import { followedNode, isFiltered } from '../../store/lesson-state.js';
+import { memoizeLast } from '../../trace/memoize.js';
+import { decodeValue } from '../../trace/scenario.js';
+import { tickOf } from '../../trace/time.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { labelOf, reasonText } from '../verdicts.js';
+
+/** @import { CheckReport } from '../../pkg/types.js' */
+/** @import { Remark } from '../../store/lesson-state.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from './entries.js' */
+
+/** @type {Entry[]} */
+const NO_STORY = [];
+/** Steps of a counterexample that are about no single node. */
+const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
+
+/** @param {State} state @param {Run | null} run @returns {Entry[]} by time */
+export function storyOf(state, run) {
+  if (!run || state.phase !== 'ready') return NO_STORY;
+  const { lesson, scenario, check, history } = state;
+  const report = showsCounterexample(state) ? check.report : null;
+  const followed = followedNode(state, run);
+  // Remarks are about the run of their step, and would answer an open question.
+  const hasRemarks = lesson?.phase !== 'asking' && !current(history)?.edit;
+  return compose(run, scenario, report, lesson?.runs, hasRemarks && lesson?.remarks, followed);
+}
+
+const compose = memoizeLast(
+  /**
+   * @param {Run} run @param {string} scenario @param {CheckReport | null} report
+   * @param {readonly Run[] | undefined} worlds @param {readonly Remark[] | false | undefined} remarks
+   * @param {number | null} followed
+   */
+  (run, scenario, report, worlds, remarks, followed) => {
+    if (report) return ofCounterexample(run, report);
+    if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds);
+    const [start, ...rest] = run.family.story(run);
+    const text = followedText(run, followed) ?? exampleOf(scenario)?.sentence ?? start.text;
+    return withRemarks([{ ...start, text }, ...rest], remarks || [], [run]);
+  },
+);
+
+/** @param {Run} run @param {number | null} node */
+function followedText({ trace }, node) {
+  if (node === null || !isFiltered({ followedNode: node, trace })) return null;
+  return t('story-followed', { node: nodeNamesOf(trace.header).name(node) });
+}
+
+/** @param {Run} run @param {CheckReport} report @returns {Entry[]} */
+function ofCounterexample({ trace: { header, events } }, { story, violation }) {
+  const at = (/** @type {{ ms: number }} */ moment) => Math.min(tickOf(moment), header.ticks);
+  const steps = story.map((step) => ({
+    tick: at(step),
+    text: storyText(step),
+    node: OF_ALL_NODES.includes(step.code) ? null : step.node,
+    event: step.event,
+    message: step.message && step.event !== null ? events.message[step.event] : null,
+  }));
+  if (!violation) return steps;
+  const label = labelOf(header, violation.property, 'violated');
+  const wrong = `${label}. ${reasonText(header, violation)}`;
+  return [...steps, { tick: at(violation), text: '', wrong }];
+}
+
+/** The first violation in each world. @param {readonly Run[]} worlds @returns {Entry[]} */
+function ofWorlds(worlds) {
+  const end = Math.max(...worlds.map(({ trace }) => trace.header.ticks));
+  const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
+    report.violations.slice(0, 1).map((violation) => ({
+      tick: Math.min(tickOf(violation), header.ticks),
+      text: '',
+      wrong: t('worlds-violated', {
+        world: i + 1,
+        label: labelOf(header, violation.property, 'violated'),
+      }),
+    })),
+  );
+  const wrong = violations.map((entry) => entry.wrong).join(' ');
+  return [
+    { tick: 0, text: t('worlds-moment') },
+    ...violations.filter(({ tick }) => tick < end).sort((a, b) => a.tick - b.tick),
+    { tick: end, text: t('worlds-end'), wrong },
+  ];
+}
+
+/**
+ * A remark replaces the entries in its time. Of several remarks, the last in the text counts.
+ * @param {Entry[]} entries @param {readonly Remark[]} remarks
+ * @param {readonly Run[]} runs a remark must fit one of them @returns {Entry[]}
+ */
+function withRemarks(entries, remarks, runs) {
+  const end = entries[entries.length - 1].tick;
+  const fitting = remarks.flatMap(({ text, node, settings, from, until }) => {
+    const run = runs.find((one) => hasSettings(one, settings));
+    if (!run) return [];
+    const tick = Math.min(from ?? run.trace.header.ticks, end);
+    return { tick, text, node, isRemark: true, until: until ?? Infinity };
+  });
+  const remarkAt = (/** @type {number} */ tick) =>
+    fitting.findLast((remark) => remark.tick <= tick && tick < remark.until);
+  return [
+    ...entries.filter(({ tick }) => !remarkAt(tick)),
+    ...fitting.filter((remark) => remarkAt(remark.tick) === remark),
+  ].sort((a, b) => a.tick - b.tick);
+}
+
+/** @param {Run} run @param {Record<string, string>} settings */
+const hasSettings = ({ trace: { header } }, settings) =>
+  Object.entries(settings).every(
+    ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
+  );
+
+/** Of several entries at the playhead, it is the one that was chosen. If none was, a run begins
+ * with its first entry, and otherwise shows the latest.
+ * @param {Pick<State, 'now' | 'entry'>} state @param {Entry[]} story
+ * @returns {number} an index; -1 if no entry has come yet */
+export function currentEntry({ now, entry }, story) {
+  const latest = story.findLastIndex(({ tick }) => tick <= now);
+  if (entry !== null && story[entry]?.tick === story[latest]?.tick) return entry;
+  return now === 0 ? Math.min(latest, 0) : latest;
+}
+
+/** @param {State} state @param {Run | null} run @returns {Entry | undefined} */
+export function shownEntry(state, run) {
+  const story = storyOf(state, run);
+  return story[currentEntry(state, story)];
+}
