@@ -126,7 +126,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
   const steps = stepsOf(page.state(), page.run());
-  assert.equal(steps.find(({ isCurrent }) => isCurrent)?.text, 'Validity is violated');
+  assert.match(steps.find(({ isCurrent }) => isCurrent)?.wrong ?? '', /^Validity is violated\./);
   await page.openRun(base);
   assert.deepEqual(stepsOf(page.state(), page.run()), []);
 });

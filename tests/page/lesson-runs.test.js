@@ -184,7 +184,8 @@ test('the merchant ships, and the run of the double spend stops at the reversal'
 test('while a remark is read, the block tree already shows what it tells', () => {
   const run = runOf('attacks', 0);
   const { remarks, show } = parseLesson(textOf('attacks')).steps[0];
-  const state = { lesson: { remarks, show }, playing: true, ticks: run.trace.header.ticks };
+  const lesson = changedLesson(null, { remarks, show, phase: 'done' });
+  const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
   const shown = momentsOf('attacks', 0).map(
     (now) => draw(sceneAt(run, { ...state, now })).text.match(/data-merchant="(\w+)"/)?.[1],
   );

@@ -11,7 +11,6 @@ import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
 import { uncalledFunctions } from '../../www/views/editor/view.js';
-import { stepFrom } from '../../www/views/story/step.js';
 import { picture } from '../../www/views/stage/view.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
@@ -127,11 +126,4 @@ test('the log has each printed line once, also if nothing else happens at its mo
     'Node 1 starts with value B. Node 1 prints “early”. Node 0 prints “late”. ' +
       'Node 1 prints “late”.',
   ]);
-});
-
-test('beside the editor, a step is one event', () => {
-  const store = storeAt(scenario("me.broadcast('a')", 'n=3'), 1, { view: 'code' });
-  const run = /** @type {Run} */ (store.run());
-  store.dispatch(stepFrom(store, -1));
-  assert.equal(store.state().now, run.index.previousTick(run.trace.header.ticks));
 });

@@ -295,7 +295,7 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
     const heads = events('head', 'reorganise');
     const chain = chainTo(heads.at(-1)?.about);
     assert.equal(Number(text.match(/That has (\d+)/)?.[1] ?? 0), chain.length, where);
-    if (chain.length > 0) assert.ok(text.includes(`node ${blocks.miner[chain[0]]} mined`), where);
+    if (chain.length > 0) assert.ok(text.includes(`miner ${blocks.miner[chain[0]]} mined`), where);
     const at = heads.findLastIndex(({ kind }) => kind === 'reorganise');
     const [old, next] = [heads[at - 1], heads[at]].map((head) => chainTo(head?.about));
     const [gaveUp, count = 1] = text.match(/gave up its last (\d+)?/) ?? [];

@@ -110,8 +110,12 @@ test('a loyal pair gets the same messages in two worlds, as a general among thre
 test('the arrows follow the report of the general that a remark is about', () => {
   const run = load(SIX.scenario);
   const { ticks } = run.trace.header;
-  const lesson = { show: SIX.show, remarks: SIX.remarks.slice(0, 1), phase: 'done' };
-  const scene = sceneAt(run, { now: ticks, ticks, lesson });
+  const lesson = changedLesson(null, {
+    show: SIX.show,
+    remarks: SIX.remarks.slice(0, 1),
+    phase: 'done',
+  });
+  const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
   const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
   const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
   assert.equal(
@@ -144,9 +148,13 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
 
 test('the tree grows by one branch with each remark', () => {
   const run = load(withoutMoment(GROWING.scenario).plain);
-  const lesson = { show: GROWING.show, remarks: GROWING.remarks, phase: 'done' };
+  const lesson = changedLesson(null, {
+    show: GROWING.show,
+    remarks: GROWING.remarks,
+    phase: 'done',
+  });
   const reports = GROWING.remarks.map(({ from }) => {
-    const scene = sceneAt(run, { now: from || 32_000, ticks: Infinity, lesson });
+    const scene = sceneAt(run, { phase: 'ready', now: from || 32_000, ticks: Infinity, lesson });
     const { pen, tree } = svgPen({ width: 400, height: 800 }, LIGHT);
     treePicture(scene, reportTree(scene.now, 1), { width: 400, height: 800 }).draw(pen);
     return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
@@ -247,7 +255,12 @@ test('one remark at a time is shown: from its time on, in its runs, after the an
   /** @param {number} n @param {'done' | 'asking'} [phase] */
   const shown = (n, phase = 'done') =>
     storyOf(
-      { ...INITIAL_STATE, phase: 'ready', lesson: changedLesson(null, { remarks, phase }) },
+      {
+        ...INITIAL_STATE,
+        phase: 'ready',
+        ticks: Infinity,
+        lesson: changedLesson(null, { remarks, phase }),
+      },
       load(`${OM}&n=${n}`),
     ).flatMap(({ text, isRemark }) => (isRemark ? text : []));
   assert.deepEqual(

@@ -40,8 +40,8 @@ for (const text of [
 }
 
 test('after a step, the sentence tells that event', () => {
-  const store = stepped(storeAt('v=2&alg=paxos&n=3', 0.1), 1);
-  assert.match(sentenceIn(store), /“(prepare|promise)”/);
+  const store = stepped(storeAt('v=2&alg=om&n=4&t=1', 0.9), 1);
+  assert.match(sentenceIn(store), /^General \d hears from General \d/);
 });
 
 const GREETINGS = ['hello', 'ping', 'pong', 'bye', 'known', 'news'];

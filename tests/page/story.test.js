@@ -27,7 +27,7 @@ const endOf = (keys) => endingOf(load(`v=2&alg=om&${keys}`));
 test('each kind of end has its own sentence', () => {
   assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\. Validity is violated\./);
   assert.match(endOf('n=4&t=1'), /decide to attack, as the commander ordered\.$/);
-  assert.match(endOf('n=3&t=1'), /more than 3m generals.*but General 1 decides to retreat/);
+  assert.match(endOf('n=3&t=1'), /at least 4 generals.*but General 1 decides to retreat/);
   assert.match(endOf('n=7&faulty=0&m=2&strategy=split'), /The commander is faulty\.$/);
   assert.match(
     endOf('n=4&m=0&faulty=0&strategy=split'),

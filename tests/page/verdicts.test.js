@@ -24,12 +24,7 @@ function open(text) {
     moments: [...new Set(run.trace.events.time)],
     narration: (/** @type {number} */ tick) => sentenceAt(run, tick),
     shown: (/** @type {number} */ tick) =>
-      Object.fromEntries(
-        Array.from(
-          markup(tick).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
-          ([, name, status]) => [name, status],
-        ),
-      ),
+      Object.fromEntries(badges(run, tick).map(({ name, verdict }) => [name, verdict])),
   };
 }
 
@@ -97,7 +92,7 @@ test('a program with properties of its own gets their verdict, and none about de
     [shown(1999), shown(2000)],
     [{ invariant_zero: 'held' }, { invariant_zero: 'violated' }],
   );
-  assert.match(markup(2000), /Zero: violated/);
+  assert.match(markup(2000), /“Zero” does not hold/);
   assert.doesNotMatch(JSON.stringify([narration(0), narration(2000)]), /agree|decide/);
 });
 
@@ -121,7 +116,7 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
   );
   assert.deepEqual(
     [first.at(-1)?.label, last.at(-1)?.label],
-    ['First term', 'First term: violated'],
+    ['First term', '“First term” does not hold'],
   );
 });
 
@@ -152,7 +147,7 @@ test('a node that decides otherwise and crashes violates agreement, in badge and
     ),
   );
   assert.equal(shown(end).agreement, 'violated');
-  assert.match(ending, /^Violated: agreement\. Node 0 has decided A, and node \d has decided B\.$/);
+  assert.match(ending, /A ×1 · B ×2\. Agreement is violated\.$/);
 });
 
 test('a false invariant is shown beside the properties of consensus', () => {
@@ -165,7 +160,7 @@ test('a false invariant is shown beside the properties of consensus', () => {
     termination: 'held',
     invariant_never: 'violated',
   });
-  assert.match(ending, /agree on A\. Violated: never\./);
+  assert.match(ending, /agree on A\. “Never” does not hold\.$/);
 });
 
 test('the last sentence claims nothing about inputs that differ or are tied', () => {
@@ -189,7 +184,7 @@ test('a mere limit leaves termination open, and a deadline after the last event 
     /^The run ends at its time limit of 1,200 ms\. Still open: .*termination\.$/,
   );
   assert.equal(late.shown(late.end).termination, 'violated');
-  assert.match(late.ending, /^Violated: termination\. .* 0, 1\. The run ends at its deadline/);
+  assert.match(late.ending, /Termination is violated\. .* 0, 1\. The run ends at its deadline/);
 });
 
 test('among generals the timeline names the first round that still has a message to come', () => {

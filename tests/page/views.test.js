@@ -14,9 +14,9 @@ const stateOf = (query) => ({
   ...readViewOptions(`https://host.example/?${query}`),
 });
 
-test('there are five tabs, and only Diagram has two views', () => {
+test('there are five tabs, and Story and Diagram have two views', () => {
   const counts = TABS.map((tab) => Object.values(VIEWS).filter((view) => view.tab === tab).length);
-  assert.deepEqual(counts, [1, 2, 1, 1, 1]);
+  assert.deepEqual(counts, [2, 1, 2, 1, 1]);
   for (const name of Object.keys(VIEWS)) assert.ok(viewTitle(INITIAL_STATE, name));
 });
 
@@ -39,9 +39,9 @@ test('a link opens the view that it names, and Share writes the same name', () =
   }
 });
 
-test('any other name opens Details', () => {
+test('any other name opens Story', () => {
   for (const name of ['unknown', 'stage', 'constructor'])
-    assert.equal(activeView(stateOf(`view=${name}`)), 'details');
+    assert.equal(activeView(stateOf(`view=${name}`)), 'story');
 });
 
 test('the store has at most 30 fields', () => {

@@ -31,14 +31,17 @@ export const nodeNamesOf = (header) => ({
 });
 
 /** A longer list of nodes is only counted. */
-const LISTED_MAX = 6;
+export const LISTED_MAX = 7;
 
 /** @param {Header} header @param {number[]} nodes
  * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes" */
 export function nodesText(header, nodes) {
   if (nodes.length === 1) return nodeNamesOf(header).name(nodes[0]);
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
-  const list = formatList(nodes.map((node) => nodeName(namesIn(header), node)));
+  const [first, ...others] = nodes.toSorted((a, b) => a - b);
+  if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
+    return formatList([nodesText(header, [first]), nodesText(header, others)]);
+  const list = formatList([first, ...others].map((node) => nodeName(namesIn(header), node)));
   return tFor(header, 'node-list', { list });
 }
 

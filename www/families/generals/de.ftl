@@ -288,7 +288,11 @@ generals-story-lie =
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
 story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .nobody = Kein loyaler General ist übrig, der entscheidet.
-    .bound = OM(m) braucht höchstens m Verräter und mehr als 3m Generäle, und hier ist m = { $m }.
+    .bound =
+        { $m ->
+            [0] OM(0) verträgt keinen Verräter.
+           *[other] OM({ $m }) verträgt nur { $m } Verräter, unter mindestens { $n } Generälen.
+        }
     .agreed =
         { $validity ->
             [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber

@@ -294,7 +294,12 @@ generals-story-lie =
 generals-story-decided = The loyal generals have decided: { $counts }.
 story-generals = Watch whether the loyal generals decide the same.
     .nobody = No loyal general is left to decide.
-    .bound = OM(m) needs at most m traitors and more than 3m generals, and here m is { $m }.
+    .bound =
+        { $m ->
+            [0] OM(0) tolerates no traitor.
+            [one] OM(1) tolerates only 1 traitor, among at least 4 generals.
+           *[other] OM({ $m }) tolerates only { $m } traitors, among at least { $n } generals.
+        }
     .agreed =
         { $validity ->
             [held] The loyal generals decide to { $value }, as the commander ordered.

@@ -46,13 +46,6 @@ function oralEntries(run) {
 const generalsDecisions = (run) =>
   decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
 
-/** Whether Theorem 1 of Lamport, Shostak and Pease does not apply.
- * @param {Run['trace']['header']} header */
-function isBeyondTheorem({ n, faulty, settings }) {
-  const m = Number(settings.m);
-  return faulty.length > m || n <= 3 * m;
-}
-
 /** What the commander tells whom. @param {Run} run @returns {Entry[]} */
 function orderEntries(run) {
   const { header, messages } = run.trace;
@@ -67,7 +60,7 @@ function orderEntries(run) {
   const texts = Array.from(
     groupBy(orders, (id) => said[id]),
     ([value, ids]) => {
-      const to = ids.map((id) => messages.to[id]).sort((a, b) => a - b);
+      const to = ids.map((id) => messages.to[id]);
       const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
       return t(id, { nodes: nodesText(header, to), value: valueText(run, value) });
     },
@@ -110,14 +103,17 @@ function endText(run) {
   const validity = isOral(run) ? verdict.validity : 'other';
   const isAgreed = verdict.agreement === 'held' && verdict.termination === 'held';
   const value = markedValue(header, loyal[0]);
-  const isExplained = isOral(run) && !isFlat(run) && isBeyondTheorem(header);
+  const m = Number(header.settings.m);
+  // Theorem 1 of Lamport, Shostak and Pease does not apply.
+  const isBeyondBound =
+    isOral(run) && !isFlat(run) && (header.faulty.length > m || header.n <= 3 * m);
   return sentences(
     isAgreed
       ? t('story-generals.agreed', { value, validity })
       : decidedText(run, generalsDecisions(run)),
     run.report.violations.length > 0 &&
-      isExplained &&
-      t('story-generals.bound', { m: Number(header.settings.m) }),
+      isBeyondBound &&
+      t('story-generals.bound', { m, n: 3 * m + 1 }),
   );
 }
 

@@ -532,5 +532,6 @@ story-chains =
     .confirmed = Die korrekten Miner sind sich über alle bestätigten Blöcke einig.
     .different = Von { $nodeCount } korrekten Minern haben höchstens { $same } dieselbe Kette.
     .attacker = Der Angreifer hat { $count } der Blöcke geschürft.
+    .secret = Die Kette des Angreifers endet mit Block { $height } und bleibt geheim.
     .nobody = Es gibt keinen korrekten Miner.
     .no-blocks = Kein Block wurde geschürft.

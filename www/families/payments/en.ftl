@@ -560,5 +560,6 @@ story-chains =
     .confirmed = The correct miners agree on all confirmed blocks.
     .different = Of { $nodeCount } correct miners, at most { $same } share a chain.
     .attacker = The attacker has mined { $count } of the blocks.
+    .secret = The attacker’s chain ends with block { $height }, and stays secret.
     .nobody = There is no correct miner.
     .no-blocks = No block was mined.

@@ -17,8 +17,8 @@ import { groupBy } from '../../trace/binary-search.js';
  * @property {number} depth its confirmations now, 0 if the chain does not contain it
  * @property {Moment | null} shipped
  * @property {Moment | null} reversed when it last left the chain after it was final
- * @property {boolean} unpaid goods were shipped, and their payment was reversed and has not become
- *   final again
+ * @property {boolean} unpaid goods were shipped, and their payment was reversed and is not
+ *   back in the chain
  * @property {number} lost the value of these goods; an honest client's payments have none
  */
 /**
@@ -47,15 +47,16 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
     const held = payments.held(tick, shop, payment.position);
     const now = chain.depthIn(payment.id, chain.head(tick, shop));
     const sent = shipped(tick, payment).at(0) ?? null;
-    const paid = payments.settled(tick, shop, payment.position)?.value === sent?.value;
+    const reversal = reversed(tick, payment).at(-1) ?? null;
+    const unpaid = sent !== null && reversal !== null && now?.value !== sent.value;
     return {
       payment,
       seen: held && { tick: held.since, value: held.value },
       depth: now?.depth ?? 0,
       shipped: sent,
-      reversed: reversed(tick, payment).at(-1) ?? null,
-      unpaid: sent !== null && !paid,
-      lost: sent && !paid ? (payment.versions[sent.value]?.amount ?? 0) : 0,
+      reversed: reversal,
+      unpaid,
+      lost: unpaid ? (payment.versions[sent.value]?.amount ?? 0) : 0,
     };
   };
   const entries = (/** @type {number} */ tick) =>

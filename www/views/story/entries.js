@@ -1,7 +1,7 @@
 // The story of a run: a short list of its main events. A family gives those that it knows. The
 // faults, the violations and the end are added here, in the same way for all families.
 
-import { limitText, titleOfProperty, violationText } from '../../i18n/core.js';
+import { errorText, limitText, titleOfProperty, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
@@ -82,16 +82,20 @@ function violationsOf(run) {
     return {
       tick,
       labels,
-      wrong: sentences(...labels.toSpliced(1, 0, whyViolated(header, all[0]))),
+      wrong: sentences(...labels.with(0, wrongText(header, all[0]))),
     };
   });
 }
 
-/** That the run is over goes without saying in its last entry.
- * @param {Header} header @param {Violation} violation */
-function whyViolated(header, violation) {
-  const isObvious = ['stop', 'rest'].includes(violation.end?.code ?? '');
-  return reasonText(header, isObvious ? { ...violation, end: null } : violation);
+/** What is violated, and why. @param {Header} header @param {Violation} violation */
+export function wrongText(header, violation) {
+  const { property, reason, error, end } = violation;
+  const label = `${labelOf(header, property, 'violated')}.`;
+  // The reason of a property in Python would repeat its label.
+  if (reason === 'false') return sentences(label, error && errorText(error));
+  // That the run is over goes without saying in its last entry.
+  const isObvious = ['stop', 'rest'].includes(end?.code ?? '');
+  return sentences(label, reasonText(header, { ...violation, end: isObvious ? null : end }));
 }
 
 /** How the run ended. It names every verdict of the core that is violated or open.

@@ -11,7 +11,8 @@ import { memoizeLast } from '../../trace/memoize.js';
 import { decodeValue } from '../../trace/scenario.js';
 import { tickOf } from '../../trace/time.js';
 import { nodeNamesOf } from '../../ui/names.js';
-import { labelOf, reasonText } from '../verdicts.js';
+import { labelOf } from '../verdicts.js';
+import { wrongText } from './entries.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
 /** @import { Remark } from '../../store/lesson-state.js' */
@@ -32,21 +33,29 @@ export function storyOf(state, run) {
   const followed = followedNode(state, run);
   // Remarks are about the run of their step, and would answer an open question.
   const hasRemarks = lesson?.phase !== 'asking' && !current(history)?.edit;
-  return compose(run, scenario, report, lesson?.runs, hasRemarks && lesson?.remarks, followed);
+  return compose(
+    run,
+    scenario,
+    report,
+    lesson?.runs,
+    hasRemarks && lesson?.remarks,
+    followed,
+    state.ticks,
+  );
 }
 
 const compose = memoizeLast(
   /**
    * @param {Run} run @param {string} scenario @param {CheckReport | null} report
    * @param {readonly Run[] | undefined} worlds @param {readonly Remark[] | false | undefined} remarks
-   * @param {number | null} followed
+   * @param {number | null} followed @param {number} lastTick
    */
-  (run, scenario, report, worlds, remarks, followed) => {
+  (run, scenario, report, worlds, remarks, followed, lastTick) => {
     if (report) return ofCounterexample(run, report);
-    if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds);
+    if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.family.story(run);
     const text = followedText(run, followed) ?? exampleOf(scenario)?.sentence ?? start.text;
-    return withRemarks([{ ...start, text }, ...rest], remarks || [], [run]);
+    return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },
 );
 
@@ -67,9 +76,7 @@ function ofCounterexample({ trace: { header, events } }, { story, violation }) {
     message: step.message && step.event !== null ? events.message[step.event] : null,
   }));
   if (!violation) return steps;
-  const label = labelOf(header, violation.property, 'violated');
-  const wrong = `${label}. ${reasonText(header, violation)}`;
-  return [...steps, { tick: at(violation), text: '', wrong }];
+  return [...steps, { tick: at(violation), text: '', wrong: wrongText(header, violation) }];
 }
 
 /** The first violation in each world. @param {readonly Run[]} worlds @returns {Entry[]} */
@@ -96,14 +103,14 @@ function ofWorlds(worlds) {
 /**
  * A remark replaces the entries in its time. Of several remarks, the last in the text counts.
  * @param {Entry[]} entries @param {readonly Remark[]} remarks
- * @param {readonly Run[]} runs a remark must fit one of them @returns {Entry[]}
+ * @param {readonly Run[]} runs a remark must fit one of them
+ * @param {number} lastTick of the playhead @returns {Entry[]}
  */
-function withRemarks(entries, remarks, runs) {
-  const end = entries[entries.length - 1].tick;
+function withRemarks(entries, remarks, runs, lastTick) {
   const fitting = remarks.flatMap(({ text, node, settings, from, until }) => {
     const run = runs.find((one) => hasSettings(one, settings));
     if (!run) return [];
-    const tick = Math.min(from ?? run.trace.header.ticks, end);
+    const tick = Math.min(from ?? run.trace.header.ticks, lastTick);
     return { tick, text, node, isRemark: true, until: until ?? Infinity };
   });
   const remarkAt = (/** @type {number} */ tick) =>
@@ -122,12 +129,12 @@ const hasSettings = ({ trace: { header } }, settings) =>
 
 /** Of several entries at the playhead, it is the one that was chosen. If none was, a run begins
  * with its first entry, and otherwise shows the latest.
- * @param {Pick<State, 'now' | 'entry'>} state @param {Entry[]} story
+ * @param {Pick<State, 'now' | 'ticks' | 'entry'>} state @param {Entry[]} story
  * @returns {number} an index; -1 if no entry has come yet */
-export function currentEntry({ now, entry }, story) {
+export function currentEntry({ now, ticks, entry }, story) {
   const latest = story.findLastIndex(({ tick }) => tick <= now);
   if (entry !== null && story[entry]?.tick === story[latest]?.tick) return entry;
-  return now === 0 ? Math.min(latest, 0) : latest;
+  return now === 0 && ticks > 0 ? Math.min(latest, 0) : latest;
 }
 
 /** @param {State} state @param {Run | null} run @returns {Entry | undefined} */

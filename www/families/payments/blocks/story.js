@@ -160,11 +160,13 @@ export function chainsText(run) {
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
   const best = chain.blocks.filter(({ position }) => chain.within(position, chain.best(ticks)));
   const count = best.filter(({ miner }) => byzantine.includes(miner)).length;
+  const secret = chain.blocks.findLast(({ position }) => minersOf(run).isSecret(ticks, position));
   const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   return sentences(
     t(`story-chains.${kind}`, { same, nodeCount, height }),
     byzantine.length > 0 && shipped.length === 0 && t('story-chains.attacker', { count }),
+    secret && t('story-chains.secret', { height: secret.height }),
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length }),
   );
 }
