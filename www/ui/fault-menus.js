@@ -85,7 +85,7 @@ const valuesOf = ({ run, valid }) => [
 ];
 
 /** @param {Run} run @param {string} value its name, or x for silence */
-function valueText(run, value) {
+function choiceText(run, value) {
   if (value === 'u') return t('fault-no-proposal');
   return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
@@ -97,7 +97,7 @@ export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
     node: name(node),
     peer: name(peer),
     count,
-    value: kind === 'alter' || kind === 'input' ? valueText(run, String(value)) : value,
+    value: kind === 'alter' || kind === 'input' ? choiceText(run, String(value)) : value,
     ms: Number(value) / MS,
   });
 }
@@ -125,12 +125,12 @@ function lieSelect(menu, node, id, lines) {
   const targets = lines.map(({ target }) => target);
   const choose = (/** @type {Event} */ event) =>
     menu.openEdited(setLies(menu, node, targets, inputValue(event) || null));
-  const option = (/** @type {string} */ value, text = capitalize(valueText(menu.run, value))) =>
+  const option = (/** @type {string} */ value, text = capitalize(choiceText(menu.run, value))) =>
     html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
   const automatic =
     isAll || chosen
       ? t('fault-automatic')
-      : t('fault-automatic-value', { value: valueText(menu.run, says) });
+      : t('fault-automatic-value', { value: choiceText(menu.run, says) });
   return html`<li class="lie-line ${isAll ? 'lie-all' : ''}" data-line=${isAll ? nothing : id}>
     <label for="lie-${id}">${isAll ? t('fault-to-all') : capitalize(menu.name(to))}</label>
     <select id="lie-${id}" class="field" @change=${choose}>

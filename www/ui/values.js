@@ -50,6 +50,10 @@ export function markedValue(subject, letter) {
   return `{${letter[0]}:${wordOf(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
 }
 
+/** A value of a run as an argument of a sentence.
+ * @param {Header} header @param {number | null} value */
+export const valueText = (header, value) => markedValue(header, valueName(header, value));
+
 /** A value of a run.
  * @param {Header} header @param {number | null} value @param {string} [otherwise] */
 export function valueLabel(header, value, otherwise) {

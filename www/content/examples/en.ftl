@@ -40,7 +40,7 @@ example-blockchain = A blockchain orders payments
     .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
 example-double-spend = Double spend: the merchant loses
-    .text = The merchant delivers the goods after two blocks. Then an attacker publishes a longer
+    .text = The merchant ships the goods after two blocks. Then an attacker publishes a longer
         chain without the payment. The merchant gets no money.
 example-majority-same = Majority of all nodes
     .text = Every node tells all others its value, once. D is the most common value of the honest

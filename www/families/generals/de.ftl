@@ -235,7 +235,6 @@ event-claim = { $node } sagte { $value }
 
 lesson-picture-generals = Posteingang
 
-generals-reason-nodes = { $count } Generäle
 generals-reason-faulty =
     Er ist ein Verräter. Darum muss er sich nicht daran halten und kann anderen etwas anderes sagen.
 reason-so = Also entscheidet er sich für { $value }.

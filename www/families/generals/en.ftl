@@ -242,7 +242,6 @@ lesson-picture-generals = Inbox
 
 ## Why a general decides as it does
 
-generals-reason-nodes = { $count } generals
 generals-reason-faulty =
     It is a traitor, so it need not act on this, and it may tell others something else.
 reason-so = So it decides to { $value }.

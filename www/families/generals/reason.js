@@ -2,16 +2,9 @@
 
 import { capitalize, formatList, t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
-import { namesIn, nodeName } from '../../ui/names.js';
-import { markedValue } from '../../ui/values.js';
-import {
-  liesText,
-  NAMED_MAX,
-  nodesText,
-  programReason,
-  valueText,
-  votesText,
-} from '../../views/details/reason.js';
+import { LISTED_MAX, namesIn, nodeName, nodesText } from '../../ui/names.js';
+import { markedValue, valueText } from '../../ui/values.js';
+import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import { COMMANDER, isFlat, isOral, orderHeld, reportOf } from './orders.js';
 
 /** @import { Header, ReportTree } from '../../pkg/types.js' */
@@ -29,7 +22,7 @@ const countIn = ({ levels }, symbol) =>
 function branchesText(header, ids) {
   const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeName(namesIn(header), id));
   const args = { count: names.length, names: formatList(names) };
-  const branches = t(names.length > NAMED_MAX ? 'reason-branches.many' : 'reason-branches', args);
+  const branches = t(names.length > LISTED_MAX ? 'reason-branches.many' : 'reason-branches', args);
   const commander = ids.includes(COMMANDER) && nodesText(header, [COMMANDER]);
   return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
 }

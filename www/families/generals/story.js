@@ -5,14 +5,13 @@ import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
-import { markedValue } from '../../ui/values.js';
+import { markedValue, valueText } from '../../ui/values.js';
 import {
   decidedText,
   decisionEntries,
   decisionsOf,
   lieEntries,
   silenceEntries,
-  valueText,
 } from '../../views/story/decisions.js';
 import { participantsText, tell } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
@@ -62,7 +61,7 @@ function orderEntries(run) {
     ([value, ids]) => {
       const to = ids.map((id) => messages.to[id]);
       const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
-      return t(id, { nodes: nodesText(header, to), value: valueText(run, value) });
+      return t(id, { nodes: nodesText(header, to), value: valueText(run.trace.header, value) });
     },
   );
   return [
@@ -89,7 +88,7 @@ function voteText(run, event) {
     a: markedValue(header, 'a'),
     r: markedValue(header, 'r'),
     isTie: attack === retreat,
-    value: valueText(run, events.value[event]),
+    value: valueText(run.trace.header, events.value[event]),
   });
 }
 

@@ -430,10 +430,10 @@ reason-chain =
         Bei { $time } wechselte er zu einer gleich langen Kette, die mit einem Block von { $miner }
         endete. Manche Miner tun das bei Gleichstand. Dafür gab er { reason-replaced } auf.
     .behind =
-        Andere Knoten haben eine Kette, die { reason-blocks } hat. Sie hat ihn nicht vollständig
+        Andere Miner haben eine Kette, die { reason-blocks } hat. Sie hat ihn nicht vollständig
         erreicht.
     .fork =
-        Andere Knoten haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
+        Andere Miner haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
         ist.
 reason-blocks =
     { $height ->

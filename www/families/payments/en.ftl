@@ -10,7 +10,7 @@ runs-setting-confirmations = confirmations
 runs-fact-faulty_blocks = attacker’s blocks of 100
 runs-fact-stale = stale blocks
 runs-fact-forks = forks
-runs-fact-shipped_lost = goods delivered without payment
+runs-fact-shipped_lost = goods shipped without payment
     .is-0 = the merchant does not lose
     .is-1 = the merchant loses
 runs-fact-last_heard_ms = ms until the last node hears
@@ -111,7 +111,7 @@ payments-event-confirm =
        *[other] confirmations
     }.
 payments-event-reverse = For { $node } { $value } was final, but now it is reversed.
-payments-event-ship = The merchant ({ $node }) delivers the goods for { $value }.
+payments-event-ship = The merchant ({ $node }) ships the goods for { $value }.
 payments-view-diagram = Payments
 
 ## Sentences that only payments have.
@@ -452,8 +452,8 @@ reason-chain =
     .as-long =
         At { $time } it changed to an equally long chain, which ended in a block of { $miner }. Some
         miners do so in a tie. For that it gave up { reason-replaced }.
-    .behind = Other nodes have a chain of { reason-blocks }, which has not reached it in full.
-    .fork = Other nodes have another chain, of { reason-blocks }, which is not longer.
+    .behind = Other miners have a chain of { reason-blocks }, which has not reached it in full.
+    .fork = Other miners have another chain, of { reason-blocks }, which is not longer.
 reason-blocks =
     { $height ->
         [one] 1 block
@@ -471,10 +471,10 @@ reason-payment =
     }.
     .missing = Payment { $payment } is not in its chain.
 reason-merchant =
-    As the merchant, it delivered the goods at { $time }, when { $version } had enough
+    As the merchant, it shipped the goods at { $time }, when { $version } had enough
     confirmations.
     .waits =
-        As the merchant, it delivers the goods when the payment is in its chain with { $count ->
+        As the merchant, it ships the goods when the payment is in its chain with { $count ->
             [one] 1 confirmation
            *[other] { $count } confirmations
         }.

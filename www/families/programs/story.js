@@ -8,6 +8,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, stateAt } from '../../trace/node-state.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { valueText } from '../../ui/values.js';
 import {
   agreementText,
   decidedText,
@@ -15,7 +16,6 @@ import {
   decisionsOf,
   inputsText,
   lieEntries,
-  valueText,
 } from '../../views/story/decisions.js';
 import { firstAfterEachFault, participantsText, tell } from '../../views/story/entries.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';
@@ -54,7 +54,10 @@ function startText(run) {
   const { settings, inputs } = run.trace.header;
   if (settings.problem === 'custom' || isReplicatedLog(run.trace)) return participantsText(run);
   if (settings.problem !== 'generals') return inputsText(run);
-  return sentences(participantsText(run), t('story-sender', { value: valueText(run, inputs[0]) }));
+  return sentences(
+    participantsText(run),
+    t('story-sender', { value: valueText(run.trace.header, inputs[0]) }),
+  );
 }
 
 /** The changes of a field, without the value with which each node begins.

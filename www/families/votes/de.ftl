@@ -115,8 +115,8 @@ reason-vote =
         [0] Er hört niemanden
        *[other] { $votes }
     }.
-    .silent = Von { $who } hat er keine Stimme.
-    .unknown = Was von { $who } kam, zeichnet dieser Lauf nicht auf. Es kann gelogen sein.
+    .silent = Nicht gehört hat er { $who }.
+    .unknown = Für { $who } zeichnet dieser Lauf keine Stimmen auf. Sie können gelogen sein.
     .own = Sein eigenes { $value } zählt auch als Stimme.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.

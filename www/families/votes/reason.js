@@ -6,14 +6,9 @@ import { changesOf, hasStates } from '../../trace/node-state.js';
 import { neighboursOf } from '../../trace/run.js';
 import { UNSURE } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
-import {
-  byValue,
-  lastEvent,
-  liesText,
-  nodesText,
-  valueText,
-  votesText,
-} from '../../views/details/reason.js';
+import { nodesText } from '../../ui/names.js';
+import { valueText } from '../../ui/values.js';
+import { byValue, lastEvent, liesText, votesText } from '../../views/details/reason.js';
 import { heardBy, hearingText } from './field/hearing.js';
 
 /** @import { Header } from '../../pkg/types.js' */

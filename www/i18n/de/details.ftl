@@ -53,7 +53,6 @@ details-outcome =
     .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
     .pending = Sie war noch unterwegs, als der Lauf endete.
 
-reason-nodes = { $count } Knoten
 reason-says =
     { $who } { $count ->
         [one] sagt

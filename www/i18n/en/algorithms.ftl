@@ -137,7 +137,7 @@ about-lottery = { core-algorithms.lottery }
         time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
     .step-pay = If a client pays, its payments spread by [gossip].
     .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
-        merchant delivers the goods.
+        merchant ships the goods.
     .step-link = Only with network=p2psimpy: the nodes connect with hello messages and check their
         connections with pings. A node ends a connection while no answer comes.
 

@@ -330,7 +330,7 @@ core-help =
     .winners = How many nodes mine a block in each slot.
     .leader = Who can mine blocks: all nodes, or only the honest ones.
     .confirmations = How many blocks a payment needs to be confirmed, its own block included. Then
-        the merchant, who is the first honest node, delivers the goods.
+        the merchant, who is the first honest node, ships the goods.
     .gamma = The share of the honest miners that go on with a block of the faulty nodes when two
         chains are equally long.
     .blocks = The run ends when the chain of every correct node that can get blocks has this many,
@@ -449,7 +449,7 @@ core-measures =
     .heads = In how many different blocks the chains of the honest nodes end.
     .faulty_blocks = How many blocks of the longest chain faulty nodes mined. If a selfish miner
         is ahead in the end, its chain counts, up to the height of the public one.
-    .shipped = For how many payments the merchant delivered the goods.
+    .shipped = For how many payments the merchant shipped the goods.
     .shipped_lost = How many of these payments are not in the merchant's chain in the end.
     .settled = For how many payments all correct nodes end with the same version.
     .missed_entries = How many entries of the schedule changed nothing.

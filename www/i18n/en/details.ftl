@@ -59,9 +59,8 @@ details-outcome =
     .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
     .pending = It was still on its way when the run ended.
 
-## Why a node has its value. $who is a list of names, or `reason-nodes`.
+## Why a node has its value. $who names one node or several.
 
-reason-nodes = { $count } nodes
 reason-says =
     { $who } { $count ->
         [one] says

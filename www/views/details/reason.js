@@ -1,34 +1,22 @@
 // Parts of the reason for a node's value that several families use. A reason is a few sentences
 // with the markup of `coloredText`. It has only facts of the trace.
 
-import { formatList, t, tFor } from '../../i18n/index.js';
+import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
 import { clipped } from '../../trace/fields.js';
 import { changesOf } from '../../trace/node-state.js';
-import { valueName } from '../../trace/votes.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
-import { nodeNamesOf, timeText } from '../../ui/names.js';
-import { markedValue } from '../../ui/values.js';
+import { nodesText, timeText } from '../../ui/names.js';
+import { valueText } from '../../ui/values.js';
 
 /** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /** @typedef {{ from: number, value: number }} Vote */
 
-/** More nodes are counted, not named. */
-export const NAMED_MAX = 7;
 /** The most characters of a timer's name. */
 const NAME_MAX = 32;
-
-/** @param {Header} header @param {number | null} value */
-export const valueText = (header, value) => markedValue(header, valueName(header, value));
-
-/** The names of some nodes, or their number. @param {Header} header @param {number[]} nodes */
-export const nodesText = (header, nodes) =>
-  nodes.length > NAMED_MAX
-    ? tFor(header, 'reason-nodes', { count: nodes.length })
-    : formatList(nodes.toSorted((a, b) => a - b).map(nodeNamesOf(header).name));
 
 /** @param {Vote[]} votes @returns {[number, Vote[]][]} by value, the most votes first */
 export const byValue = (votes) =>

@@ -4,10 +4,9 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { valueName } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
-import { countsText, markedValue } from '../../ui/values.js';
+import { countsText, valueText } from '../../ui/values.js';
 import { firstEvent, firstOf, participantsText } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -15,10 +14,6 @@ import { firstEvent, firstOf, participantsText } from './entries.js';
 
 /** The first decision is told for so many different values. */
 const VALUES_MAX = 3;
-
-/** @param {Run} run @param {number | null} value @returns {string} for `coloredText` */
-export const valueText = ({ trace: { header } }, value) =>
-  markedValue(header, valueName(header, value));
 
 /** @param {Run} run */
 export function inputsText(run) {
@@ -39,8 +34,8 @@ export function lieEntries(run, lies) {
     node: name(messages.from[id]),
     peer: name(messages.to[id]),
     source: name(run.index.path(id).at(-2) ?? messages.from[id]),
-    held: valueText(run, messages.held[id]),
-    value: valueText(run, messages.value[id]),
+    held: valueText(run.trace.header, messages.held[id]),
+    value: valueText(run.trace.header, messages.value[id]),
   });
   const count = lies.length - 1;
   return [
@@ -104,7 +99,7 @@ export function agreementText(run) {
   const { termination, convergence = termination, agreement = convergence } = verdict;
   const decision = decisions.find((one, node) => one !== null && !header.faulty.includes(node));
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
-  const value = valueText(run, header.values.indexOf(decision));
+  const value = valueText(run.trace.header, header.values.indexOf(decision));
   return sentences(
     t('story-agreed', { value, rounds, hasRounds: run.index.votes.hasRounds }),
     measures.lost_rounds > 0 && t('story-agreed.lost', { rounds: measures.lost_rounds }),
