@@ -50,7 +50,7 @@ test('the story of four generals tells the lie, and how the vote went', () => {
 
 test('the story of a double spend tells the shipment, the publication and the reversal', () => {
   const story = storyTexts(load(DOUBLE_SPEND));
-  assert.match(story.join(' '), /keeps it secret.*ships the goods.*no longer has the payment/);
+  assert.match(story.join(' '), /keeps it secret.*ships the goods.*does not go to the merchant/);
   assert.match(story.join(' '), /publishes its secret chain up to block 3/);
   assert.match(story.at(-1) ?? '', /The merchant is not paid.*A coin was spent twice\.$/);
 });

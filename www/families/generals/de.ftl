@@ -260,7 +260,7 @@ reason-om =
            *[other] zählen { $count } fehlende Nachrichten
         } als Rückzug.
     .branch =
-        Ein Zweig ist das, was ein General weitergegeben hat, nach der Mehrheit der Berichte darüber.
+        Ein Zweig ist das, was ein General den anderen gesagt hat, nach den meisten ihrer Berichte.
     .flat = Er zählt jede Nachricht, die er bekommen hat, als eine Stimme.
     .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
     .tie = Gleichstand bedeutet Rückzug.
@@ -289,8 +289,8 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .nobody = Kein loyaler General ist übrig, der entscheidet.
     .bound =
         { $m ->
-            [0] OM(0) verträgt keinen Verräter.
-           *[other] OM({ $m }) verträgt nur { $m } Verräter, unter mindestens { $n } Generälen.
+            [0] Ohne Weitersagen verträgt das Verfahren keinen Verräter.
+           *[other] { $m }-mal Weitersagen verträgt nur { $m } Verräter, unter mindestens { $n } Generälen.
         }
     .agreed =
         { $validity ->
@@ -311,6 +311,7 @@ story-relay =
 story-vote =
     { CAPITALIZE($node) } zählt { $rule ->
         [flat] jede Nachricht als Stimme
+        [deep] den Befehl und für jeden anderen General, was die meisten Berichte über ihn sagen
        *[recursive] den Befehl und eine Stimme für jeden anderen General
     }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
         [true] Das ist ein Gleichstand, also

@@ -267,7 +267,7 @@ reason-om =
             [one] 1 missing message counts
            *[other] { $count } missing messages count
         } as retreat.
-    .branch = A branch is what one general has passed on, by the majority of the reports about it.
+    .branch = A branch is what one general has told the others, according to most of their reports.
     .flat = It counts each message that it has received as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
     .tie = A tie means retreat.
@@ -295,9 +295,11 @@ story-generals = Watch whether the loyal generals decide the same.
     .nobody = No loyal general is left to decide.
     .bound =
         { $m ->
-            [0] OM(0) tolerates no traitor.
-            [one] OM(1) tolerates only 1 traitor, among at least 4 generals.
-           *[other] OM({ $m }) tolerates only { $m } traitors, among at least { $n } generals.
+            [0] Without passing on, no traitor is tolerated.
+            [one] Passing on once tolerates only 1 traitor, among at least 4 generals.
+           *[other]
+                Passing on { $m } times tolerates only { $m } traitors, among at least { $n }
+                generals.
         }
     .agreed =
         { $validity ->
@@ -316,6 +318,7 @@ story-relay =
 story-vote =
     { CAPITALIZE($node) } counts { $rule ->
         [flat] every message as a vote
+        [deep] the order and, for each other general, what most reports say of that one
        *[recursive] the order and one vote for each other general
     }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
         [true] That is a tie, so it

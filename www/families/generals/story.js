@@ -82,7 +82,7 @@ function voteText(run, event) {
     : (reportOf(run).votes?.[node] ?? []);
   return t('story-vote', {
     node: nodeNamesOf(header).name(node),
-    rule: isFlat(run) ? 'flat' : 'recursive',
+    rule: isFlat(run) ? 'flat' : Number(header.settings.m) > 1 ? 'deep' : 'recursive',
     attack,
     retreat,
     a: markedValue(header, 'a'),

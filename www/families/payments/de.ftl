@@ -481,7 +481,7 @@ lottery-story-faulty =
     }
 lottery-violation =
     .fork = { CAPITALIZE($first) } und { $last } haben verschiedene bestätigte Blöcke.
-    .reversed = { CAPITALIZE($first) } hat ihn ersetzt.
+    .reversed = { CAPITALIZE($first) } hatte ihn bestätigt und gab ihn auf.
     .merchant = Der Händler hat geliefert und verliert.
 
 story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
@@ -514,11 +514,11 @@ story-payment =
     }
     .block = Block { $height } enthält { story-payment } an den Händler, { $merchant }.
     .shipped =
-        Der Händler sieht { $confirmations ->
+        Der Händler hat in seiner Kette { $confirmations ->
             [one] 1 Bestätigung
            *[other] { $confirmations } Bestätigungen
         } für { story-payment } und liefert die Ware.
-    .reversed = Die neue Kette des Händlers enthält { story-payment } nicht mehr.
+    .reversed = In der neuen Kette des Händlers geht { story-payment } nicht an ihn.
     .end =
         { $unpaid ->
             [0] Der Händler ist bezahlt.

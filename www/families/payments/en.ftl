@@ -507,7 +507,7 @@ lottery-story-faulty =
     }
 lottery-violation =
     .fork = { CAPITALIZE($first) } and { $last } have different confirmed blocks.
-    .reversed = { CAPITALIZE($first) } has replaced it.
+    .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
     .merchant = The merchant has shipped, and loses.
 
 ## Sentences that only a lottery has.
@@ -542,11 +542,11 @@ story-payment =
     }
     .block = Block { $height } has { story-payment } to the merchant, { $merchant }.
     .shipped =
-        The merchant sees { $confirmations ->
+        The merchant’s chain has { $confirmations ->
             [one] 1 confirmation
            *[other] { $confirmations } confirmations
-        } of { story-payment }, and ships the goods.
-    .reversed = The merchant’s new chain no longer has { story-payment }.
+        } of { story-payment }, so the merchant ships the goods.
+    .reversed = In the merchant’s new chain, { story-payment } does not go to the merchant.
     .end =
         { $unpaid ->
             [0] The merchant is paid.

@@ -22,8 +22,8 @@ event-toss = { CAPITALIZE($node) } wirft eine Münze. Das Ergebnis ist { $value 
     .round =
         { CAPITALIZE($node) } wirft in Runde { $round } eine Münze. Das Ergebnis ist { $value }.
 event-unanimous =
-    Nach Runde { $round } halten alle ehrlichen Knoten Wert { $value }. Sie können das nicht wissen.
-    Ein Beobachter sieht es.
+    Nach Runde { $round } halten alle ehrlichen Knoten { $value }. Keiner von ihnen weiß das:
+    Jeder hört nur, was die anderen behaupten.
 
 event-offline = { CAPITALIZE($node) } geht offline.
 event-online = { CAPITALIZE($node) } ist wieder online.

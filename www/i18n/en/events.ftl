@@ -21,8 +21,8 @@ event-hold = { CAPITALIZE($node) } changes to value { $value }.
 event-toss = { CAPITALIZE($node) } tosses a coin. The result is { $value }.
     .round = { CAPITALIZE($node) } tosses a coin in round { $round }. The result is { $value }.
 event-unanimous =
-    After round { $round } all honest nodes hold value { $value }. They cannot know this. An
-    observer sees it.
+    After round { $round } all honest nodes hold { $value }. None of them knows this: each hears
+    only what the others claim.
 
 ## Gossip and blockchains.
 
