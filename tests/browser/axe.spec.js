@@ -26,7 +26,10 @@ async function open(page, text) {
 }
 
 /** @param {Page} page @param {number} node */
-const choose = (page, node) => page.locator('.node-choice').selectOption(`${node}`);
+async function choose(page, node) {
+  await page.locator('#tab-details').click();
+  await page.locator('.node-choice').selectOption(`${node}`);
+}
 
 /** What a reader does to reach each state. @type {Record<string, (page: Page) => Promise<void>>} */
 const STATES = {

@@ -15,7 +15,7 @@ const py = readFileSync(
 const partsOf = (page) => ({
   button: page.locator('[data-action=check]'),
   result: page.locator('.workbench .check-result'),
-  steps: page.getByRole('list', { name: 'Counterexample' }).getByRole('button'),
+  steps: page.locator('.spacetime').getByRole('list', { name: 'Story' }).getByRole('button'),
 });
 
 test('a newcomer gets a counterexample for the exercise with two clicks', async ({ page }) => {

@@ -76,7 +76,7 @@ test('a ring of twelve neighbours never agrees if all vote at once', async ({ pa
   await page.getByLabel('Nodes vote').selectOption('sync');
   await addressHas(page, 'n=12');
   await addressHas(page, 'update=sync');
-  await expect(verdict(page, 'convergence')).toContainText('violated');
+  await expect(verdict(page, 'convergence')).toContainText('The nodes do not converge');
 });
 
 test('a selfish miner gets its power from a slider, and the keyboard undoes that', async ({

@@ -261,7 +261,7 @@ for (const [target, tag] of [
     await page.evaluate((hash) => {
       window.location.hash = hash;
     }, `${FOUR}&names=javascript%3Aalert%281%29`);
-    await page.keyboard.press('1');
+    await page.keyboard.press('2');
     await page.evaluate(ATTACK);
     await page.waitForFunction(() => Reflect.get(window, 'attacks').over);
     expect(await page.evaluate(() => Reflect.get(window, 'attacks').came)).toEqual([]);

@@ -69,7 +69,8 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   expect(await playhead(page)).toBe(tick);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
   await expect(page.locator('[data-node="1"] .role')).toContainText('Traitor');
-  await page.getByRole('button', { name: 'Previous event' }).click();
+  // The first step back leads to the event of the same moment.
+  await page.getByRole('button', { name: 'Previous event' }).click({ clickCount: 2 });
   await expect(page.locator('[data-node="1"] .role')).toContainText('Loyal');
 });
 
@@ -137,6 +138,7 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
 
 test('the page says which faults of a link had no effect', async ({ page }) => {
   await open(page, `${SEVEN}&schedule=crash-2-at-0.003ms,drop-0-to-1-msg-9`);
+  await page.locator('#tab-details').click();
   await expect(page.locator('[data-missed="no_message"]')).toContainText('drop-0-to-1-msg-9');
 });
 
@@ -165,7 +167,7 @@ test('every kind of fault in every algorithm gives the run of the command', asyn
     const { digest, schedule } = JSON.parse(
       execFileSync(built('debug/bivouac'), ['run', link, '--format', 'json'], { encoding: 'utf8' }),
     );
-    await page.goto(`./#${link}`);
+    await page.goto(`./?view=details#${link}`);
     await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
     await expect(page.locator('[data-entry] .link')).toHaveCount(schedule.length);
   }

@@ -177,11 +177,10 @@ test('on a small screen, the run of a goal can be played and paused', async ({ p
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#lesson=three-generals.4');
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
-  const play = lessonOf(page).locator('[data-action=lesson-play]');
-  await play.click();
-  await expect(play).toHaveText('Pause');
-  await play.click();
-  await expect(play).toHaveText('Play');
+  const button = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true });
+  await button('Play').click();
+  await button('Pause').click();
+  await expect(button('Play')).toBeVisible();
 });
 
 test('a reader adds the missing line, and then no run breaks the program', async ({ page }) => {

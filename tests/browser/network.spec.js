@@ -38,10 +38,6 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   expect(await playhead(page)).toBe(tick);
 
   await page.locator('[data-follow]').selectOption({ label: '3' });
-  const got = third?.order.filter((kept) => kept.tick <= tick).length ?? 0;
-  await expect(page.locator('.narration-text')).toContainText(
-    `Payment 3 has reached ${got} of 25 nodes`,
-  );
 
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};

@@ -31,13 +31,13 @@ test('verdicts and sentences still change after the browser has translated them'
   await open(page, './#v=2&alg=om&n=7&t=2&rule=flat');
   await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
-  await expect(page.locator('#narration')).toContainText('decides to retreat');
+  await expect(page.locator('#narration')).toContainText('decide to retreat');
   await expect(page.locator('#narration')).not.toContainText('[');
   await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity is violated');
 });
 
 for (const [name, address, later] of [
-  ['details', '#v=2&alg=om&n=7&t=2&rule=flat', 'ArrowRight'],
+  ['details', '?view=details#v=2&alg=om&n=7&t=2&rule=flat', 'ArrowRight'],
   ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2', 'End'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
@@ -48,8 +48,8 @@ for (const [name, address, later] of [
     await focused.waitFor();
     if (name === 'details') await panel.locator('svg.tree path').first().waitFor();
     const atStart = await text();
-    await page.keyboard.press(later);
-    await expect.poll(text).not.toBe(atStart);
+    // The first steps only go through the entries of the story at the start.
+    await expect.poll(() => page.keyboard.press(later).then(text)).not.toBe(atStart);
     await panel.evaluateAll(translate);
     await focused.press('Home');
     await expect.poll(text).toBe(atStart);
@@ -80,6 +80,8 @@ test('the stage is drawn again at once on a sharper screen', async ({ page }) =>
 
 test('Escape closes the menu and nothing else, and a presenter’s keys step', async ({ page }) => {
   await open(page, './#v=2&alg=om&n=4&t=1');
+  // The story has two entries at the start.
+  await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   const slider = page.getByRole('slider', { name: 'Time' });
   await expect(slider).not.toHaveAttribute('aria-valuenow', '0');

@@ -75,6 +75,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
 // Seed rows 10, 21.
 test('Details shows what a general has heard so far', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
+  await page.locator('#tab-details').click();
   const { index } = await staged(page);
   const tick = await playhead(page);
   for (const node of [1, 4, 6]) {
@@ -145,7 +146,7 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await press('ArrowLeft', 'ArrowLeft');
   await expect.poll(() => playhead(page)).toBeLessThan(paused);
   await press('End', '2', '3', '4', '5', '6', '1');
-  await expect(page.locator('#tab-details')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator('#tab-story')).toHaveAttribute('aria-selected', 'true');
   await page.locator('#stage canvas').focus();
   await press('ArrowRight', 'ArrowRight', 'ArrowRight');
   await expect(page.locator('#stage-node-2')).toHaveAttribute('aria-selected', 'true');

@@ -74,7 +74,7 @@ test('the guides are linked, and their headings have ids', async ({ page }) => {
 });
 
 test('the page says so each time that it cannot download a part', async ({ page }) => {
-  await page.goto('./#v=2&alg=om&n=4');
+  await page.goto('./?view=details#v=2&alg=om&n=4');
   await expect(page.locator('#panel table').first()).toBeVisible();
   await page.route('**/assets/*.js', (route) => route.abort());
   const notice = page.locator('.notice[data-code=NO_MODULE]');

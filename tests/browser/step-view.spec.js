@@ -85,7 +85,10 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
       ['oral-messages.3', '#step-view .inbox'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
-      await expect(page.locator(`${part}`).last()).toBeInViewport({ ratio: 0.99 });
+      await page.locator(part).last().waitFor({ state: 'attached' });
+      // A phone shows one picture at a time.
+      if (width < height) await page.locator('.pictures label').last().click();
+      await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
   }
 });

@@ -37,6 +37,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
   page,
 }) => {
   await open(page);
+  await page.locator('#tab-details').click();
   await expect(page.locator('.node-choice')).toHaveValue('1');
   const reports = page.locator('svg.tree [data-message]');
   await expect(page.locator('svg.tree')).toBeVisible();
@@ -93,9 +94,9 @@ test('five tabs fit into one row of a phone, also in German', async ({ page }) =
 test('a link opens a view in its tab, and keys lead away from it and back', async ({ page }) => {
   await page.goto(`./?view=spacetime#${SEVEN}`);
   await expect(page.locator('.spacetime canvas')).toBeVisible();
-  await page.getByRole('tab', { name: 'Diagram', selected: true }).press('ArrowRight');
-  await expect(page.getByRole('tab', { name: 'Events', selected: true })).toBeFocused();
-  await page.keyboard.press('2');
+  await page.getByRole('tab', { name: 'Diagram', selected: true }).press('ArrowLeft');
+  await expect(page.getByRole('tab', { name: 'Details', selected: true })).toBeFocused();
+  await page.keyboard.press('3');
   await expect(page.getByRole('button', { name: 'Execution graph', pressed: true })).toBeVisible();
   await page.goto(`./embed.html?controls=basic&view=details#${SEVEN}`);
   await expect(page.locator('svg.tree')).toBeVisible();

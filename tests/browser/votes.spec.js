@@ -61,6 +61,7 @@ test('the reader takes the largest grid, and sees the whole number', async ({ pa
   const { digest } = run('v=2&alg=neighbours&n=10000').report;
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
   expect(await nodes.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
+  await page.locator('#tab-details').click();
   await expect(page.locator('#panel')).toContainText('records only the values of the nodes');
   await page.locator('[data-control=n] [data-step=less]').click();
   await addressHas(page, 'n=6400');

@@ -276,7 +276,7 @@ test('a node of gossip names who gave it its version', () => {
 });
 
 test('a miner names its chain, the blocks that it gave up, and what the merchant has lost', () => {
-  const met = coverage('a longer', 'equally long', 'not paid', 'in full', 'not longer', 'delivers');
+  const met = coverage('a longer', 'equally long', 'not paid', 'in full', 'not longer', 'ships');
   const cases = reasons(
     (pick) =>
       `alg=lottery&n=${NODES}&t=1&power=0.4&block_time=100ms&until=2s&confirmations=2&delay=30ms` +
@@ -302,7 +302,7 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
     const left = old.filter((block) => !next.includes(block));
     assert.equal(gaveUp ? Number(count) : 0, left.length, where);
     const shipped = events('ship');
-    assert.equal(text.includes('it delivered'), shipped.length > 0, where);
+    assert.equal(text.includes('it shipped'), shipped.length > 0, where);
     const isFinal = (/** @type {typeof shipped[0]} */ { about, letter }) =>
       events('confirm', 'reverse').findLast((one) => one.about === about && one.letter === letter)
         ?.kind === 'confirm';

@@ -59,7 +59,10 @@ export function startPlayer(store, scheduler, reducedMotion) {
       return;
     }
     const distance = next ? Math.max(next.tick - 1 - exact, 0) : Infinity;
-    exact = Math.min(wanted, exact + distance * (reading.left > 0 ? ms / left : 1));
+    // With reduced motion, the playhead only stands at events. So it waits, and does not slow down.
+    if (reducedMotion() && wanted > exact + distance) return;
+    const share = reading.left > 0 && !reducedMotion() ? ms / left : 1;
+    exact = Math.min(wanted, exact + distance * share);
     store.dispatch({ type: 'tick', now: exact, entry: next ? index : undefined });
   }
 

@@ -18,17 +18,23 @@ import { readersOf } from './readers.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
+/** The events in which a node keeps a forged payment. */
+export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
+  byKind(trace)
+    .events('store')
+    .filter((event) => trace.events.value[event] === TAMPERED),
+);
+
 export const story = memoizeWeak((/** @type {Run} */ run) => {
-  const { header, events } = run.trace;
+  const { header } = run.trace;
   const { events: ofKind } = byKind(run.trace);
   const { chain } = readersOf(run);
   const isLottery = header.algorithm === 'lottery';
-  const forgeries = ofKind('store').filter((event) => events.value[event] === TAMPERED);
   return tell(run, {
     start: isLottery ? minersText(run) : sentences(participantsText(run), t('story-gossip')),
     events: [
       ...firstEvent(run, ofKind('produce'), ['first-payment']),
-      ...firstEvent(run, forgeries, ['first-tampered']),
+      ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
       ...firstEvent(run, ofKind('reject')),
       ...firstEvent(run, ofKind('offline'), ['first-crash']),
       ...(chain ? chainEntries(run, chain) : spreadEntries(run)),

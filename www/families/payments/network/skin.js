@@ -16,7 +16,7 @@ import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
 import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
 import { followedIn, readersOf } from '../readers.js';
-import { story } from '../story.js';
+import { forgeriesIn } from '../story.js';
 import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
 import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
@@ -130,7 +130,7 @@ function legend(frame) {
   /** Which symbols occur, the most important first.
    * @type {Record<keyof typeof SYMBOLS, unknown>} */
   const occurs = {
-    'stage-forged': story(frame.run).some(({ names }) => names?.includes('first-tampered')),
+    'stage-forged': forgeriesIn(trace).length > 0,
     'stage-pie': !followed && !chain && trace.header.clients > 0,
     'stage-height': chain && !followed,
     'stage-behind': chain && !followed,
