@@ -3,6 +3,7 @@
 
 #![allow(clippy::disallowed_types, reason = "a bench needs a clock")]
 
+use bivouac::REGISTRY;
 use bivouac::sweep::{Grid, results};
 use std::time::Instant;
 
@@ -56,7 +57,7 @@ fn plain_loop() -> usize {
 
 fn sweep() -> usize {
     let text = format!("alg=neighbours&n={}&tie=random", SIDE * SIDE);
-    let grid = Grid::new(&text, &[], RUNS).unwrap();
+    let grid = Grid::new(&REGISTRY, &text, &[], RUNS).unwrap();
     let runs = (0..grid.block_count()).flat_map(|block| results(&grid, &grid.block(block)));
     runs.flatten().filter(|run| !run.terminated).count()
 }

@@ -6,6 +6,7 @@
 #[path = "../core/exhaustive/models.rs"]
 mod models;
 
+use bivouac::REGISTRY;
 use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{CheckResult, Checker};
 use bivouac::scenario::escape;
@@ -18,7 +19,7 @@ const ROUNDS: usize = 5;
 fn search(model: &Small) -> Outcomes {
     let settings = model.settings().replace(' ', "&");
     let text = format!("alg=program&{settings}&py={}", escape(model.program));
-    let checker = Checker::new(&text).unwrap();
+    let checker = Checker::new(&REGISTRY, &text).unwrap();
     let mut search = Exhaustive::new(&checker, Options::DEFAULT);
     assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);
     let decisions = search.decisions().iter();

@@ -3,7 +3,9 @@
 
 use bivouac::topology::Neighbours;
 use bivouac::trace::EventKind;
-use bivouac::{MessageKey, Network, NodeId, Omissions, Path, Route, Run, Scenario, Step, Tick};
+use bivouac::{
+    MessageKey, Network, NodeId, Omissions, Path, REGISTRY, Route, Run, Scenario, Step, Tick,
+};
 
 fn order() -> MessageKey {
     MessageKey::Path(Path::from_origin(0))
@@ -14,7 +16,7 @@ fn route_message(network: &mut Network, now: Tick, to: NodeId) -> Route {
 }
 
 fn network(text: &str) -> Network {
-    Scenario::parse(text).expect("a valid scenario").network()
+    Scenario::parse(&REGISTRY, text).expect("a valid scenario").network()
 }
 
 /// Seed row 9.
@@ -37,7 +39,7 @@ fn a_messenger_for_each_message_departs_at_once() {
 /// Seed row 58.
 #[test]
 fn a_receiver_misses_exactly_as_many_messages_of_a_phase_as_asked_for() {
-    let scenario = Scenario::parse("alg=ben-or&n=11&miss=3").expect("a scenario");
+    let scenario = Scenario::parse(&REGISTRY, "alg=ben-or&n=11&miss=3").expect("a scenario");
     let omissions = Omissions::new(&scenario.network, 11, &[], 1);
     for round in 1..50 {
         let key = |from| MessageKey::Step(Step { round, phase: 2, from });
@@ -74,7 +76,7 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
     for (network, churn, from) in [("p2psimpy", 0.2, 2_300_000), ("ideal", 0.6, 0)] {
         let text =
             format!("alg=gossip&n=25&t=5&network={network}&churn={churn}&until=60s&payments=0");
-        let run = Run::begin(&text).expect("a valid scenario").finish();
+        let run = Run::begin(&REGISTRY, &text).expect("a valid scenario").finish();
         let (events, end) = (run.trace().events(), run.trace().ticks());
         let mut offline = 0.0;
         for (kind, event) in run.trace().events_of(&[EventKind::OFFLINE, EventKind::ONLINE]) {
@@ -89,7 +91,7 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
 
 #[test]
 fn churn_that_would_never_end_stops_the_run_without_a_verdict() {
-    let run = Run::begin("alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
+    let run = Run::begin(&REGISTRY, "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
     let report = run.expect("a valid scenario").finish().report();
     assert_eq!(report.verdict["delivery"], bivouac::Verdict::Open);
     assert_eq!(report.messages.sent, 1, "an ideal network has no greetings");
@@ -97,7 +99,9 @@ fn churn_that_would_never_end_stops_the_run_without_a_verdict() {
 
 fn graph(keys: &str) -> Neighbours {
     let text = format!("alg=neighbours&{keys}");
-    Scenario::parse(&text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).neighbours()
+    Scenario::parse(&REGISTRY, &text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .neighbours()
 }
 
 fn edge_count(graph: &Neighbours) -> usize {
@@ -164,7 +168,7 @@ fn random_edges_are_as_likely_as_asked_for() {
 
 fn groups_of(keys: &str) -> Option<Vec<Vec<NodeId>>> {
     let text = format!("alg=neighbours&{keys}");
-    Scenario::parse(&text).expect("a valid scenario").groups()
+    Scenario::parse(&REGISTRY, &text).expect("a valid scenario").groups()
 }
 
 #[test]
@@ -186,7 +190,11 @@ fn a_client_has_a_link_for_each_version_of_its_payments() {
     for seed in 0..50 {
         let links = |client: &str| {
             let text = format!("alg=gossip&n=3&client={client}&seed={seed}");
-            Scenario::parse(&text).expect("a valid scenario").neighbours().get(3).map(Vec::len)
+            Scenario::parse(&REGISTRY, &text)
+                .expect("a valid scenario")
+                .neighbours()
+                .get(3)
+                .map(Vec::len)
         };
         assert_eq!(["none", "honest", "conflicting"].map(links), [None, Some(1), Some(2)]);
     }

@@ -5,7 +5,7 @@ use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Case, CheckReport, CheckResult, Checker, Origin, Series, Shrinker};
 use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
 use bivouac::trace::Record;
-use bivouac::{Run, RunEnd, Violation};
+use bivouac::{REGISTRY, Run, RunEnd, Violation};
 use rayon::prelude::*;
 use serde_json::Value;
 use std::fs;
@@ -41,7 +41,7 @@ fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
 
 /// Checks a text, and that its counterexample is legal, replays and needs each entry.
 fn check(text: &str, runs: u32) -> CheckReport {
-    let checker = Checker::new(text).unwrap();
+    let checker = Checker::new(&REGISTRY, text).unwrap();
     let Some(finding) = checker.search(runs) else { return checker.report(runs, None).unwrap() };
     let (case, found) = checker.case(&finding);
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
@@ -56,7 +56,8 @@ fn check(text: &str, runs: u32) -> CheckReport {
     }
     let report = checker.report(finding.run() + 1, Some(case)).unwrap();
     assert!(report.story.len() < 15, "{text}");
-    let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
+    let of_link =
+        Run::begin(&REGISTRY, report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
     assert_eq!(report.violation.as_ref(), of_link.failure());
     assert_eq!(report.property.as_deref(), Some(&*found.property));
     report
@@ -113,7 +114,7 @@ fn right_programs_are_not_accused() {
 /// are those whose partition lasts for seconds.
 #[test]
 fn no_partition_lasts_much_longer_than_the_deadline() {
-    let checker = Checker::new(&text_of(&corpus("right-benor")[0].1)).unwrap();
+    let checker = Checker::new(&REGISTRY, &text_of(&corpus("right-benor")[0].1)).unwrap();
     let is_long =
         |it: &ScheduleEntry| matches!(it, ScheduleEntry::On(_, MessageFault::Delay(2_000_000..)));
     let mut runs = (0..5_000).map(|run| checker.case(&Origin::fresh(run)));
@@ -124,7 +125,7 @@ fn no_partition_lasts_much_longer_than_the_deadline() {
 #[test]
 fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {
-        let checker = Checker::new(&text_of(&program)).unwrap();
+        let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
         for run in 2..2 + long::cases(50) {
             let (case, violation) = checker.case(&Origin::fresh(run));
             assert!(checker.model().allows(&case.byzantine, &case.schedule), "{path}, run {run}");
@@ -199,7 +200,7 @@ fn a_violated_property_lists_the_fields_that_it_reads() {
         def receive(me, m): pass\n";
     let states = |property: &str, faults: &str| {
         let (text, model) = (text_of(&format!("{program}{property}")), CRASH.replace(' ', "&"));
-        let report = Run::begin(&format!("{text}&{model}&problem=custom{faults}"))
+        let report = Run::begin(&REGISTRY, &format!("{text}&{model}&problem=custom{faults}"))
             .unwrap()
             .finish()
             .report();
@@ -350,15 +351,18 @@ fn the_message_of_an_honest_node_cannot_be_forged() {
              phase=1, signers=[], proof=[])])"
         );
         let model = "n=3&faulty=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
-        let run = Run::begin(&format!("{}&{model}&schedule={}", text_of(program), escape(&fault)));
-        run.unwrap().finish().report().error().is_some()
+        let run = Run::begin(
+            &REGISTRY,
+            &format!("{}&{model}&schedule={}", text_of(program), escape(&fault)),
+        );
+        run.unwrap().finish().report().error.is_some()
     };
     assert_eq!([arrives(0, 'a'), arrives(0, 'b'), arrives(2, 'b')], [true, false, true]);
 }
 
 #[test]
 fn what_the_model_forbids_is_refused() {
-    let allowed = |text: &str| Checker::new(text).unwrap_err().remove(0).allowed;
+    let allowed = |text: &str| Checker::new(&REGISTRY, text).unwrap_err().remove(0).allowed;
     assert_eq!(allowed("alg=program&n=3"), Allowed::Model);
     assert_eq!(allowed(&with_model(CRASH, "")), Allowed::Model);
     assert_eq!(allowed("alg=om&n=4&timing=async"), Allowed::Synchronous);
@@ -399,7 +403,7 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
 #[test]
 fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
     for t in 1..=4 {
-        let checker = Checker::new(&format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
+        let checker = Checker::new(&REGISTRY, &format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
         let finding = checker.search(12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
         let case = checker.case(&finding).0;
         let property = checker.violation(&case).map(|it| it.property);
@@ -414,7 +418,7 @@ fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
 fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
     for (n, m) in (4..=9).flat_map(|n| (0..=3.min(n - 2)).map(move |m| (n, m))) {
         let text = format!("v=2&alg=om&n={n}&t=2&m={m}&messengers=each&seed=371");
-        let breaks = bivouac::questions::answer("breaks in 100 tries", &text).unwrap();
+        let breaks = bivouac::questions::answer(&REGISTRY, "breaks in 100 tries", &text).unwrap();
         assert_eq!(breaks.answer == "no", m >= 2 && n > 4 + m, "{text}");
     }
 }
@@ -507,7 +511,8 @@ fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
         def receive(me, m): me.ok = me.ok and m.ok\n\
         def end_round(me, round): me.decide('a' if me.ok else 'b')";
     let text = with_model("n=3 f=1 faults=byzantine timing=sync problem=agreement", program);
-    let report = Exhaustive::new(&Checker::new(&text).unwrap(), Options::DEFAULT).conclude(0);
+    let report =
+        Exhaustive::new(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT).conclude(0);
     assert_eq!(report.unwrap().property.as_deref(), Some("agreement"));
 }
 
@@ -516,7 +521,8 @@ fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
 fn nothing_holds_before_the_random_runs_have_passed() {
     let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
     let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
-    let alone = Exhaustive::new(&Checker::new(&text).unwrap(), Options::DEFAULT).conclude(0);
+    let alone =
+        Exhaustive::new(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT).conclude(0);
     assert_eq!(alone.unwrap().result, CheckResult::Holds);
     let answer = call(&["check", &text, "--exhaustive"], "");
     assert!(answer.code == 1 && answer.out.starts_with("Violated"), "{answer:?}");
@@ -526,7 +532,7 @@ fn nothing_holds_before_the_random_runs_have_passed() {
 #[test]
 fn a_run_that_blocks_ends_the_search_after_two_thousand_more() {
     let text = with_model(&format!("{CRASH} problem=agreement"), "def start(me): pass");
-    let (checker, mut series) = (Checker::new(&text).unwrap(), Series::new(0..5_000));
+    let (checker, mut series) = (Checker::new(&REGISTRY, &text).unwrap(), Series::new(0..5_000));
     assert!(series.advance(&checker, u32::MAX));
     assert_eq!((series.tried, series.finding.map(|it| it.run())), (2_001, Some(0)));
 }
@@ -537,7 +543,7 @@ fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
     let program = "def start(me):\n me.next = 9\n for i in range(1, 10 * me.id): me.send(0, i=i)\n\
         def receive(me, m):\n me.next = me.next - 1 if m.i == me.next else 99\n assert me.next";
     let text = with_model("n=2 f=0 faults=crash timing=async problem=custom", program);
-    let found = Checker::new(&text).unwrap().search(20_000).unwrap();
+    let found = Checker::new(&REGISTRY, &text).unwrap().search(20_000).unwrap();
     assert_ne!(found, Origin::fresh(found.run()));
     assert_eq!(violated(&text, 20_000), "error");
 }
@@ -560,7 +566,7 @@ fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
         def receive(me, m): me.got.add(m.sender)\n\
         def end_round(me, round):\n if len(me.got) == me.n: me.decide('a')\n start(me)";
     let model = "n=3 f=1 faults=byzantine timing=sync problem=agreement rounds=30";
-    let checker = Checker::new(&with_model(model, program)).unwrap();
+    let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
     let drop =
         |count| ScheduleEntry::On(MessageId { from: 2, to: 0, count }.into(), MessageFault::Drop);
     let schedule = (1..=30).map(drop).collect();
@@ -595,7 +601,8 @@ fn bugs_of_real_projects_are_found() {
         let name = file.file_name().into_string().unwrap();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
         if is_among(&QUICK) || (is_long() && !is_among(&MISSED)) {
-            let checker = Checker::new(&text_of(&fs::read_to_string(file.path()).unwrap()));
+            let checker =
+                Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");
             let found = first(&checker.unwrap(), if is_wrong { 20_000 } else { 2_000 });
             assert_eq!(found.is_some(), is_wrong, "{name}");

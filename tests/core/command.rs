@@ -1,6 +1,6 @@
 //! The command: its reports, errors, notices and exit codes.
 
-use bivouac::{Notice, Scenario, Source, preview, scenario::checksum};
+use bivouac::{Notice, REGISTRY, Scenario, Source, preview, scenario::checksum};
 
 use crate::support::command::{call, call_with, error_of, reports};
 use crate::support::program::scenario;
@@ -153,7 +153,9 @@ fn settings_take_units() {
         ("loss=5%&jitter=0.1%25", "loss=0.05&jitter=0.001"),
         ("loss=100%&t=25%", "loss=1.0&t=0.25"),
     ] {
-        let text = |settings| Scenario::parse(&format!("alg=om&n=4&{settings}")).unwrap().text();
+        let text = |settings| {
+            Scenario::parse(&REGISTRY, &format!("alg=om&n=4&{settings}")).unwrap().text()
+        };
         assert_eq!(text(with_units), text(plain));
     }
     let replaced = call(&["run", "alg=om&n=4&loss=0.001", "loss=5%"], "").out;
@@ -335,9 +337,9 @@ fn an_unknown_key_and_a_wrong_checksum_are_errors() {
 fn a_link_that_was_cut_is_noticed_at_every_length() {
     let rest = "alg=om&n=7&t=2&order=retreat&strategy=flip&seed=42";
     let link = format!("v=2&c={}&{rest}", checksum(rest));
-    assert!(preview(&link, Source::Link).notices.is_empty());
+    assert!(preview(&REGISTRY, &link, Source::Link).notices.is_empty());
     for length in "v=2&c=0000".len()..link.len() {
-        let preview = preview(&link[..length], Source::Link);
+        let preview = preview(&REGISTRY, &link[..length], Source::Link);
         let noticed = preview.notices.contains(&Notice::Cut);
         assert!(noticed || !preview.errors.is_empty(), "{}", &link[..length]);
     }
@@ -477,9 +479,9 @@ fn the_canonical_text_has_the_order_of_the_table_and_no_defaults() {
     let text = "seed=1&strategy=retreat&n=7&alg=om&order=attack&faulty=6,5&tie=first&v=2";
     assert_eq!(error_of(text)["key"], "v", "v stands first");
     let text = "seed=1&strategy=retreat&n=7&alg=om&order=attack&faulty=6,5&tie=first&title=a%20b";
-    let canonical = Scenario::parse(text).expect("a valid text").text();
+    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid text").text();
     assert_eq!(canonical, "v=2&alg=om&n=7&faulty=5,6&tie=first&title=a%20b");
-    assert_eq!(Scenario::parse(&canonical).expect("canonical").text(), canonical);
+    assert_eq!(Scenario::parse(&REGISTRY, &canonical).expect("canonical").text(), canonical);
 }
 
 /// The error names the key, its value and what is allowed.
@@ -501,7 +503,7 @@ fn impossible_networks_are_refused_with_the_wrong_key() {
     ] {
         let n = if keys.contains("n=3") { "" } else { "&n=25" };
         let text = format!("v=2&alg=lottery{n}&{keys}");
-        let errors = Scenario::parse(&text).expect_err(&text);
+        let errors = Scenario::parse(&REGISTRY, &text).expect_err(&text);
         assert!(errors.iter().any(|error| error.key == key), "{text}: {errors:?}");
         let answer = call(&["run", &text], "");
         assert_eq!(answer.code, 2, "{text}");

@@ -4,8 +4,9 @@
 //! the file again.
 
 use crate::support::scenarios::buffer;
+use bivouac::generals::om::Generals;
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario, Source, Verdict, preview};
+use bivouac::{REGISTRY, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -31,12 +32,12 @@ fn scenarios() -> BTreeMap<String, String> {
 
 /// A line of the file: name, digest, canonical text. A scenario refused for its cost has no digest.
 fn line(name: &str, text: &str) -> String {
-    let digest = match Run::begin(text) {
+    let digest = match Run::begin(&REGISTRY, text) {
         Ok(run) => run.finish().report().digest,
         Err(errors) if errors.iter().all(|error| error.code == "E_COST") => "-".into(),
         Err(errors) => panic!("{name}: {errors:?}"),
     };
-    let canonical = Scenario::parse(text).expect("a valid scenario").text();
+    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid scenario").text();
     format!("{name}\t{digest}\t{canonical}\n")
 }
 
@@ -57,7 +58,11 @@ fn the_digests_of_the_scenarios_do_not_change() {
 #[test]
 fn the_texts_of_the_scenarios_are_canonical() {
     for (name, text) in scenarios() {
-        assert_eq!(Scenario::parse(&text).expect("a valid scenario").text(), text, "{name}");
+        assert_eq!(
+            Scenario::parse(&REGISTRY, &text).expect("a valid scenario").text(),
+            text,
+            "{name}"
+        );
     }
 }
 
@@ -66,7 +71,8 @@ fn the_texts_of_the_scenarios_are_canonical() {
 #[test]
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
-        Run::begin(&scenarios()[name]).expect("a run").finish().report().generals.expect("generals")
+        let run = Run::begin(&REGISTRY, &scenarios()[name]).expect("a run").finish();
+        Generals::of(&run.report()).expect("generals").clone()
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
     assert_eq!(said("three-m").recursive.agreement, violated);
@@ -83,7 +89,7 @@ fn scenarios_of_the_generals_end_as_the_theory_says() {
 #[test]
 fn the_same_scenario_has_the_same_trace_each_time() {
     for text in scenarios().into_values() {
-        if let (Ok(one), Ok(two)) = (Run::begin(&text), Run::begin(&text)) {
+        if let (Ok(one), Ok(two)) = (Run::begin(&REGISTRY, &text), Run::begin(&REGISTRY, &text)) {
             assert_eq!(buffer(&one.finish()), buffer(&two.finish()), "{text}");
         }
     }
@@ -95,8 +101,8 @@ fn the_same_scenario_has_the_same_trace_each_time() {
 #[test]
 fn a_run_does_not_change_the_next_one() {
     let text = "v=2&alg=om&n=4&t=1&rule=flat&tie=first";
-    let first = Run::begin(text).expect("a valid scenario").finish().report().digest;
-    let second = Run::begin(text).expect("a valid scenario").finish().report().digest;
+    let first = Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
+    let second = Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
     assert_eq!(first, second);
 }
 
@@ -116,7 +122,8 @@ fn random_numbers_use_libm_on_every_platform() {
 /// These keys describe the run for people and do not change it.
 #[test]
 fn titles_names_and_the_moment_do_not_change_the_digest() {
-    let digest = |text: &str| Run::begin(text).expect("a valid text").finish().report().digest;
+    let digest =
+        |text: &str| Run::begin(&REGISTRY, text).expect("a valid text").finish().report().digest;
     let plain = digest("v=2&alg=om&n=4&t=1");
     assert_eq!(plain, digest("v=2&alg=om&n=4&t=1&at=0.099ms&title=A&names=B,C&x_y=z"));
     assert_ne!(plain, digest("v=2&alg=om&n=4&t=1&seed=2"));
@@ -139,8 +146,8 @@ fn an_estimate_is_near_what_is_sent() {
     ];
     let texts = scenarios().into_values();
     for text in texts.chain(others.map(String::from)) {
-        let cost = preview(&text, Source::File).valid.expect("a valid scenario").cost;
-        let scenario = Scenario::parse(&text).expect("a valid scenario");
+        let cost = preview(&REGISTRY, &text, Source::File).valid.expect("a valid scenario").cost;
+        let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
         let Ok(run) = Run::of(scenario, Record::Sums) else {
             assert!(cost.exact, "{text} is refused for {}", cost.messages);
             continue;
@@ -161,13 +168,13 @@ fn an_estimate_is_near_what_is_sent() {
 #[test]
 fn a_refused_estimate_names_settings_that_help() {
     let text = "alg=lottery&n=500&gossip=push&ttl=9";
-    let preview = preview(text, Source::File);
+    let preview = preview(&REGISTRY, text, Source::File);
     let cost = preview.valid.expect("a valid scenario").cost;
     assert!(!cost.exact && cost.nearest.iter().any(|near| near.key == "ttl"), "{cost:?}");
     for near in cost.nearest {
         let pairs = text.split('&').filter(|pair| !pair.starts_with(&format!("{}=", near.key)));
         let smaller =
             format!("{}&{}={}", pairs.collect::<Vec<_>>().join("&"), near.key, near.value);
-        assert!(bivouac::preview(&smaller, Source::File).ok, "{smaller}");
+        assert!(bivouac::preview(&REGISTRY, &smaller, Source::File).ok, "{smaller}");
     }
 }

@@ -1,6 +1,7 @@
 //! Runs the commands of README.md and the guides, in order and in one folder, and compares their
 //! output with the documented one. `cargo xtask release` runs the Python code of the guides.
 
+use bivouac::REGISTRY;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -72,7 +73,8 @@ fn the_programs_of_the_guide_run_with_its_command() {
 fn the_guide_to_assignments_grades_its_starting_code() {
     let (guide, folder) = (include_str!("../../docs/assignments.md"), Folder::new("assignments"));
     let source = blocks(guide, &["toml"])[0].1;
-    let start = bivouac::assignment::Assignment::read(source).expect("a valid example").start;
+    let start =
+        bivouac::assignment::Assignment::read(&REGISTRY, source).expect("a valid example").start;
     fs::write(folder.file("minimum.toml"), source).expect("a folder");
     fs::create_dir(folder.file("submissions")).expect("a folder");
     fs::write(folder.file("submissions/start.py"), start).expect("a folder");

@@ -4,10 +4,10 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::protocols::om::evaluation::{Evaluator, decisions, evaluate};
-use bivouac::protocols::om::{self, OmConfig};
+use bivouac::generals::om::evaluation::{Evaluator, decisions, evaluate};
+use bivouac::generals::om::{self, Generals, OmConfig};
 use bivouac::sweep::RunResult;
-use bivouac::{Report, Run, Scenario, Value};
+use bivouac::{REGISTRY, Report, Run, Scenario, Value};
 
 use crate::support::scenarios::{Pick, random_scenario};
 
@@ -15,11 +15,14 @@ const STRATEGIES_OF_GENERALS: [&str; 9] =
     ["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "equivocate"];
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
 }
 
 fn report(text: &str) -> Report {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+    Run::begin(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
+        .report()
 }
 
 fn named(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Option<&'static str>> {
@@ -60,7 +63,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         let scenario = parse(&text);
         let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
         let run = report(&text);
-        let generals = run.generals.as_ref().expect("generals");
+        let generals = Generals::of(&run).expect("generals");
         assert_eq!(named(&scenario, &evaluation.recursive), generals.recursive.decisions, "{text}");
         assert_eq!(named(&scenario, &evaluation.flat), generals.flat.decisions, "{text}");
         let rule = scenario.config::<OmConfig>().rule;

@@ -3,10 +3,10 @@
 
 mod models;
 
-use bivouac::Run;
 use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
+use bivouac::{REGISTRY, Run};
 use std::fs;
 
 use crate::support::command;
@@ -36,10 +36,10 @@ fn text_of(program: &str, settings: &str) -> String {
 
 /// Also checks that a counterexample replays from its text.
 fn search_with(program: &str, settings: &str, options: Options) -> CheckReport {
-    let checker = Checker::new(&text_of(program, settings)).unwrap();
+    let checker = Checker::new(&REGISTRY, &text_of(program, settings)).unwrap();
     let report = Exhaustive::new(&checker, options).conclude(0).unwrap();
     if let Some(scenario) = &report.scenario {
-        let judgement = Run::begin(scenario).unwrap().finish().judgement();
+        let judgement = Run::begin(&REGISTRY, scenario).unwrap().finish().judgement();
         assert_eq!(judgement.failure(), report.violation.as_ref());
     }
     report
@@ -259,7 +259,7 @@ fn termination_is_not_claimed_of_endless_runs() {
 /// If the search says that a program holds, the random search must find nothing that it has judged.
 /// Returns the result of the search; `None` if the program is refused.
 fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<CheckResult> {
-    let checker = Checker::new(&text_of(program, settings)).ok()?;
+    let checker = Checker::new(&REGISTRY, &text_of(program, settings)).ok()?;
     let report =
         Exhaustive::new(&checker, Options { megabytes, ..Options::DEFAULT }).conclude(0).ok()?;
     let covered = report.exhaustive?;
@@ -364,7 +364,7 @@ fn the_outcomes_are_those_of_stateright_with_and_without_each_reduction() {
     for model in models::all() {
         let expected = model.outcomes();
         assert!(expected.len() > 2, "{expected:?}");
-        let checker = Checker::new(&text_of(model.program, &model.settings())).unwrap();
+        let checker = Checker::new(&REGISTRY, &text_of(model.program, &model.settings())).unwrap();
         for options in reductions() {
             let mut search = Exhaustive::new(&checker, options);
             assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);

@@ -1,6 +1,7 @@
 //! An error leaves all verdicts open, except for what was violated before it. Most programs here
 //! fail after all nodes have decided the same value, so that the run would look like a success.
 
+use bivouac::REGISTRY;
 use bivouac::questions::answer;
 use bivouac::scenario::escape;
 use serde_json::Value;
@@ -63,7 +64,7 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));
 
-    let runs = bivouac::sweep::sample(&sometimes(), "agreement", 0..100).into_iter();
+    let runs = bivouac::sweep::sample(&REGISTRY, &sometimes(), "agreement", 0..100).into_iter();
     let failed = runs.filter_map(|(seed, value)| (value == "error").then_some(seed));
     assert_eq!(failed.collect::<Vec<_>>(), seeds);
 }
@@ -81,7 +82,7 @@ fn no_goal_of_a_lesson_is_reached_and_the_failed_run_is_shown() {
         ("breaks in 20 tries", sometimes() + MODEL),
         ("breaks in 20 tries is no", sometimes() + MODEL),
     ] {
-        let found = answer(goal, &text).expect(goal);
+        let found = answer(&REGISTRY, goal, &text).expect(goal);
         assert_ne!(found.answer, "yes", "{goal}");
         assert_eq!(call(&["run", &found.scenario.expect(goal)], "").code, 1, "{goal}");
     }
@@ -94,9 +95,9 @@ fn a_violation_before_an_error_is_still_counted_and_answered() {
 def wake(me, name): 1//0
 def invariant_never(nodes): return False",
     );
-    let ask = |question| answer(question, &text).expect(question).answer;
+    let ask = |question| answer(&REGISTRY, question, &text).expect(question).answer;
     assert_eq!(["invariant_never", "agreement", "rounds"].map(ask), ["violated", "error", "error"]);
-    assert!(answer("invariant_nevr", &text).is_err());
+    assert!(answer(&REGISTRY, "invariant_nevr", &text).is_err());
     let cells = call(&["sweep", &text, "--seeds=3", "--measures=invariant_never_violated"], "");
     assert!(cells.out.contains("\n3,0,3,0,3,3,"), "{}", cells.out);
 }
@@ -113,5 +114,8 @@ fn an_error_in_a_property_names_its_line_and_is_no_error_of_the_program() {
     }
     let verdicts = "agreement held, validity held, termination held, invariant_second_node open";
     assert!(call(&["run", &text], "").out.contains(verdicts));
-    assert_eq!(answer("invariant_second_node", &text).expect("a question").answer, "error");
+    assert_eq!(
+        answer(&REGISTRY, "invariant_second_node", &text).expect("a question").answer,
+        "error"
+    );
 }

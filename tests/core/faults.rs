@@ -1,9 +1,11 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
+use bivouac::generals::om::{Generals, GeneralsPreview};
+use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
-use bivouac::trace::{EVENT_NAMES, EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
-use bivouac::{Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
+use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
 use crate::support::scenarios::{Pick, buffer};
@@ -27,7 +29,7 @@ const SCENARIOS: [&str; 14] = [
 ];
 
 fn finish(text: &str) -> Run {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 fn report(text: &str) -> Report {
@@ -59,7 +61,7 @@ fn length(trace: &Trace) -> u32 {
 }
 
 fn kind(trace: &Trace, event: u32) -> &'static str {
-    EVENT_NAMES[usize::from(trace.events().kind[event as usize])]
+    REGISTRY.event_names[usize::from(trace.events().kind[event as usize])]
 }
 
 /// The name of a message in a schedule.
@@ -193,7 +195,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().text();
-        assert_eq!(preview(&link, Source::Link).valid.expect("a link").scenario, link);
+        assert_eq!(preview(&REGISTRY, &link, Source::Link).valid.expect("a link").scenario, link);
         assert_eq!(buffer(&finish(&link)), buffer(&schedule.run));
         links += &(link + "\n");
     }
@@ -297,7 +299,7 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
             assert_crashed_nodes_do_nothing(run.trace());
             let sums = Run::of(run.scenario().clone(), Record::Sums).expect("a run").finish();
             assert_eq!(run.trace().digest(), sums.trace().digest());
-            let mut sliced = Run::begin(&run.scenario().text()).expect("a run");
+            let mut sliced = Run::begin(&REGISTRY, &run.scenario().text()).expect("a run");
             while !sliced.advance(1).done {}
             assert!(buffer(&run) == buffer(&sliced));
         }
@@ -366,7 +368,8 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
 
 /// What node 1 of a program prints, each line after its tick.
 fn printed(text: &str, settings: &str) -> Vec<String> {
-    let output = report(&format!("{}&{settings}", program(text))).output.expect("output");
+    let report = report(&format!("{}&{settings}", program(text)));
+    let output = Output::of(&report).expect("output");
     assert_eq!(output.error, None);
     let own = output.printed.iter().filter(|line| line.node == 1);
     own.map(|line| format!("{} {}", line.tick, line.text)).collect()
@@ -399,7 +402,7 @@ fn a_restarted_program_has_only_its_disk() {
         ("def start(me):\n me.disk = len", "NotStorable"),
         ("def start(me):\n if me.id == 1:\n  me.decide('b' if me.now else 'a')", "Decided"),
     ] {
-        let fault = report(&format!("{}&{again}", program(text))).output.unwrap().error;
+        let fault = report(&format!("{}&{again}", program(text))).error;
         assert!(format!("{fault:?}").contains(problem), "{fault:?}");
     }
 }
@@ -433,15 +436,18 @@ fn a_node_with_a_given_disk_begins_with_recover() {
     assert_eq!(printed(DURABLE, &format!("disk={{1: {disk}}}"))[0], format!("0 {disk} []"));
     assert_eq!(printed(DURABLE, "disk={0: 1}"), ["1000 old"]);
     for wrong in ["{4: 1}", "[1]", "{1: len}", "{1: {[]: 1}}", "{1: 1e999}", "1)({1: 1}"] {
-        let error =
-            Run::begin(&format!("alg=program&n=4&disk={wrong}")).expect_err(wrong).remove(0);
+        let error = Run::begin(&REGISTRY, &format!("alg=program&n=4&disk={wrong}"))
+            .expect_err(wrong)
+            .remove(0);
         assert_eq!((&*error.got, error.allowed), (wrong, Allowed::Disks { max: 3 }));
     }
 }
 
 #[test]
 fn a_misspelt_recover_is_an_error_and_other_functions_are_not() {
-    let reads = |rest: &str| Scenario::parse(&program(&format!("def start(me):\n {rest}"))).is_ok();
+    let reads = |rest: &str| {
+        Scenario::parse(&REGISTRY, &program(&format!("def start(me):\n {rest}"))).is_ok()
+    };
     assert!(!reads("pass\ndef recovr(me):\n pass") && !reads("pass\ndef request(me):\n pass"));
     assert!(reads("pass\ndef spare(me):\n pass") && reads("request(me)\ndef request(me):\n pass"));
 }
@@ -509,7 +515,7 @@ fn a_changed_message_does_not_make_its_sender_a_traitor() {
 #[test]
 fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let plain = finish(FOUR).report();
-    assert_eq!(plain.generals.expect("generals").recursive.validity, Verdict::Held);
+    assert_eq!(Generals::of(&plain).expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&schedule={list}&strategy=flip"));
         assert!(!report.nodes[1].correct);
@@ -645,7 +651,7 @@ fn a_vote_does_not_repeat_across_an_entry() {
 fn invalid_entries_are_refused() {
     let refusal = |algorithm: &str, entry: &str| {
         let text = format!("alg={algorithm}&n=4&schedule=crash-1-at-1us,{entry},heal-at-2us");
-        let error = Run::begin(&text).expect_err(entry).remove(0);
+        let error = Run::begin(&REGISTRY, &text).expect_err(entry).remove(0);
         assert_eq!((&*error.key, &*error.got), ("schedule", entry));
         error.allowed
     };
@@ -679,7 +685,7 @@ fn invalid_entries_are_refused() {
     }
     let many = |count| {
         let entries = vec!["duplicate-10-to-11-msg-1000-by-1000.001ms"; count];
-        Scenario::parse(&format!("alg=om&n=12&schedule={}", entries.join(",")))
+        Scenario::parse(&REGISTRY, &format!("alg=om&n=12&schedule={}", entries.join(",")))
     };
     assert!(many(20_000).is_ok());
     assert_eq!(many(20_001).expect_err("too many")[0].allowed, Allowed::Entries { max: 20_000 });
@@ -717,6 +723,9 @@ fn sweeps_consider_entries() {
     let cell = &events[0];
     assert_eq!(cell["measures"]["missed_entries"]["n"], 6, "{cell}");
     assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
-    let forecast = |text| preview(text, Source::File).valid.expect("a scenario").forecast;
+    let forecast = |text| {
+        let valid = preview(&REGISTRY, text, Source::File).valid.expect("a scenario");
+        valid.part.get::<GeneralsPreview>().expect("generals").forecast.clone()
+    };
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());
 }

@@ -1,7 +1,7 @@
 //! Majority among neighbours on large graphs, its end in a frozen state, and who wins.
 
 use bivouac::sweep::RunResult;
-use bivouac::{Limit, Report, Run, RunEnd, Scenario, Verdict};
+use bivouac::{Limit, REGISTRY, Report, Run, RunEnd, Scenario, Verdict};
 use serde_json::json;
 
 use crate::support::command;
@@ -9,7 +9,10 @@ use crate::support::statistics::{histogram, mean};
 use crate::support::sweeps::cell;
 
 fn report(text: &str) -> Report {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+    Run::begin(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
+        .report()
 }
 
 /// A second implementation found stripes in 33.2 % of 3,000 runs, after 265 rounds on average.
@@ -70,7 +73,8 @@ fn the_default_of_rounds_lets_large_grids_finish() {
 #[test]
 fn a_run_with_liars_that_never_settles_has_few_events() {
     for (size, rounds) in [("n=25&t=8", 100), ("n=256&t=20", 100), ("n=400&t=20", 1_000)] {
-        let run = Run::begin(&format!("alg=neighbours&{size}")).expect("a scenario").finish();
+        let run =
+            Run::begin(&REGISTRY, &format!("alg=neighbours&{size}")).expect("a scenario").finish();
         assert_eq!(run.report().limit, Some(Limit::Rounds { rounds }), "{size}");
         assert!(run.trace().events().kind.len() < 300_000, "{size}");
     }
@@ -87,7 +91,7 @@ fn only_a_large_run_on_a_reliable_network_has_no_messages() {
         ("n=257&schedule=crash-0-at-1s", true),
     ] {
         let text = format!("alg=neighbours&rounds=2&{keys}");
-        let run = Run::begin(&text).expect("a scenario").finish();
+        let run = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
         assert_eq!(!run.trace().messages().from.is_empty(), has_messages, "{text}");
         assert_eq!(run.report().messages.delivered.is_some(), has_messages, "{text}");
     }
@@ -105,7 +109,7 @@ fn a_sweep_says_which_value_won_and_with_which_share() {
     assert_eq!(sweep(&["--measures=winner"]), "runs,refused,errors,at_limit,winner_b\n3,0,0,0,3\n");
     assert!(sweep(&["--format=table"]).contains("b: 3"));
     assert!(sweep(&["--each=run", "--format=json"]).contains(r#""winner":"b","winner_pm":600"#));
-    let even = Scenario::parse("alg=neighbours&n=4&graph=ring&tie=own&inputs=a,a,b,b");
+    let even = Scenario::parse(&REGISTRY, "alg=neighbours&n=4&graph=ring&tie=own&inputs=a,a,b,b");
     let measures = RunResult::of(even.expect("a scenario")).expect("a small run").measures;
     assert_eq!((measures.get("winner"), measures["winner_pm"]), (None, 500));
 }
@@ -126,7 +130,8 @@ fn the_command_prints_what_the_nodes_hold() {
 fn a_regular_graph_has_a_default_degree_for_any_number_of_nodes() {
     for (n, degree) in [(1, 0), (2, 1), (4, 3), (5, 4), (9, 4)] {
         let text = format!("alg=neighbours&n={n}&graph=regular");
-        let scenario = Scenario::parse(&text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+        let scenario =
+            Scenario::parse(&REGISTRY, &text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
         assert!(scenario.neighbours().iter().all(|all| all.len() == degree), "{text}");
         assert_eq!(scenario.values_by_key()["degree"], degree.to_string());
     }

@@ -1,6 +1,7 @@
 //! Compares the command with results of the notebook and of an independent implementation of OM(m).
 //! Each case is passed to the command as a line of text, and its report is read as JSON.
 
+use bivouac::REGISTRY;
 use serde_json::Value;
 
 use crate::support::command::{error_of, reports};
@@ -200,7 +201,8 @@ fn message_counts_equal_those_of_the_reference() {
     let texts: Vec<String> = counts.iter().map(text).collect();
     for ((count, text), report) in counts.iter().zip(&texts).zip(reports(&texts)) {
         assert_eq!(report["messages"]["sent"], count["measured"], "{text}");
-        let valid = bivouac::preview(text, bivouac::Source::Link).valid.expect("a valid text");
+        let valid =
+            bivouac::preview(&REGISTRY, text, bivouac::Source::Link).valid.expect("a valid text");
         assert_eq!(valid.cost.messages, count["formula"].to_string(), "{text}");
     }
 }

@@ -1,6 +1,7 @@
 //! `bivouac grade`: right programs get all points, cheats do not, and a hostile submission harms no
 //! other. Each counterexample is replayed by `bivouac run`, which knows nothing of assignments.
 
+use bivouac::REGISTRY;
 use serde_json::{Value, json};
 use std::fs;
 
@@ -367,7 +368,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
 #[test]
 fn the_starting_code_gets_the_stored_grades() {
     let (folder, mut grades) = (Folder::new("start"), String::new());
-    for (name, assignment) in bivouac::assignment::shipped() {
+    for (name, assignment) in bivouac::assignment::shipped(&REGISTRY) {
         let files = write(&folder, &[assignment.start]);
         for case in cases(&lines(&grade(name, &files, &["--format=json"]))[0]) {
             let fields = ["number", "result", "runs", "steps"].map(|key| case[key].to_string());
@@ -429,7 +430,7 @@ fn passing_the_gaps_of_a_dictionary_takes_steps() {
             for _ in range(500): all = iter(d); next(all); next(all)"
         );
         let text = format!("alg=program&n=1&py={}", bivouac::scenario::escape(&program));
-        bivouac::Run::begin(&text).expect("a program").finish().report().error().is_none()
+        bivouac::Run::begin(&REGISTRY, &text).expect("a program").finish().report().error.is_none()
     };
     assert_eq!([passes("k - 1"), passes("k")], [true, false]);
 }

@@ -2,7 +2,7 @@
 //! and in browsers, and must give the same error codes everywhere. `BLESS=1 cargo test --test core
 //! hostile` writes the codes again.
 
-use bivouac::{Preview, Run, Source, preview};
+use bivouac::{Preview, REGISTRY, Run, Source, preview};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::PathBuf;
@@ -46,7 +46,7 @@ fn codes(preview: &Preview) -> Vec<String> {
 /// Writes one case in each line, so that people can read the file.
 fn bless(cases: &[Value]) {
     let line = |case: &Value| {
-        let preview = preview(&text(case), Source::Link);
+        let preview = preview(&REGISTRY, &text(case), Source::Link);
         let quoted = |value: &Value| serde_json::to_string(value).expect("JSON").replace(',', ", ");
         let pad = case["pad"].as_u64().map_or(String::new(), |pad| format!("\"pad\": {pad}, "));
         format!(
@@ -70,7 +70,7 @@ fn every_case_has_its_codes() {
     let cases = cases();
     assert!(cases.len() >= 60, "{} cases", cases.len());
     for case in &cases {
-        let preview = preview(&text(case), Source::Link);
+        let preview = preview(&REGISTRY, &text(case), Source::Link);
         assert_eq!(json!(codes(&preview)), case["codes"], "{}", case["case"]);
         assert_eq!(json!(preview.valid.is_some()), case["opens"], "{}", case["case"]);
     }
@@ -102,7 +102,7 @@ fn the_fuzz_targets_pass_with_kept_inputs() {
 #[test]
 fn no_message_repeats_more_than_sixty_characters_or_anything_invisible() {
     for case in cases() {
-        for error in preview(&text(&case), Source::Link).errors {
+        for error in preview(&REGISTRY, &text(&case), Source::Link).errors {
             for repeated in [&error.key, &error.got] {
                 assert!(repeated.chars().count() <= 60, "{error:?}");
                 assert!(!repeated.chars().any(char::is_control), "{error:?}");
@@ -116,8 +116,8 @@ fn no_message_repeats_more_than_sixty_characters_or_anything_invisible() {
 #[test]
 fn a_scenario_that_opens_runs_and_keeps_its_text() {
     for case in cases() {
-        let Some(valid) = preview(&text(&case), Source::Link).valid else { continue };
-        let again = preview(&valid.scenario, Source::Link);
+        let Some(valid) = preview(&REGISTRY, &text(&case), Source::Link).valid else { continue };
+        let again = preview(&REGISTRY, &valid.scenario, Source::Link);
         assert!(
             codes(&again)
                 .iter()
@@ -126,7 +126,8 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
         );
         assert_eq!(again.valid.map(|valid| valid.scenario), Some(valid.scenario.clone()));
         if again.ok {
-            let run = Run::begin(&valid.scenario).expect("a previewed scenario").finish();
+            let run =
+                Run::begin(&REGISTRY, &valid.scenario).expect("a previewed scenario").finish();
             assert!(!run.trace().digest().is_empty());
         }
     }
@@ -136,7 +137,7 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
 fn spaces_and_line_ends_around_a_text_are_ignored() {
     let text = "v=2&alg=om&n=4&title=A%20";
     for around in [format!(" {text}\n"), format!("\r\n{text}\t")] {
-        let preview = preview(&around, Source::Link);
+        let preview = preview(&REGISTRY, &around, Source::Link);
         assert_eq!(codes(&preview), [""; 0]);
         assert_eq!(preview.valid.map(|valid| valid.scenario).as_deref(), Some(text));
     }
@@ -153,19 +154,19 @@ fn the_longest_file_is_read_and_one_byte_more_is_refused() {
         for head in ["alg=om&n=4&schedule=", "alg=om&n=4&title=", "alg=om&n=4&x_a=", ""] {
             let text = fill(head, piece, length);
             assert!(
-                !codes(&preview(&text, Source::File)).contains(&"E_LONG".to_owned()),
+                !codes(&preview(&REGISTRY, &text, Source::File)).contains(&"E_LONG".to_owned()),
                 "{head}{piece}"
             );
         }
     }
     let text = fill("alg=om&n=4&x_a=", "a", length + 1);
-    assert_eq!(codes(&preview(&text, Source::File)), ["E_LONG"]);
+    assert_eq!(codes(&preview(&REGISTRY, &text, Source::File)), ["E_LONG"]);
 }
 
 /// A document or a mail may break a long text into lines. Browsers remove line breaks.
 #[test]
 fn a_text_that_was_broken_into_lines_is_repaired() {
-    let broken = preview("v=2&alg=om&n=4&fau\n  lty=3", Source::Link);
+    let broken = preview(&REGISTRY, "v=2&alg=om&n=4&fau\n  lty=3", Source::Link);
     assert_eq!(codes(&broken), ["REPAIRED"]);
     assert_eq!(broken.valid.expect("a scenario").scenario, "v=2&alg=om&n=4&faulty=3");
 }
@@ -174,6 +175,7 @@ fn a_text_that_was_broken_into_lines_is_repaired() {
 fn a_repair_keeps_the_backslashes_of_a_program() {
     let text =
         "v=2&alg=program&n=4&py=def%20start%28me%29%3A%20print%28%27a%5Cn%27%29&graph_seed=1";
-    let scenario = |text: &str| preview(text, Source::Link).valid.expect("a scenario").scenario;
+    let scenario =
+        |text: &str| preview(&REGISTRY, text, Source::Link).valid.expect("a scenario").scenario;
     assert_eq!(scenario(&text.replace('_', "%5C_")), scenario(text));
 }

@@ -6,7 +6,7 @@ use bivouac::assignment::{Assignment, GradeResult, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
-use bivouac::{Report, Run, Scenario, ViolationReason};
+use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
 use serde_json::json;
 
 use crate::support::program::{read, scenario};
@@ -14,12 +14,12 @@ use crate::support::program::{read, scenario};
 const MODEL: &str = "f=1&faults=crash&timing=async";
 
 fn report(program: &str, settings: &str) -> Report {
-    let run = Run::begin(&scenario(program, settings));
+    let run = Run::begin(&REGISTRY, &scenario(program, settings));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}\n{program}")).finish().report()
 }
 
 fn checker(program: &str, settings: &str) -> Checker {
-    Checker::new(&scenario(program, settings)).unwrap()
+    Checker::new(&REGISTRY, &scenario(program, settings)).unwrap()
 }
 
 fn check(program: &str, settings: &str) -> CheckReport {
@@ -84,7 +84,8 @@ fn the_first_line_names_the_problem_of_every_run() {
         report(program, "n=4&inputs=b,a,a,a&problem=consensus").verdict["validity"],
         Vacuous
     );
-    let errors = Scenario::parse(&scenario("# bivouac: problem=brodcast", "n=1")).unwrap_err();
+    let errors =
+        Scenario::parse(&REGISTRY, &scenario("# bivouac: problem=brodcast", "n=1")).unwrap_err();
     assert_eq!((&*errors[0].key, &*errors[0].got), ("problem", "brodcast"));
 }
 
@@ -115,7 +116,7 @@ fn the_program_of_raft_takes_the_settings_of_raft() {
     let raft = read("www/content/programs/raft/program.py");
     let model = "n=3&f=1&faults=restart&timing=async&channels=lossy&problem=log";
     let own = report(&raft, &format!("{model}&until=2s&requests=off"));
-    let library = Run::begin("alg=raft&n=3&until=2s").unwrap().finish().report();
+    let library = Run::begin(&REGISTRY, "alg=raft&n=3&until=2s").unwrap().finish().report();
     assert_eq!((own.digest, own.verdict), (library.digest, library.verdict));
     assert_eq!(report(&raft, "n=3").verdict["termination"], Held);
 }
@@ -159,7 +160,7 @@ fn a_property_that_would_not_be_judged_is_refused() {
     ] {
         let given = scenario("pass", &format!("n=1&properties={}", escape(properties)));
         for (text, key) in [(scenario(properties, "n=1"), "py"), (given, "properties")] {
-            let error = Scenario::parse(&text).expect_err(properties).remove(0);
+            let error = Scenario::parse(&REGISTRY, &text).expect_err(properties).remove(0);
             assert_eq!((&*error.key, problem(&error)), (key, (code.into(), line)), "{properties}");
         }
     }
@@ -178,7 +179,7 @@ fn an_error_in_a_property_is_no_error_of_the_program_and_changes_no_run() {
     ] {
         let with = format!("{program}def invariant_x(nodes):\n {body}");
         let run = report(&with, &settings);
-        assert_eq!((run.error(), &run.digest), (None, &report(program, &settings).digest));
+        assert_eq!((run.error, &run.digest), (None, &report(program, &settings).digest));
         assert_eq!(
             json!(run.verdict),
             json!({ "agreement": "held", "validity": "held", "termination": "held", "invariant_x": "open" })
@@ -250,8 +251,8 @@ fn a_message_makes_one_hop_in_a_round() {
     assert_eq!(report(late, "n=2&rounds=2&problem=agreement").verdict["termination"], Held);
 
     let one_round = at_once.replace("round == me.rounds", "True");
-    let grades = Assignment::read("floodset").unwrap().cases.into_iter().map(|case| {
-        let mut grader = Grader::new(&case, &one_round);
+    let grades = Assignment::read(&REGISTRY, "floodset").unwrap().cases.into_iter().map(|case| {
+        let mut grader = Grader::new(&REGISTRY, &case, &one_round);
         while !grader.advance(u32::MAX) {}
         grader.grade().result == GradeResult::Passed
     });

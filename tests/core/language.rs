@@ -1,32 +1,35 @@
 //! The language of scenarios: its units and lists, its defaults, and its errors.
 
-use bivouac::protocols::PARAMS;
+use bivouac::payments::PaymentReport;
 use bivouac::scenario::params::Role;
 use bivouac::scenario::{Allowed, ParamType};
-use bivouac::{InputError, Notice, Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::{InputError, Notice, REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeSet;
 
 use crate::support::sweeps::cell;
 
 fn canonical(text: &str) -> String {
-    Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).text()
+    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).text()
 }
 
 fn report(text: &str) -> Report {
-    let opened = preview(text, Source::File);
+    let opened = preview(&REGISTRY, text, Source::File);
     assert_eq!((opened.errors, opened.notices), (vec![], vec![]), "{text}");
-    Run::begin(text).expect("a valid scenario").finish().report()
+    Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report()
 }
 
 fn only_error(text: &str) -> InputError {
-    let mut opened = preview(text, Source::File);
+    let mut opened = preview(&REGISTRY, text, Source::File);
     assert_eq!((opened.errors.len(), opened.notices), (1, vec![]), "{text}: {:?}", opened.errors);
     opened.errors.remove(0)
 }
 
 #[test]
 fn there_are_seventy_keys() {
-    assert_eq!(PARAMS.all().iter().map(|param| param.key).collect::<BTreeSet<_>>().len(), 70);
+    assert_eq!(
+        REGISTRY.params.all().iter().map(|param| param.key).collect::<BTreeSet<_>>().len(),
+        70
+    );
 }
 
 #[test]
@@ -70,9 +73,10 @@ fn a_time_without_a_unit_is_refused() {
 #[test]
 fn no_error_shows_percent_encoding() {
     for algorithm in ["om", "neighbours", "gossip", "lottery", "program"] {
-        for param in PARAMS.all() {
+        for param in REGISTRY.params.all() {
             let twice = format!("{0}=x%2C%20y%3F&{0}=x%2C%20y%3F", param.key);
-            let errors = preview(&format!("alg={algorithm}&n=4&{twice}"), Source::File).errors;
+            let errors =
+                preview(&REGISTRY, &format!("alg={algorithm}&n=4&{twice}"), Source::File).errors;
             assert!(errors.iter().all(|error| !error.got.contains('%')), "{errors:?}");
         }
     }
@@ -81,7 +85,8 @@ fn no_error_shows_percent_encoding() {
 
 #[test]
 fn a_hint_names_the_key_that_was_meant_or_none() {
-    let notice = |key: &str| preview(&format!("alg=om&n=4&{key}=1"), Source::File).notices;
+    let notice =
+        |key: &str| preview(&REGISTRY, &format!("alg=om&n=4&{key}=1"), Source::File).notices;
     for (key, nearest) in [
         ("adversary", "strategy"),
         ("partition", "schedule"),
@@ -116,7 +121,7 @@ fn the_default_graph_is_connected() {
     for algorithm in bivouac::describe().algorithms {
         for (n, seed) in [2, 3, 5, 12].into_iter().zip(1..) {
             let text = format!("alg={}&n={n}&seed={seed}", algorithm.name);
-            let groups = Scenario::parse(&text).expect("a valid scenario").groups();
+            let groups = Scenario::parse(&REGISTRY, &text).expect("a valid scenario").groups();
             assert!(groups.is_none_or(|groups| groups.len() == 1), "{text}");
         }
     }
@@ -145,7 +150,7 @@ fn the_usual_experiments_need_at_most_five_settings() {
         report(text)
     };
     let rumour = run("alg=gossip&n=128");
-    assert_eq!((rumour.verdict["delivery"], rumour.payments.len()), (Verdict::Held, 1));
+    assert_eq!((rumour.verdict["delivery"], PaymentReport::all(&rumour).len()), (Verdict::Held, 1));
     assert!(rumour.duration < 2_500_000, "it ends when all have heard it");
     let spent_twice = run("alg=lottery&n=4&t=1&strategy=private&power=0.6&confirmations=2");
     assert_eq!(spent_twice.verdict["no_double_spend"], Verdict::Violated);
@@ -155,7 +160,7 @@ fn the_usual_experiments_need_at_most_five_settings() {
     assert!(raft.schedule.iter().all(|entry| entry.missed.is_none()) && raft.violations.is_empty());
     assert_eq!(raft.verdict["termination"], Verdict::Held);
     let course = run("alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting");
-    assert!(course.payments.iter().any(|payment| !payment.decide.is_empty()));
+    assert!(PaymentReport::all(&course).iter().any(|payment| !payment.decide.is_empty()));
 }
 
 #[test]
@@ -171,7 +176,7 @@ fn every_key_of_the_network_changes_the_run_of_every_algorithm() {
         ("schedule", "isolate-0-at-0ms"),
         ("until", "3ms"),
     ];
-    let of_all = PARAMS.all().iter().filter(|param| param.algorithms.is_empty());
+    let of_all = REGISTRY.params.all().iter().filter(|param| param.algorithms.is_empty());
     for param in of_all.filter(|param| matches!(param.role, Role::Network | Role::Fault)) {
         assert!(settings.iter().any(|(key, _)| *key == param.key), "{}", param.key);
     }
@@ -180,13 +185,15 @@ fn every_key_of_the_network_changes_the_run_of_every_algorithm() {
         let mut digests = BTreeSet::from([report(&base).digest]);
         for (key, value) in settings {
             let text = format!("{base}&{key}={value}");
-            let run = Run::begin(&text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+            let run =
+                Run::begin(&REGISTRY, &text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
             assert!(digests.insert(run.finish().report().digest), "no effect: {text}");
         }
         for graph in ["graph=grid", "edges=0-1,1-2,2-3,3-4"] {
             let text = format!("{base}&{graph}");
             let needs_all = ["om", "majority", "ben-or"].contains(&algorithm.name);
-            let refusal = Scenario::parse(&text).err().map(|mut errors| errors.remove(0).allowed);
+            let refusal =
+                Scenario::parse(&REGISTRY, &text).err().map(|mut errors| errors.remove(0).allowed);
             assert_eq!(refusal, needs_all.then_some(Allowed::AllLinks), "{text}");
         }
     }

@@ -1,6 +1,7 @@
 //! Each program of the library gets its expected result in the fault model of its first line. If
 //! that is no violation, the checker finds one in a harder model. Both are in `algorithm.json`.
 
+use bivouac::REGISTRY;
 use bivouac::check::{Checker, Origin};
 use bivouac::scenario::escape;
 use serde_json::{Value, json};
@@ -11,7 +12,8 @@ use crate::support::search::on_all_cores;
 
 /// The property that the checker reports, or `null`.
 fn violated(text: &str, runs: u32) -> Value {
-    let checker = Checker::new(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+    let checker =
+        Checker::new(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
     let found = on_all_cores(&checker, runs);
     json!(found.and_then(|found| checker.case(&found).1).map(|it| it.property))
 }
@@ -37,7 +39,7 @@ fn each_program_that_passes_fails_in_a_harder_model() {
             let Value::String(settings) = &expected["harder"]["settings"] else {
                 panic!("{name} needs a harder model")
             };
-            let checker = Checker::new(&format!("alg={name}&{settings}")).unwrap();
+            let checker = Checker::new(&REGISTRY, &format!("alg={name}&{settings}")).unwrap();
             let property = |run| checker.case(&Origin::fresh(run)).1.map(|it| json!(it.property));
             let mut found = (0..20_000).filter_map(property);
             assert!(found.any(|it| it == expected["harder"]["violates"]), "{name}, {settings}");

@@ -8,7 +8,7 @@
 use bivouac::scenario::Allowed;
 use bivouac::scenario::checksum;
 use bivouac::trace::Record;
-use bivouac::{InputError, Notice, Run, Scenario, Source, preview};
+use bivouac::{InputError, Notice, REGISTRY, Run, Scenario, Source, preview};
 use std::collections::BTreeSet;
 use std::fs::{self, OpenOptions};
 use std::io::Write;
@@ -27,7 +27,7 @@ fn lines() -> Vec<String> {
 }
 
 fn scenario(link: &str) -> Scenario {
-    let reading = Scenario::read(link, Source::Link);
+    let reading = Scenario::read(&REGISTRY, link, Source::Link);
     assert!(reading.errors.is_empty(), "{link}: {:?}", reading.errors);
     let cut = reading.notices.contains(&Notice::Cut);
     assert!(!cut, "{link}: its checksum does not fit");
@@ -98,7 +98,7 @@ fn the_table_has_every_algorithm_and_every_verdict() {
 /// A chat tool may cut a link anywhere. With a checksum, each cut is noticed.
 fn assert_cuts_are_flagged(link: &str) {
     for length in 0..link.len() {
-        let opened = preview(&link[..length], Source::Link);
+        let opened = preview(&REGISTRY, &link[..length], Source::Link);
         let noticed = opened.notices.contains(&Notice::Cut);
         let refused = opened.errors.iter().any(|error| error.code != "E_COST");
         assert!(noticed || refused, "{}", &link[..length]);
@@ -148,7 +148,7 @@ fn packed(text: &str) -> String {
 
 /// The only error of a text.
 fn only_error(text: &str) -> InputError {
-    let mut errors = Scenario::read(text, Source::File).errors;
+    let mut errors = Scenario::read(&REGISTRY, text, Source::File).errors;
     assert_eq!(errors.len(), 1, "{text}: {errors:?}");
     errors.remove(0)
 }

@@ -2,8 +2,8 @@
 //! faults, and no limit changes what happens before it.
 
 use bivouac::Verdict::{Held, Open, Vacuous, Violated};
-use bivouac::ledger::{self, Block, BlockId};
-use bivouac::{Limit, NodeId, Report, Run, Tick};
+use bivouac::payments::ledger::{self, Block, BlockId};
+use bivouac::{Limit, NodeId, REGISTRY, Report, Run, Tick};
 use std::collections::BTreeMap;
 
 use crate::support::long;
@@ -12,7 +12,7 @@ use crate::support::scenarios::Pick;
 const SECOND: Tick = 1_000_000;
 
 fn finish(keys: &str) -> Run {
-    let run = Run::begin(&format!("v=2&alg=lottery&{keys}"));
+    let run = Run::begin(&REGISTRY, &format!("v=2&alg=lottery&{keys}"));
     run.unwrap_or_else(|errors| panic!("{keys}: {errors:?}")).finish()
 }
 

@@ -11,6 +11,7 @@ mod docs;
 mod evaluation;
 mod exhaustive;
 mod failed_runs;
+mod families;
 mod faults;
 mod field;
 mod golden;

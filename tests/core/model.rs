@@ -1,10 +1,10 @@
 //! Small models that a model checker tries exhaustively, with the code of the protocols' own nodes:
 //! every order of deliveries, every random bit, every crash, every lie and every missing message.
 
-use bivouac::protocols::ben_or::{self, BenOrNode};
-use bivouac::protocols::neighbours::Vote;
-use bivouac::protocols::om::{self, General, Report};
-use bivouac::{ATTACK, NodeId, Path, Scenario, Step, Value};
+use bivouac::generals::om::{self, General, Report};
+use bivouac::votes::ben_or::{self, BenOrNode};
+use bivouac::votes::neighbours::Vote;
+use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, Step, Value};
 use stateright::{Checker, Model};
 
 use crate::support::world::{CheckedNode, State, World};
@@ -25,7 +25,7 @@ impl CheckedNode for General {
 /// Three peers of protocol A that tolerate one crash, with these inputs, for two rounds.
 fn peers(inputs: &str) -> Vec<BenOrNode> {
     let text = format!("v=2&alg=ben-or&variant=crash&n=3&f=1&rounds=2&inputs={inputs}");
-    let scenario = Scenario::parse(&text).expect("a valid scenario");
+    let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
     ben_or::nodes(&scenario)
 }
 
@@ -76,7 +76,7 @@ fn interactively_consistent(world: &World<General>, state: &State<General>) -> b
 
 fn generals_world(n: u32, traitor: NodeId) -> World<General> {
     let text = format!("v=2&alg=om&n={n}&m=1&faulty={traitor}");
-    let scenario = Scenario::parse(&text).expect("a valid scenario");
+    let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
     World {
         starts: vec![om::generals(&scenario)],
         crashes: 0,

@@ -5,7 +5,7 @@
 use bivouac::check::{Checker, complete};
 use bivouac::scenario::escape;
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario};
+use bivouac::{REGISTRY, Run, Scenario};
 use rayon::prelude::*;
 use std::collections::BTreeSet;
 use std::fs;
@@ -127,8 +127,8 @@ fn harmless(name: &str) -> BTreeSet<String> {
 
 /// The number of the first run that violates any property.
 fn first_finding(program: &str, runs: u32) -> Option<u32> {
-    let text = complete(&format!("alg=program&py={}", escape(program)));
-    let scenario = match Scenario::parse(&text) {
+    let text = complete(&REGISTRY, &format!("alg=program&py={}", escape(program)));
+    let scenario = match Scenario::parse(&REGISTRY, &text) {
         Ok(scenario) => scenario,
         // The only assignment of a variable, or the only call of a function, is left out.
         Err(errors) if errors.iter().any(|it| it.code == "E_PROGRAM") => return Some(0),
@@ -138,7 +138,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
     if Run::of(scenario, Record::Events).unwrap().finish().judgement().failure().is_some() {
         return Some(0);
     }
-    let checker = Checker::new(&text).unwrap();
+    let checker = Checker::new(&REGISTRY, &text).unwrap();
     first(&checker, runs).map(|found| found.run())
 }
 

@@ -4,8 +4,10 @@
 //!
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
+use bivouac::generals::om::Generals;
+use bivouac::payments::{PaymentReport, ledger};
 use bivouac::sweep::RunResult;
-use bivouac::{Report, Run, Scenario, Verdict, ledger};
+use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
 use rayon::prelude::*;
 use serde_json::Value;
 
@@ -93,7 +95,8 @@ fn every_service_spreads_payments_as_in_the_course() {
     for (name, keys, peers) in VARIANTS {
         let scenario = format!("alg=gossip&n=25&network=p2psimpy&{keys}");
         let result = |seed: u64| {
-            let mut run = Scenario::parse(&format!("{scenario}&seed={seed}")).expect("a scenario");
+            let mut run =
+                Scenario::parse(&REGISTRY, &format!("{scenario}&seed={seed}")).expect("a scenario");
             // No setting gives the client of the first variant its single link.
             if name.contains("1edge") {
                 run.client_links = 1;
@@ -124,7 +127,10 @@ fn every_service_spreads_payments_as_in_the_course() {
 }
 
 fn report(text: &str) -> Report {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+    Run::begin(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
+        .report()
 }
 
 /// The runs in which an algorithm decides the contested payments of the course's experiment, where
@@ -133,7 +139,8 @@ fn decisions(algorithm: &str, t: u32, strategy: &str) -> Vec<(Vec<Option<&'stati
     let of_seed = |seed| {
         let faulty = format!("t={t}&faulty=random&strategy=honest");
         let gossip = report(&format!("{CRASH_GOSSIP}&payments=3&{faulty}&seed={seed}"));
-        let contested = gossip.payments.into_iter().filter(|it| !it.decide.is_empty());
+        let payments = PaymentReport::all(&gossip).to_vec();
+        let contested = payments.into_iter().filter(|it| !it.decide.is_empty());
         contested
             .map(|it| (it.inputs, report(&format!("{}&strategy={strategy}", it.decide[algorithm]))))
     };
@@ -157,8 +164,8 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
             let mut honest = deciding.filter(|node| node.correct).map(|node| &node.decision);
             let first = honest.next().expect("an honest node");
             assert!(first.is_some() && honest.all(|other| other == first), "{text}");
-            let scenario = Scenario::parse(text).expect("a valid scenario");
-            let order = run.generals.map(|it| if it.order == "a" { "a" } else { "b" });
+            let scenario = Scenario::parse(&REGISTRY, text).expect("a valid scenario");
+            let order = Generals::of(&run).map(|it| if it.order == "a" { "a" } else { "b" });
             let inputs =
                 scenario.inputs.iter().map(|&it| scenario.alphabet().name(it)).chain(order);
             assert!(
@@ -179,15 +186,16 @@ fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
     for graph in ["", "&graph_seed=7", "&graph=regular", "&graph=complete", "&p=0.6"] {
         let gossip = format!("{CRASH_GOSSIP}&seed=3{graph}");
         let of_nodes = |text: &str| {
-            let mut all = Scenario::parse(text).expect("a valid scenario").neighbours();
+            let mut all = Scenario::parse(&REGISTRY, text).expect("a valid scenario").neighbours();
             all.truncate(25);
             for list in &mut all {
                 list.retain(|&node| node < 25);
             }
             all
         };
-        let payment = report(&gossip).payments.into_iter().find(|it| !it.decide.is_empty());
-        let decide = payment.expect("a contested payment").decide;
+        let first = report(&gossip);
+        let payment = PaymentReport::all(&first).iter().find(|it| !it.decide.is_empty());
+        let decide = &payment.expect("a contested payment").decide;
         for algorithm in ["neighbours", "program"] {
             assert_eq!(of_nodes(&decide[algorithm]), of_nodes(&gossip), "{gossip}");
         }
@@ -204,7 +212,9 @@ fn majority_takes_one_round_and_random_agreement_takes_more() {
 
 #[test]
 fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
-    let offers = |text: &str| report(text).payments[0].decide.keys().copied().collect::<Vec<_>>();
+    let offers = |text: &str| {
+        PaymentReport::all(&report(text))[0].decide.keys().copied().collect::<Vec<_>>()
+    };
     let all = ["ben-or", "majority", "neighbours", "om", "program"];
     assert_eq!(offers("alg=gossip&n=5&client=conflicting"), all);
     assert_eq!(offers("alg=gossip&n=5&gossip=direct"), [""; 0]);
@@ -238,7 +248,7 @@ fn only_the_client_of_the_course_overdraws_its_account() {
 #[test]
 fn a_run_without_a_time_limit_ends_although_the_client_runs_out_of_money() {
     let run = report("alg=gossip&n=4&gossip=flood&client=conflicting&payments=120");
-    assert!(run.payments.len() < 120);
+    assert!(PaymentReport::all(&run).len() < 120);
     assert_eq!(run.duration, 119 * 200_000, "its last try");
 }
 
@@ -257,7 +267,7 @@ fn the_earliest_half_of_the_links_hears_the_first_version() {
         let text = format!(
             "v=2&alg=gossip&n=12&network=p2psimpy&client=conflicting&payments=1&seed={seed}"
         );
-        let run = Run::begin(&text).expect("a valid scenario").finish();
+        let run = Run::begin(&REGISTRY, &text).expect("a valid scenario").finish();
         let (events, messages) = (run.trace().events(), run.trace().messages());
         let link = ledger::LINK.0;
         let made = (0..events.kind.len())

@@ -3,9 +3,10 @@
 //! The expected decisions, numbers of messages and times were written by that version:
 //! `VERSION_1=path/to/its/command cargo test --test core old_links` writes them again.
 
+use bivouac::payments::PaymentReport;
 use bivouac::topology::client_draws;
 use bivouac::trace::Record;
-use bivouac::{Notice, Run, Scenario, Source};
+use bivouac::{Notice, REGISTRY, Run, Scenario, Source};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -31,14 +32,17 @@ fn summary(report: &Value, ticks: &Value, payments: &Value) -> String {
 
 /// The summary of a link's run now, and whether a notice says that it may differ.
 fn now(link: &str) -> (String, bool) {
-    let reading = Scenario::read(link, Source::Link);
+    let reading = Scenario::read(&REGISTRY, link, Source::Link);
     assert_eq!(reading.errors, [], "{link}");
     let is_noticed = reading.notices.iter().any(|it| matches!(it, Notice::Converted { .. }));
     let Ok(run) = Run::of(reading.scenario.expect("a scenario"), Record::Sums) else {
         return ("refused".into(), is_noticed);
     };
     let report = run.finish().report();
-    (summary(&json!(report), &json!(report.duration), &json!(report.payments)), is_noticed)
+    (
+        summary(&json!(report), &json!(report.duration), &json!(PaymentReport::all(&report))),
+        is_noticed,
+    )
 }
 
 /// The summaries by version 1.0.0, from a file.
@@ -247,12 +251,12 @@ fn a_notice_names_what_has_no_successor() {
             &["bandwidth=50", "validate=on", "alg=lottery", "valid=any"],
         ),
     ] {
-        let reading = Scenario::read(&format!("v=1&alg={settings}"), Source::Link);
+        let reading = Scenario::read(&REGISTRY, &format!("v=1&alg={settings}"), Source::Link);
         let differences = differences.iter().map(ToString::to_string).collect();
         assert_eq!(reading.notices, [Notice::Converted { differences }], "{settings}");
         assert_eq!(reading.scenario.expect("a scenario").text(), format!("v=2&alg={new}"));
     }
-    let removed = Scenario::parse("v=1&alg=local-majority&n=5").expect_err("it is gone");
+    let removed = Scenario::parse(&REGISTRY, "v=1&alg=local-majority&n=5").expect_err("it is gone");
     assert_eq!((&*removed[0].key, &*removed[0].got), ("alg", "local-majority"));
 }
 
@@ -260,6 +264,6 @@ fn a_notice_names_what_has_no_successor() {
 fn the_first_line_of_a_program_is_converted() {
     let link =
         "v=1&alg=program&n=3&py=%23%20bivouac:%20t=1%20trusted=0.1%20deadline=50000%0Aend=1.5";
-    let program = Scenario::parse(link).expect("a scenario").settings.string("py");
+    let program = Scenario::parse(&REGISTRY, link).expect("a scenario").settings.string("py");
     assert_eq!(program.as_deref(), Some("# bivouac: t=1 trusted=0,1 deadline=50ms\nend=1.5"));
 }

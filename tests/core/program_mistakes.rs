@@ -1,15 +1,16 @@
 //! Mistakes in programs end with an error that names the line, and correct programs that look
 //! similar run. tests/page/program-mistakes.test.js expects the same errors from WebAssembly.
 
-use bivouac::Run;
+use bivouac::programs::Output;
+use bivouac::{REGISTRY, Run};
 use serde_json::{Value, json};
 
 use crate::support::program::{self, read, scenario};
 
 /// What a program prints, or the line and the problem of its error.
 fn printed(text: &str) -> Result<Vec<String>, Value> {
-    let run = Run::begin(text).map_err(|errors| json!(errors[0].allowed))?;
-    let output = run.finish().report().output.expect("a program");
+    let run = Run::begin(&REGISTRY, text).map_err(|errors| json!(errors[0].allowed))?;
+    let output = Output::of(&run.finish().report()).expect("a program").clone();
     match output.error {
         Some(fault) => Err(json!(fault.error.allowed)),
         None => Ok(output.printed.into_iter().map(|line| line.text).collect()),
@@ -113,7 +114,8 @@ def start(me):
 
 #[test]
 fn a_single_raft_server_is_a_majority() {
-    let report = Run::begin("alg=raft&n=1&requests=on").expect("valid").finish().report();
+    let report =
+        Run::begin(&REGISTRY, "alg=raft&n=1&requests=on").expect("valid").finish().report();
     assert_eq!(report.verdict["termination"], bivouac::Verdict::Held);
 }
 
@@ -127,9 +129,9 @@ fn programs_in_ordinary_python_decide() {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a,a,b,a,b{seed}");
-        let run = Run::begin(&scenario(&text, &settings)).expect(&text);
+        let run = Run::begin(&REGISTRY, &scenario(&text, &settings)).expect(&text);
         let report = run.finish().report();
-        assert!(report.output.expect("a program").error.is_none(), "{text}");
+        assert!(report.error.is_none(), "{text}");
         assert!(
             report.decisions.iter().all(|one| one.is_some() && *one == report.decisions[0]),
             "{text}"

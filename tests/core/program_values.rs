@@ -1,13 +1,15 @@
 //! The values of programs and of their messages. Expected texts are those of Python.
 
 use bivouac::check::{Checker, complete};
+use bivouac::payments::PaymentReport;
+use bivouac::programs::Output;
 use bivouac::scenario::escape;
-use bivouac::{Report, Run, Scenario, Verdict};
+use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
 
 use crate::support::program::scenario;
 
 fn run(text: &str) -> Run {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 /// The report of a program that runs this line at the start, and prints what others send.
@@ -16,9 +18,9 @@ fn report(line: &str, settings: &str) -> Report {
     run(&scenario(&format!("def start(me):\n {line}\n{receive}"), settings)).report()
 }
 
-fn printed(report: Report) -> Vec<String> {
-    assert_eq!(report.error(), None);
-    report.output.unwrap().printed.into_iter().map(|line| line.text).collect()
+fn printed(report: &Report) -> Vec<String> {
+    assert_eq!(report.error, None);
+    Output::of(report).unwrap().printed.iter().map(|line| line.text.clone()).collect()
 }
 
 fn decisions(report: &Report) -> Vec<&str> {
@@ -39,7 +41,7 @@ fn inputs_reach_the_program_the_report_and_the_link() {
         let report = report("print(me.values)\n me.decide(me.input)", &format!("n=3&{settings}"));
         assert_eq!(decisions(&report), names);
         assert_eq!(decisions(&run(&report.scenario).report()), names);
-        assert_eq!(printed(report)[0], values);
+        assert_eq!(printed(&report)[0], values);
     }
 }
 
@@ -48,13 +50,16 @@ fn wrong_inputs_and_lies_are_refused() {
     let many = (0..251).map(|number| number.to_string()).collect::<Vec<_>>().join(",");
     for wrong in ["1,2,3", "a,1", "A,B", "a,c", "[None,1]", "[[1],2]", "[x,y]", "[1,2],3", &many] {
         let n = if wrong == many { 251 } else { 2 };
-        let errors = Scenario::parse(&format!("alg=chang-roberts&n={n}&inputs={wrong}"));
+        let errors = Scenario::parse(&REGISTRY, &format!("alg=chang-roberts&n={n}&inputs={wrong}"));
         assert_eq!(errors.expect_err(wrong)[0].key, "inputs");
     }
     for (algorithm, value) in [("program", "c"), ("majority", "v9")] {
-        let errors = Scenario::parse(&format!(
-            "alg={algorithm}&n=4&faulty=3&schedule=alter-3-to-0-round-1-phase-1-says-{value}"
-        ));
+        let errors = Scenario::parse(
+            &REGISTRY,
+            &format!(
+                "alg={algorithm}&n=4&faulty=3&schedule=alter-3-to-0-round-1-phase-1-says-{value}"
+            ),
+        );
         assert_eq!(errors.expect_err(algorithm)[0].key, "schedule");
     }
 }
@@ -74,7 +79,7 @@ fn equal_values_agree_and_keep_their_types_in_messages() {
     assert_eq!(agreement("[None, 'a']"), Verdict::Violated);
     assert_eq!(agreement("[2**53 + 1, float(2**53)]"), Verdict::Violated);
     let sent = report("for one in (1, 1.0, True): me.send(0, one)", "n=2&jitter=0");
-    assert_eq!(printed(sent), ["1", "1.0", "True"]);
+    assert_eq!(printed(&sent), ["1", "1.0", "True"]);
 }
 
 #[test]
@@ -98,13 +103,13 @@ fn values_have_limits_and_visible_names() {
     let many =
         report("for i in range(300): me.send(0, i)\n me.decide(-1)", "n=2&jitter=0&stop=quiet");
     assert_eq!(decisions(&many), ["-1"; 2]);
-    assert_eq!(printed(many), (0..300).map(|number| number.to_string()).collect::<Vec<_>>());
+    assert_eq!(printed(&many), (0..300).map(|number| number.to_string()).collect::<Vec<_>>());
     for (line, problem) in [
         ("for i in range(249): me.value = i", "TooManyValues"),
         ("me.decide('x' * 199)", "ValueType"),
         ("me.decide([me.sign(1)])", "ValueType"),
     ] {
-        assert!(format!("{:?}", report(line, "n=2").error()).contains(problem), "{line}");
+        assert!(format!("{:?}", report(line, "n=2").error).contains(problem), "{line}");
     }
     assert_eq!(decisions(&report(r"me.decide('x\u202e\n')", "n=2"))[0], r"'x\u202e\n'");
 }
@@ -121,7 +126,7 @@ fn liars_and_faults_change_values() {
         let settings = format!("n=2&values=1,2,3,4,5,6,7,8,9,10&inputs=3,3&{faults}");
         let report = report("me.send(0, me.input)", &settings);
         assert!(values.iter().all(|&value| report.nodes[0].heard[value] == 1), "{faults}");
-        assert_eq!(printed(report), values);
+        assert_eq!(printed(&report), values);
     }
 }
 
@@ -136,7 +141,7 @@ def start(me):
     if me.id == 1: me.send(0, {value})
 def receive(me, message): print(repr(message.value))"
     );
-    printed(run(&scenario(&program, &format!("n=2&{settings}"))).report())
+    printed(&run(&scenario(&program, &format!("n=2&{settings}"))).report())
 }
 
 #[test]
@@ -184,7 +189,7 @@ fn a_run_records_the_lie_within_data() {
         "schedule=alter-1-to-0-msg-1(value=['b'])",
     ] {
         let report = report("if me.id == 1: me.send(0, ['a'])", &format!("n=2&{faults}"));
-        assert_eq!(report.output.unwrap().fields, [r#"{"value":["b"]}"#], "{faults}");
+        assert_eq!(Output::of(&report).unwrap().fields, [r#"{"value":["b"]}"#], "{faults}");
     }
 }
 
@@ -198,7 +203,7 @@ def receive(me, message): assert {claim}
 def end_round(me, round): me.decide(me.input)"
         );
         let text = format!("alg=program&inputs=a,a,a&py={}", escape(&program));
-        Checker::new(&text).unwrap().search(200).is_some()
+        Checker::new(&REGISTRY, &text).unwrap().search(200).is_some()
     };
     assert!(breaks("message.value.get('term', 1) == 1"));
     assert!(!breaks("isinstance(message.value.get('term', 1), int)"));
@@ -207,7 +212,10 @@ def end_round(me, round): me.decide(me.input)"
 #[test]
 fn a_wrong_program_keeps_the_settings_of_its_first_line() {
     let program = "# bivouac: n=3 t=1 faults=crash timing=sync problem=consensus\nunknown()";
-    let errors = Scenario::parse(&complete(&format!("alg=program&py={}", escape(program))));
+    let errors = Scenario::parse(
+        &REGISTRY,
+        &complete(&REGISTRY, &format!("alg=program&py={}", escape(program))),
+    );
     assert_eq!(errors.unwrap_err().iter().map(|error| &*error.key).collect::<Vec<_>>(), ["py"]);
 }
 
@@ -218,7 +226,7 @@ def start(me):
     random.seed(1)
     me.wake_in(1500, uuid.uuid4())
 def wake(me, name): print(time.time(), str(name)[14], name)";
-    let lines = printed(run(&scenario(program, "n=2")).report());
+    let lines = printed(&run(&scenario(program, "n=2")).report());
     assert!(
         lines[0] != lines[1] && lines.iter().all(|line| line.starts_with("1.5 4 ")),
         "{lines:?}"
@@ -248,9 +256,10 @@ fn a_ring_elects_the_greatest_number() {
 fn algorithms_of_the_library_settle_a_double_spend() {
     for name in ["floodset", "phase-king"] {
         let gossip = run("alg=gossip&n=7&t=1&strategy=honest&client=conflicting").report();
-        let text = gossip.payments[0].decide["program"].replace("=program", &format!("={name}"));
+        let text = PaymentReport::all(&gossip)[0].decide["program"]
+            .replace("=program", &format!("={name}"));
         let report = run(&format!("{text}&strategy=silent")).report();
-        assert_eq!(report.error(), None, "{name}");
+        assert_eq!(report.error, None, "{name}");
         let verdicts = ["agreement", "termination"].map(|name| report.verdict[name]);
         assert_eq!(verdicts, [Verdict::Held; 2], "{name}");
     }
@@ -261,6 +270,7 @@ fn algorithms_of_the_library_settle_a_double_spend() {
 fn a_node_can_use_thousands_of_names_for_timers() {
     let program = "def start(me): wake(me, ('tick', 0))\n\
         def wake(me, name): me.wake_in(1, ('tick', name[1] + 1)) if name[1] < 3000 else me.decide('a')";
-    let run = bivouac::Run::begin(&format!("alg=program&n=1&py={}", escape(program))).unwrap();
+    let run =
+        bivouac::Run::begin(&REGISTRY, &format!("alg=program&n=1&py={}", escape(program))).unwrap();
     assert!(run.finish().judgement().terminated);
 }

@@ -1,8 +1,9 @@
 //! Programs that readers write, and those of the library. Each program of the library keeps its
 //! guarantees within its bound, and breaks them beyond it.
 
-use bivouac::protocols::program::last_call;
-use bivouac::{Report, Run, Scenario, Source, Verdict, describe, preview};
+use bivouac::payments::PaymentReport;
+use bivouac::programs::{Output, last_call};
+use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, describe, preview};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -10,7 +11,10 @@ use crate::support::long;
 use crate::support::program::{path, read, scenario};
 
 fn report(text: &str) -> Report {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+    Run::begin(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
+        .report()
 }
 
 /// The report of a program with these lines in its function `start`.
@@ -24,7 +28,8 @@ const CRASHES: [&str; 2] = ["crash", "silent"];
 
 /// The scenario with a seed, and with another fault of the same kind for each seed.
 fn with_faults(text: &str, seed: u32) -> String {
-    let strategy = &Scenario::parse(text).expect("a scenario").values_by_key()["strategy"];
+    let strategy =
+        &Scenario::parse(&REGISTRY, text).expect("a scenario").values_by_key()["strategy"];
     let faults: &[&str] = if strategy == "crash" { &CRASHES } else { &LIES };
     let fault = faults[seed as usize % faults.len()];
     let kept =
@@ -40,7 +45,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
         |entry: &Value| format!("v=2&alg={name}&{}", entry["settings"].as_str().expect("settings"));
     let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
     let valid = |(key, entry): (&String, &Value)| {
-        if let Err(errors) = Scenario::parse(&text(entry)) {
+        if let Err(errors) = Scenario::parse(&REGISTRY, &text(entry)) {
             panic!(
                 "www/content/programs/{name}/algorithm.json: the settings of {key}: {errors:#?}"
             );
@@ -84,13 +89,14 @@ fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
         for (text, _) in scenarios_of(name).values() {
             let named = report(&format!("{text}&py={program}"));
             assert_eq!(named.scenario, report(text).scenario);
-            let edited = Scenario::parse(&format!("{text}&py={program}%23")).unwrap().text();
+            let edited =
+                Scenario::parse(&REGISTRY, &format!("{text}&py={program}%23")).unwrap().text();
             assert!(edited.starts_with("v=2&alg=program&"), "{edited}");
             let own = report(&edited);
             assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
         }
     }
-    let edited = Scenario::parse("alg=raft&n=3&strategy=random&py=pass").unwrap();
+    let edited = Scenario::parse(&REGISTRY, "alg=raft&n=3&strategy=random&py=pass").unwrap();
     assert_eq!(edited.text(), "v=2&alg=program&n=3&until=4s&stop=quiet&requests=off&py=pass");
 }
 
@@ -102,10 +108,10 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         let ((holds, _), (fails, entry)) = (get("holds"), get("fails"));
         for seed in 1..=long::cases(2_000) {
             let settings = with_faults(holds, seed);
-            let Report { verdict, output, .. } = report(&settings);
+            let Report { verdict, error, .. } = report(&settings);
             let mut all = verdict.0.iter().map(|(_, verdict)| verdict);
             let kept = all.all(|it| matches!(it, Verdict::Held | Verdict::Vacuous));
-            assert!(kept, "{settings}: {verdict:?} {output:?}");
+            assert!(kept, "{settings}: {verdict:?} {error:?}");
         }
         let broken = entry["violates"].as_str().expect("the property that fails");
         let verdict = report(fails).verdict;
@@ -152,7 +158,7 @@ def receive(me, message):
 ";
     let printed = |signs_more: &str, settings: &str| -> Vec<String> {
         let program = program.replace("SIGNS_MORE", signs_more);
-        let output = report(&scenario(&program, settings)).output.expect("a program");
+        let output = Output::of(&report(&scenario(&program, settings))).expect("a program").clone();
         assert_eq!(output.error, None, "{settings}");
         output.printed.into_iter().map(|line| line.text).collect()
     };
@@ -182,10 +188,10 @@ fn comments_and_names_do_not_change_the_digest() {
 #[test]
 fn errors_of_programs_name_their_line() {
     let wrong = scenario("def start(me):\n    x = (1\n", "n=4");
-    let errors = preview(&wrong, Source::File).errors;
+    let errors = preview(&REGISTRY, &wrong, Source::File).errors;
     assert_eq!((errors[0].code, &*errors[0].key), ("E_PROGRAM", "py"));
     // The first program runs instead, as the default replaces every wrong value.
-    let valid = preview(&wrong, Source::File).valid.expect("a scenario");
+    let valid = preview(&REGISTRY, &wrong, Source::File).valid.expect("a scenario");
     assert_eq!(valid.scenario, "v=2&alg=program&n=4");
     for (lines, wanted) in [
         ("me.votes.append(1)", "NoNodeAttribute"),
@@ -198,7 +204,7 @@ fn errors_of_programs_name_their_line() {
         ("x = me.sign('a'); x.value = 'b'; me.broadcast(x)", "NotSigned"),
         ("while True: pass", "TooManySteps"),
     ] {
-        let fault = of_start(lines, "n=4").output.expect("a program").error.expect(lines);
+        let fault = of_start(lines, "n=4").error.expect(lines);
         let allowed = format!("{:?}", fault.error.allowed);
         assert!(allowed.contains(wanted) && allowed.contains("line: 2"), "{lines}: {allowed}");
     }
@@ -224,7 +230,7 @@ def wake(me, name):
         me.decide('a')
 ";
     let report = report(&scenario(program, "n=3&jitter=0"));
-    let output = report.output.expect("a program");
+    let output = Output::of(&report).expect("a program");
     assert_eq!(output.error, None);
     let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
     assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
@@ -234,7 +240,9 @@ def wake(me, name):
 
 #[test]
 fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
-    let run = Run::begin("v=2&alg=program&n=4&inputs=a,a,b,b").expect("the first program").finish();
+    let run = Run::begin(&REGISTRY, "v=2&alg=program&n=4&inputs=a,a,b,b")
+        .expect("the first program")
+        .finish();
     let call = last_call(run.scenario(), 0, Some(2)).expect("a call");
     assert_eq!((call.node, call.tick), (2, 0));
     let end = last_call(run.scenario(), u64::MAX, Some(2)).expect("a call");
@@ -253,16 +261,17 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
     for seed in 1..=long::cases(100) {
         let text = format!("alg=raft&n=5&seed={seed}");
-        let run = Run::begin(&text).expect("a scenario").finish();
+        let run = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
         // The partition begins when the leader sends its first entry.
-        let (messages, fields) = (run.trace().messages(), run.report().output.unwrap().fields);
+        let messages = run.trace().messages();
+        let fields = Output::of(&run.report()).unwrap().fields.clone();
         let first = fields.iter().position(|fields| fields.contains("prev_log_index"));
         let first = first.expect("a leader");
         let (leader, follower) = (messages.from[first], messages.to[first]);
         let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
         let cuts = format!("isolate-{leader}-{follower}-at-{}us", messages.queued.at(first));
         let settings = format!("{text}&schedule={cuts}");
-        let parted = Scenario::parse(&settings).expect("a scenario");
+        let parted = Scenario::parse(&REGISTRY, &settings).expect("a scenario");
         for id in 0..5 {
             let variables = last_call(&parted, u64::MAX, Some(id)).expect("a call").variables;
             let committed = variables.iter().find(|it| it.name == "committed").expect("a log");
@@ -291,7 +300,7 @@ fn in_paxos_the_scenario_chooses_who_proposes_what() {
 fn raft_without_a_majority_ends_at_its_time_limit_or_at_its_deadline() {
     for (more, termination) in [("", Verdict::Open), ("&deadline=4s", Verdict::Violated)] {
         let report = report(&format!("alg=raft&n=5&t=3&strategy=silent&requests=on{more}"));
-        assert_eq!((report.error(), report.verdict["termination"]), (None, termination), "{more}");
+        assert_eq!((report.error, report.verdict["termination"]), (None, termination), "{more}");
     }
 }
 
@@ -329,8 +338,8 @@ fn pbft_replaces_a_faulty_primary() {
         for seed in 1..=long::cases(300) {
             let settings = format!("alg=pbft&n={n}&faulty={faulty}&strategy=equivocate");
             let settings = with_faults(&settings, seed);
-            let Report { verdict, output, .. } = report(&settings);
-            assert_eq!(output.expect("a program").error, None, "{settings}");
+            let Report { verdict, error, .. } = report(&settings);
+            assert_eq!(error, None, "{settings}");
             assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
         }
     }
@@ -341,7 +350,8 @@ fn pbft_replaces_a_faulty_primary() {
 #[test]
 fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let gossip = "alg=gossip&n=7&t=1&strategy=honest&graph=complete&client=conflicting&payments=2";
-    let payments = (0..100).flat_map(|seed| report(&format!("{gossip}&seed={seed}")).payments);
+    let payments = (0..100)
+        .flat_map(|seed| PaymentReport::all(&report(&format!("{gossip}&seed={seed}"))).to_vec());
     let decisions: Vec<String> =
         payments.filter_map(|mut it| it.decide.remove("program")).collect();
     assert!(decisions.len() > 100);
@@ -351,7 +361,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
         verdicts.filter(|verdict| verdict["agreement"] != Verdict::Held).count()
     };
     assert_eq!(failures("www/content/programs/phase-king/program.py"), 0);
-    assert_ne!(failures("crate/protocols/src/program/first.py"), 0);
+    assert_ne!(failures("crate/programs/src/first.py"), 0);
 }
 
 #[test]
@@ -377,7 +387,10 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
         ("alg=program&messengers=own", "messengers"),
         ("alg=program&problem=generals&stop=agreed", "stop"),
     ] {
-        assert_eq!(preview(&format!("v=2&n=4&{settings}"), Source::Link).errors[0].key, key);
+        assert_eq!(
+            preview(&REGISTRY, &format!("v=2&n=4&{settings}"), Source::Link).errors[0].key,
+            key
+        );
     }
 }
 

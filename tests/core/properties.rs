@@ -4,15 +4,16 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
+use bivouac::generals::om::{Answer, Forecast, Generals, GeneralsPreview};
 use bivouac::trace::Record;
-use bivouac::{Answer, Generals, Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::scenarios::{
     self, Pick, buffer, exhaustive_tables, random_scenario, random_script,
 };
 
 fn finish(text: &str) -> Run {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 fn report(text: &str) -> Report {
@@ -20,7 +21,13 @@ fn report(text: &str) -> Report {
 }
 
 fn generals(text: &str) -> Generals {
-    report(text).generals.expect("a scenario of generals")
+    Generals::of(&report(text)).expect("a scenario of generals").clone()
+}
+
+fn forecast(text: &str) -> Forecast {
+    let valid = preview(&REGISTRY, text, Source::File).valid.expect("a valid text");
+    let generals = valid.part.get::<GeneralsPreview>().expect("a scenario of generals");
+    generals.forecast.clone().unwrap_or_else(|| panic!("no forecast: {text}"))
 }
 
 fn breaks(answer: &Answer) -> bool {
@@ -143,10 +150,9 @@ fn the_closed_form_equals_the_run() {
         let text = format!(
             "alg=om&n={n}&m={m}&faulty={faulty}&strategy={strategy}&order={order}&tie={tie}"
         );
-        let forecast = preview(&text, Source::File).valid.and_then(|valid| valid.forecast);
-        let forecast = forecast.unwrap_or_else(|| panic!("no forecast: {text}"));
+        let forecast = forecast(&text);
         let report = report(&text);
-        let said = report.generals.as_ref().expect("generals");
+        let said = Generals::of(&report).expect("generals");
         assert_eq!(forecast.flat.decisions, said.flat.decisions, "{text}");
         assert_eq!(forecast.recursive.decisions, said.recursive.decisions, "{text}");
         for (heard, node) in forecast.heard.iter().zip(&report.nodes) {
@@ -163,8 +169,7 @@ fn the_flat_count_needs_far_more_loyal_generals_than_oral_messages() {
     for (m, smallest) in [(2, 9), (3, 18), (4, 29), (5, 43), (6, 60)] {
         let obeys = |n: u32| {
             let text = format!("alg=om&n={n}&t={m}&m={m}");
-            let valid = preview(&text, Source::File).valid.expect("a valid text");
-            valid.forecast.expect("a closed form").flat.validity == Verdict::Held
+            forecast(&text).flat.validity == Verdict::Held
         };
         assert_eq!((3 * m + 1..100).find(|&n| obeys(n)), Some(smallest), "m = {m}");
     }
@@ -175,7 +180,7 @@ fn the_flat_count_needs_far_more_loyal_generals_than_oral_messages() {
 fn a_run_in_slices_equals_an_uninterrupted_one() {
     for seed in 0..60 {
         let text = random_scenario(&mut Pick::new(seed));
-        let mut sliced = Run::begin(&text).expect("a valid text");
+        let mut sliced = Run::begin(&REGISTRY, &text).expect("a valid text");
         while !sliced.advance(1).done {}
         assert_eq!(buffer(&sliced), buffer(&finish(&text)), "{text}");
     }
@@ -237,7 +242,7 @@ fn a_second_traitor_does_not_change_the_lies_of_the_first() {
 #[test]
 fn with_a_silent_commander_everybody_retreats() {
     let report = report("alg=om&n=5&m=1&faulty=0&strategy=silent");
-    let said = report.generals.as_ref().expect("generals");
+    let said = Generals::of(&report).expect("generals");
     assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
     assert_eq!(report.messages.sent, 12, "they relay the default to each other");
     assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));
@@ -274,7 +279,7 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
         "alg=majority&n=9&t=2&values=4&strategy=equivocate&loss=0.1",
         "alg=neighbours&n=20&graph=random&t=3&values=3&stop=decided",
     ] {
-        let scenario = Scenario::parse(text).expect("a valid text");
+        let scenario = Scenario::parse(&REGISTRY, text).expect("a valid text");
         let mut sums = Run::of(scenario, Record::Sums).expect("a run");
         while !sums.advance(1_000).done {}
         let (sums, whole) = (sums.report(), report(text));

@@ -2,7 +2,7 @@
 //! lottery has the same tests in its own file.
 
 use bivouac::trace::EventKind;
-use bivouac::{Limit, Run, Tick, Verdict};
+use bivouac::{Limit, REGISTRY, Run, Tick, Verdict};
 
 use crate::support::command;
 use crate::support::scenarios::Pick;
@@ -11,7 +11,7 @@ use crate::support::sweeps::cell;
 const CASES: u64 = 200;
 
 fn finish(text: &str) -> Run {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 /// The events before the tick `end`, each with all that the digest covers.

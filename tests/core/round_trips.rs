@@ -2,7 +2,7 @@
 //! 100,000 random texts of all algorithms, half of them with a typing error.
 
 use bivouac::scenario::checksum;
-use bivouac::{Notice, Scenario, Source};
+use bivouac::{Notice, REGISTRY, Scenario, Source};
 use std::collections::BTreeMap;
 
 use crate::support::long;
@@ -20,13 +20,13 @@ fn meaning(scenario: &Scenario) -> String {
 /// Reads a text, writes the valid part and reads that again. It must be the same scenario without
 /// errors, also with a checksum. Returns whether the whole text was valid.
 fn survives_writing(text: &str) -> bool {
-    let first = Scenario::read(text, Source::File);
+    let first = Scenario::read(&REGISTRY, text, Source::File);
     let Some(scenario) = first.scenario else { return false };
     let canonical = scenario.text();
     let rest = canonical.strip_prefix("v=2&").expect("a version");
     let signed = format!("v=2&c={}&{rest}", checksum(rest));
     for written in [&canonical, &signed] {
-        let again = Scenario::read(written, Source::File);
+        let again = Scenario::read(&REGISTRY, written, Source::File);
         assert!(again.errors.is_empty(), "{text}\n{written}\n{:?}", again.errors);
         let cut = again
             .notices

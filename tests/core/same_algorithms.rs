@@ -4,7 +4,7 @@
 //! A digest covers all events with their times. Each test says which settings it leaves out.
 
 use bivouac::trace::EventKind;
-use bivouac::{Draws, Purpose, Run};
+use bivouac::{Draws, Purpose, REGISTRY, Run};
 use std::collections::BTreeSet;
 
 use crate::support::long;
@@ -32,8 +32,9 @@ fn check_digests(name: &str, found: &[String]) {
 
 /// A run of a scenario to its end.
 fn run(text: &str) -> Run {
-    let run = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
-    let error = run.report().output.and_then(|output| output.error);
+    let run =
+        Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
+    let error = run.report().error;
     assert_eq!(error, None, "{text}");
     run
 }

@@ -7,7 +7,7 @@ use bivouac::check::Checker;
 use bivouac::scenario::escape;
 use bivouac::sweep::{Grid, results};
 use bivouac::trace::Record;
-use bivouac::{Run, Scenario, Violation, ViolationReason, questions};
+use bivouac::{REGISTRY, Run, Scenario, Violation, ViolationReason, questions};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -38,7 +38,7 @@ fn without_model(text: &str) -> String {
 }
 
 fn finish(text: &str) -> Run {
-    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 /// The verdicts by name. The badges of errors are left out.
@@ -64,10 +64,10 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
 
 /// A sweep draws its own seeds. So its one run is compared with the run that has that seed.
 fn compare_sweep(text: &str) {
-    let grid = Grid::new(text, &[], 1).unwrap();
+    let grid = Grid::new(&REGISTRY, text, &[], 1).unwrap();
     let swept = results(&grid, &grid.block(0)).remove(0).unwrap();
     let seed = grid.seed(&grid.cells()[0], 0);
-    let scenario = Scenario::parse(text).unwrap().with_seed(seed).unwrap();
+    let scenario = Scenario::parse(&REGISTRY, text).unwrap().with_seed(seed).unwrap();
     let report = Run::of(scenario, Record::Everything).unwrap().finish().report();
     assert_eq!(swept.verdict, report.verdict, "{text}, seed {seed}");
 }
@@ -106,7 +106,11 @@ fn compare(name: &str, runs: &[Checked]) {
             let word = word.as_str().unwrap();
             assert!(printed.contains(&&*format!("{property} {word}")), "text, {property}: {text}");
             let expected = if has_error && word != "violated" { "error" } else { word };
-            assert_eq!(questions::answer(property, text).unwrap().answer, expected, "{text}");
+            assert_eq!(
+                questions::answer(&REGISTRY, property, text).unwrap().answer,
+                expected,
+                "{text}"
+            );
         }
         compare_sweep(text);
     }
@@ -122,7 +126,9 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
     let files: Vec<_> = files.filter(|path| is_chosen(path.to_str().unwrap())).collect();
     let counterexample = |path| {
         let program = fs::read_to_string(path).unwrap();
-        let checker = Checker::new(&format!("alg=program&seed=1&py={}", escape(&program))).unwrap();
+        let checker =
+            Checker::new(&REGISTRY, &format!("alg=program&seed=1&py={}", escape(&program)))
+                .unwrap();
         let finding = crate::support::search::first(&checker, 50_000);
         let report = checker.conclude(50_000, finding).unwrap();
         (report.scenario.unwrap_or_else(|| panic!("nothing found in {program}")), report.violation)
@@ -139,7 +145,7 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
     assert_eq!(algorithms.len(), bivouac::describe().algorithms.len());
     let count = if long::cases(10) == 10 { 200 } else { 3 };
     algorithms.par_iter().for_each(|text| {
-        let checker = Checker::new(text).unwrap();
+        let checker = Checker::new(&REGISTRY, text).unwrap();
         // Some schedules are too long for a text.
         let runs = (0..2_000)
             .map(|run| checker.case(&bivouac::check::Origin::fresh(run)))

@@ -1,6 +1,7 @@
 //! Sweeps. Their output has the same bytes with any number of threads.
 
 use crate::support::command::{self, call};
+use bivouac::REGISTRY;
 
 const SCENARIO: &str = "v=2&alg=ben-or&n=6&strategy=random&seed=7";
 const GRID: [&str; 4] = ["--vary", "t=0..1", "--seeds", "150"];
@@ -94,8 +95,9 @@ fn a_wrong_grid_is_refused_with_what_is_allowed() {
 #[test]
 fn a_cell_on_the_page_is_a_sweep_of_its_text() {
     let (cell, fact) = ("v=2&alg=neighbours&n=15&graph=random&t=3", "convergence");
-    let runs = [0..150, 150..200].map(|runs| bivouac::sweep::sample(cell, fact, runs)).concat();
-    let set = bivouac::sweep::RunSet::new(cell, fact, Some("held".into()), runs);
+    let runs =
+        [0..150, 150..200].map(|runs| bivouac::sweep::sample(&REGISTRY, cell, fact, runs)).concat();
+    let set = bivouac::sweep::RunSet::new(&REGISTRY, cell, fact, Some("held".into()), runs);
     let swept = |more: &[&str]| {
         let asked = ["sweep", cell, "--seeds", "200", "--format", "json"];
         call(&[&asked, more].concat(), "").out
@@ -194,7 +196,10 @@ fn rounding_never_makes_all_or_none() {
     assert!(table.contains("████░ 99.9 % (99.7–99.9)  █░░░░ 0.1 % (0.1–0.3)"), "{table}");
     for (verdict, expected) in [("held", "99"), ("violated", "1")] {
         let question = format!("percent of 2000 runs where validity={verdict}");
-        assert_eq!(bivouac::questions::answer(&question, sweep[1]).unwrap().answer, expected);
+        assert_eq!(
+            bivouac::questions::answer(&REGISTRY, &question, sweep[1]).unwrap().answer,
+            expected
+        );
     }
 }
 

@@ -1,6 +1,7 @@
 //! The table with one row for each run. Each row can be replayed, and the rows of a cell add up to
 //! its row in the table of cells.
 
+use bivouac::REGISTRY;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -166,7 +167,8 @@ fn tables_have_the_columns_that_describe_names() {
         for (each, known) in [("run", &run), ("cell", &cell)] {
             let answer = call(&["sweep", &scenario, "--seeds", "1", "--each", each], "");
             let head = answer.out.lines().next().expect("a head").to_owned();
-            let properties = bivouac::Scenario::parse(&scenario).expect("valid").properties();
+            let properties =
+                bivouac::Scenario::parse(&REGISTRY, &scenario).expect("valid").properties();
             let is_known = |name: &str| {
                 let mut general = properties.iter().map(|it| name.replace(&*it.name, "PROPERTY"));
                 known.contains(name) || general.any(|name| known.contains(&name))
@@ -194,7 +196,7 @@ fn measures_name_every_algorithm_that_has_them() {
     for (text, report) in texts.iter().zip(reports(&texts)) {
         let alg = text.split('&').find_map(|pair| pair.strip_prefix("alg=")).expect("an algorithm");
         for name in report["measures"].as_object().expect("measures").keys() {
-            let measure = bivouac::MEASURES.iter().find(|measure| measure.name == name);
+            let measure = REGISTRY.measures.iter().find(|measure| measure.name == name);
             let measure = measure.unwrap_or_else(|| panic!("{name} is not described"));
             assert!(measure.algorithms.contains(&alg), "{name} of {text}");
         }
@@ -231,7 +233,7 @@ fn a_share_link_is_swept_like_its_text() {
     let golden = include_str!("../data/golden/links.tsv").lines();
     let packed = golden.filter_map(|line| line.split('\t').find(|text| text.contains("&z=")));
     let mut swept = 0;
-    for link in packed.filter(|link| bivouac::preview(link, bivouac::Source::Link).ok) {
+    for link in packed.filter(|link| bivouac::preview(&REGISTRY, link, bivouac::Source::Link).ok) {
         let answer = call(&["sweep", link, "--vary", "seed=1..2", "--seeds", "1"], "");
         let notes = answer.err.lines().filter(|line| !line.contains("is from version 1"));
         assert_eq!((answer.code, notes.count()), (0, 0), "{link}: {}", answer.err);

@@ -2,13 +2,15 @@
 //! must follow from the decisions in the report, which reads the state of the nodes.
 
 use bivouac::Verdict::{self, Held, Open, Vacuous, Violated};
+use bivouac::generals::om::Generals;
+use bivouac::payments::ledger;
 use bivouac::trace::{EventKind, Record};
-use bivouac::{Run, RunEnd, Scenario, ViolationReason, ledger};
+use bivouac::{REGISTRY, Run, RunEnd, Scenario, ViolationReason};
 use serde_json::json;
 use std::fmt::Write;
 
 fn finish(settings: &str) -> Run {
-    let run = Run::begin(&format!("v=2&{settings}"));
+    let run = Run::begin(&REGISTRY, &format!("v=2&{settings}"));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}")).finish()
 }
 
@@ -203,7 +205,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
             ];
             let text = format!("{settings}&seed={seed}{}", faults[seed % faults.len()]);
             let run = finish(&text);
-            let (scenario, report) = (Scenario::parse(&text).unwrap(), run.report());
+            let (scenario, report) = (Scenario::parse(&REGISTRY, &text).unwrap(), run.report());
             let listed = scenario.properties().into_iter().map(|it| it.name);
             assert!(listed.eq(report.verdict.0.iter().map(|it| it.0.clone())), "{text}");
             let sums = Run::of(scenario, Record::SumsOnly).unwrap().finish();
@@ -220,7 +222,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
                     .nodes
                     .iter()
                     .filter(|it| it.correct)
-                    .skip_while(|it| it.id == 0 && report.generals.is_some());
+                    .skip_while(|it| it.id == 0 && Generals::of(&report).is_some());
                 let all_decided = loyal.clone().all(|it| it.decision.is_some());
                 assert_eq!(
                     all_decided,

@@ -6,13 +6,13 @@
 
 use bivouac::sweep::RunResult;
 use bivouac::trace::{EventKind, Record};
-use bivouac::{Run, Scenario, Tick};
+use bivouac::{REGISTRY, Run, Scenario, Tick};
 
 use crate::support::long;
 use crate::support::scenarios::Pick;
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
 }
 
 fn is_accepted(scenario: &Scenario) -> bool {
@@ -117,7 +117,7 @@ fn events_of_nodes(run: &Run) -> Vec<(Tick, u8, u32, u8)> {
 fn a_large_run_has_the_values_of_a_full_trace_at_the_same_ticks() {
     for seed in 0..long::cases(1_000) {
         let text = any_large_vote(seed.into());
-        let large = Run::begin(&text).expect("a scenario").finish();
+        let large = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
         let full = Run::by_engine(parse(&text), Record::Events).finish();
         assert!(events_of_nodes(&large) == events_of_nodes(&full), "{text}");
         assert_eq!(large.trace().events().kind.len(), events_of_nodes(&large).len(), "{text}");
@@ -162,7 +162,7 @@ fn a_network_without_a_trace_equals_a_run_with_one() {
     for seed in 0..2_000 {
         let text = any_network(seed);
         let fast = RunResult::of(parse(&text)).expect("a small run");
-        let whole = bivouac::Run::begin(&text).expect("a small run").finish().report();
+        let whole = bivouac::Run::begin(&REGISTRY, &text).expect("a small run").finish().report();
         assert_eq!(
             (fast.verdict, fast.rounds, fast.sent, fast.measures),
             (whole.verdict, whole.rounds, whole.messages.sent.into(), whole.measures),

@@ -7,8 +7,8 @@ mod table;
 pub use grader::{Grade, GradeResult, Grader};
 
 use crate::check::Checker;
-use bivouac_protocols::PARAMS;
-use bivouac_protocols::protocol::Scenario;
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
 use bivouac_scenario::model::with_first_line;
 use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source, escape};
@@ -88,8 +88,8 @@ type Result<T> = std::result::Result<T, AssignmentError>;
 
 /// The assignments that come with Bivouac, each with its name.
 #[allow(clippy::missing_panics_doc, reason = "the tests read all of them")]
-pub fn shipped() -> Vec<(&'static str, Assignment)> {
-    SHIPPED.map(|(name, _)| (name, Assignment::read(name).expect("it is valid"))).into()
+pub fn shipped(registry: &'static Registry) -> Vec<(&'static str, Assignment)> {
+    SHIPPED.map(|(name, _)| (name, Assignment::read(registry, name).expect("it is valid"))).into()
 }
 
 impl Assignment {
@@ -97,7 +97,7 @@ impl Assignment {
     ///
     /// # Errors
     /// The file is no TOML, has a wrong key or value, or has a case that cannot be checked.
-    pub fn read(source: &str) -> Result<Self> {
+    pub fn read(registry: &'static Registry, source: &str) -> Result<Self> {
         let source = SHIPPED.iter().find(|(name, _)| *name == source).map_or(source, |it| it.1);
         let source = bivouac_interpreter::source_text(source);
         if source.len() > SOURCE_MAX {
@@ -108,10 +108,10 @@ impl Assignment {
         let title = file.get("title").translated(Entry::label)?;
         let task = file.get("task").translated(Entry::string)?;
         let start = file.get("start").string()?;
-        let read = Scenario::parse(&format!("alg=program&n=1&py={}", escape(&start)));
+        let read = Scenario::parse(registry, &format!("alg=program&n=1&py={}", escape(&start)));
         read.map_err(|errors| file.get("start").refuse_code(errors[0].clone(), 0))?;
         let tables = file.get("case").tables(CASE_KEYS, CASES_MAX)?;
-        let cases = tables.iter().map(|case| AssignmentCase::read(&file, case));
+        let cases = tables.iter().map(|case| AssignmentCase::read(registry, &file, case));
         let cases = cases.collect::<Result<_>>()?;
         Ok(Self { source: source.clone(), title, task, start, cases })
     }
@@ -119,7 +119,7 @@ impl Assignment {
 
 impl AssignmentCase {
     /// The settings of a case win over those of the file, and its properties come after them.
-    fn read(file: &Table, case: &Table) -> Result<Self> {
+    fn read(registry: &'static Registry, file: &Table, case: &Table) -> Result<Self> {
         let both = |key| Ok([file.get(key).string_or_empty()?, case.get(key).string_or_empty()?]);
         let number = |key, min, max, default| {
             let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
@@ -140,10 +140,10 @@ impl AssignmentCase {
             budget,
             scenario: String::new(),
         };
-        let reserved = words.iter().find(|word| is_reserved(&key(word)));
+        let reserved = words.iter().find(|word| is_reserved(registry, &key(word)));
         let scenario = match reserved {
             Some(word) => Err(InputError::value("model", word, Allowed::Nothing)),
-            None => read.checked_scenario(),
+            None => read.checked_scenario(registry),
         };
         read.scenario = scenario.map_err(|error| {
             if error.key == "properties" {
@@ -157,23 +157,26 @@ impl AssignmentCase {
     }
 
     /// The scenario of its model, which is tried with a program that does nothing.
-    fn checked_scenario(&self) -> std::result::Result<String, InputError> {
+    fn checked_scenario(
+        &self,
+        registry: &'static Registry,
+    ) -> std::result::Result<String, InputError> {
         let model = with_first_line("v=2&alg=program", &format!("# bivouac: {}", self.model));
         let limit = format!("# bivouac: steps_max={}", self.budget / RUNS_IN_BUDGET);
         // Even without a function, this key shuts out the program's properties and its first line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
         let text = format!("{}&properties={}", with_first_line(&model, &limit), escape(properties));
         let idle = format!("{text}&py=pass");
-        let reading = Scenario::read(&idle, Source::File);
+        let reading = Scenario::read(registry, &idle, Source::File);
         for notice in reading.notices {
             let (key, values) = match notice {
                 Notice::Misspelt { key, nearest } => (key, vec![nearest.into()]),
-                Notice::Unknown { key } => (key, model_keys()),
+                Notice::Unknown { key } => (key, model_keys(registry)),
                 _ => continue,
             };
             return Err(InputError::value("model", &key, Allowed::OneOf { values }));
         }
-        let Err(mut errors) = Checker::new(&idle) else { return Ok(text) };
+        let Err(mut errors) = Checker::new(registry, &idle) else { return Ok(text) };
         let mut error = errors.swap_remove(0);
         if error.allowed == Allowed::Model {
             let mut params = reading.scenario.iter().flat_map(|it| it.settings.params());
@@ -185,13 +188,13 @@ impl AssignmentCase {
 }
 
 /// Whether a key would replace the program or the text, so that a model cannot have it.
-fn is_reserved(key: &str) -> bool {
-    key == "alg" || key == "z" || matches!(PARAMS.role(key), Some(Role::Text | Role::Code))
+fn is_reserved(registry: &'static Registry, key: &str) -> bool {
+    key == "alg" || key == "z" || matches!(registry.params.role(key), Some(Role::Text | Role::Code))
 }
 
 /// The keys that the error about an unknown one lists.
-fn model_keys() -> Vec<String> {
-    let of_programs = PARAMS.all().iter().filter(|param| param.belongs_to("program"));
+fn model_keys(registry: &'static Registry) -> Vec<String> {
+    let of_programs = registry.params.all().iter().filter(|param| param.belongs_to("program"));
     let of_model = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
     of_model.map(|param| param.key.into()).collect()
 }

@@ -23,10 +23,10 @@ pub use shrink::Shrinker;
 pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::ProgramConfig;
-use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
-use bivouac_protocols::protocol::violation::{End, Violation};
-use bivouac_protocols::protocol::{ProtocolRun, Scenario};
+use bivouac_programs::ProgramConfig;
+use bivouac_protocol::scenario::{SourceFactory, scenario};
+use bivouac_protocol::violation::{End, Violation};
+use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
 use bivouac_sim::engine::Engine;
@@ -161,7 +161,7 @@ impl Checker {
         if !case.schedule.is_empty() {
             settings.put("schedule", ParamValue::Schedule(self.entries(case).join(",")));
         }
-        Scenario::parse(&settings.canonical())
+        Scenario::parse(self.base.registry, &settings.canonical())
     }
 
     fn entries(&self, case: &Case) -> Vec<String> {
@@ -245,7 +245,7 @@ impl Checker {
             scenario.faulty.clone_from(&case.byzantine);
             scenario
         } else {
-            scenario(self.settings(case), &mut Vec::new())
+            scenario(self.base.registry, self.settings(case), &mut Vec::new())
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;

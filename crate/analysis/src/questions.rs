@@ -30,9 +30,9 @@ use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use crate::check::{self, CheckReport, CheckResult, Checker};
 use crate::plain_text;
 use crate::sweep::{ERROR, RunSet};
-use bivouac_protocols::PARAMS;
-use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::run::Run;
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::run::Run;
 use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, ParamType};
 use bivouac_sim::NodeId;
@@ -90,11 +90,16 @@ impl QuestionAnswer {
 /// # Errors
 /// All that is wrong with the scenario, or an error that lists how questions begin, or which
 /// answers the subject can have.
-pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+pub fn answer(
+    registry: &'static Registry,
+    question: &str,
+    scenario: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
     let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
-    let text = changed(scenario, changes);
+    let text = changed(registry, scenario, changes);
     if let Some(node) = subject.strip_prefix("same messages to ") {
-        let runs = [Run::begin(scenario)?.finish(), Run::begin(&text)?.finish()];
+        let runs =
+            [Run::begin(registry, scenario)?.finish(), Run::begin(registry, &text)?.finish()];
         let node = node_id(node, &runs[0])?;
         if let Some(failed) = runs.iter().find(|run| run.judgement().error.is_some()) {
             return Ok(QuestionAnswer::new(ERROR, &failed.scenario().text()));
@@ -105,30 +110,30 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     if let Some((key, condition)) =
         subject.strip_prefix("smallest ").and_then(|rest| rest.split_once(" where "))
     {
-        return smallest(key, condition, &text);
+        return smallest(registry, key, condition, &text);
     }
     if let Some((subject, expected)) = subject.split_once(" is ") {
-        return compare(subject, expected, scenario, &text);
+        return compare(registry, subject, expected, scenario, &text);
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
-        return facts::percent(runs, &text);
+        return facts::percent(registry, runs, &text);
     }
     if let Some(runs) = subject.strip_prefix("greatest ") {
-        return facts::greatest(runs, &text);
+        return facts::greatest(registry, runs, &text);
     }
     if let Some(runs) = subject.strip_prefix("mean ") {
-        return facts::mean(runs, &text);
+        return facts::mean(registry, runs, &text);
     }
     if let Some(tries) = subject.strip_prefix("breaks in ") {
-        return breaks(tries, &text);
+        return breaks(registry, tries, &text);
     }
     if subject == "holds in every run" {
-        return holds(&text);
+        return holds(registry, &text);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
-        return facts::of_run(subject, &text);
+        return facts::of_run(registry, subject, &text);
     };
-    let run = Run::begin(&text)?.finish();
+    let run = Run::begin(registry, &text)?.finish();
     let decisions = run.report().decisions;
     let decision = &decisions[node_id(node, &run)? as usize];
     let has_error = run.judgement().error.is_some();
@@ -138,13 +143,14 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
 
 /// Whether a subject has the expected answer in `text`. `before` is that without the changes.
 fn compare(
+    registry: &'static Registry,
     subject: &str,
     expected: &str,
     before: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let found = answer(subject, text)?;
-    let expected = Answers::of(subject, &Scenario::parse(text)?).expected(expected)?;
+    let found = answer(registry, subject, text)?;
+    let expected = Answers::of(subject, &Scenario::parse(registry, text)?).expected(expected)?;
     let value = number(&found.answer);
     let (yes, wants_few) = match (expected, value) {
         (Expected::Exactly(answer), _) => (found.answer == answer, answer == "0"),
@@ -152,7 +158,7 @@ fn compare(
         (Expected::AtLeast(least), Some(value)) => (value >= least, false),
         (Expected::AtMost(most), Some(value)) => (value <= most, true),
         (Expected::Less, Some(value)) => {
-            let before = answer(subject, before)?;
+            let before = answer(registry, subject, before)?;
             let less = number(&before.answer).is_some_and(|before| value < before);
             let runs = [before.runs, found.runs].concat();
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
@@ -180,14 +186,16 @@ fn node_id(text: &str, run: &Run) -> Result<NodeId, Vec<InputError>> {
 }
 
 /// The text of a scenario with other settings.
-fn changed(scenario: &str, changes: &str) -> String {
+fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String {
     if changes.is_empty() {
         return scenario.into();
     }
-    let scenario = plain_text(scenario);
+    let scenario = plain_text(registry, scenario);
     let is_replaced = |pair: &str| {
-        let replaces =
-            |change| key(change) == key(pair) || (sets_faulty(change) && sets_faulty(pair));
+        let replaces = |change| {
+            key(change) == key(pair)
+                || (sets_faulty(registry, change) && sets_faulty(registry, pair))
+        };
         changes.split('&').any(replaces)
     };
     let stored = scenario.split('&').filter(|pair| !is_replaced(pair));
@@ -200,9 +208,9 @@ fn key(pair: &str) -> &str {
 }
 
 /// Whether a pair gives the number of the faulty nodes, or their ids. One replaces the other.
-fn sets_faulty(pair: &str) -> bool {
+fn sets_faulty(registry: &'static Registry, pair: &str) -> bool {
     let mut params =
-        PARAMS.all().iter().filter(|it| it.role == Role::Faulty && it.key == key(pair));
+        registry.params.all().iter().filter(|it| it.role == Role::Faulty && it.key == key(pair));
     params.any(|param| match param.kind {
         ParamType::Count { .. } => true,
         ParamType::IdsOrRandom => !pair.ends_with("=random"),
@@ -234,12 +242,17 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
 /// The least value of a setting with which a question is answered with yes. Values that the
 /// scenario does not allow are passed over. The run shows why the value before is not enough, if
 /// one run can.
-fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+fn smallest(
+    registry: &'static Registry,
+    key: &str,
+    condition: &str,
+    scenario: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
     let mut found = Err(no_question(condition));
     let mut failing = None;
     for value in VALUES {
-        let scenario = changed(scenario, &format!("{key}={value}"));
-        match answer(condition, &scenario) {
+        let scenario = changed(registry, scenario, &format!("{key}={value}"));
+        match answer(registry, condition, &scenario) {
             Ok(reply) if reply.answer == "yes" => {
                 let scenario = failing.or(reply.scenario);
                 return Ok(QuestionAnswer::showing(value.to_string(), scenario));
@@ -260,19 +273,23 @@ fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer
 }
 
 /// Whether the checker finds a counterexample: `500 tries`. If so, that run is shown.
-fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+fn breaks(
+    registry: &'static Registry,
+    tries: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
     let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
     let runs = runs.ok_or_else(|| no_question(tries))?;
-    let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
+    let checker = Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
     let report = checker.conclude(runs, checker.search(runs))?;
     let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
 /// Whether the exhaustive search finds that all properties hold. If not, a counterexample is shown.
-fn holds(text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
+fn holds(registry: &'static Registry, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let checker = Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
     let options = Options { megabytes: MEGABYTES, ..Options::DEFAULT };
     let report = Exhaustive::new(&checker, options).conclude(0)?;
     let is_whole = |it: &ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
@@ -294,9 +311,10 @@ fn has_error(report: &CheckReport) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::REGISTRY;
 
     fn ask(question: &str, scenario: &str) -> String {
-        answer(question, scenario).expect("a question about a valid scenario").answer
+        answer(&REGISTRY, question, scenario).expect("a question about a valid scenario").answer
     }
 
     const THREE: &str = "v=2&alg=om&n=3&t=1";
@@ -319,7 +337,7 @@ mod tests {
             ("n=4&faulty=1&strategy=flip", "t=2", "n=4&strategy=flip&t=2"),
             ("v=1&alg=om&n=4&t=1&adv=flip", "faulty=0", "v=2&alg=om&n=4&strategy=flip&faulty=0"),
         ] {
-            assert_eq!(changed(scenario, changes), expected);
+            assert_eq!(changed(&REGISTRY, scenario, changes), expected);
         }
     }
 
@@ -334,7 +352,7 @@ mod tests {
     #[test]
     fn the_smallest_value_is_found_with_a_run_that_shows_why_less_is_too_little() {
         let question = "smallest n where breaks in 100 tries is no";
-        let seven = answer(question, "v=2&alg=om&n=5&t=2&m=2").expect("a question");
+        let seven = answer(&REGISTRY, question, "v=2&alg=om&n=5&t=2&m=2").expect("a question");
         assert_eq!(seven.answer, "7");
         let six = seven.scenario.expect("lies that six do not tolerate");
         assert!(six.contains("&n=6&"), "{six}");
@@ -348,9 +366,10 @@ mod tests {
         let held = "percent of 40 runs where agreement=held";
         assert_eq!(ask(&format!("{held} with n=6"), FIVE), "100");
         assert_eq!(ask(&format!("{held} is 100"), FIVE), "no");
-        let shown = answer(held, FIVE).expect("votes").scenario.expect("a run");
+        let shown = answer(&REGISTRY, held, FIVE).expect("votes").scenario.expect("a run");
         assert_eq!(ask("agreement", &shown), "held");
-        let longest = answer("greatest rounds in 40 runs with n=6", FIVE).expect("votes");
+        let longest =
+            answer(&REGISTRY, "greatest rounds in 40 runs with n=6", FIVE).expect("votes");
         assert_eq!(ask("rounds", &longest.scenario.expect("a run")), longest.answer);
         assert_eq!(ask("greatest rounds in 40 runs is at most 99", FIVE), "yes");
         assert_eq!(ask("mean rounds in 40 runs is less with n=9", FIVE), "yes");
@@ -361,7 +380,7 @@ mod tests {
         assert_eq!(ask("breaks in 100 tries", THREE), "yes");
         assert_eq!(ask("breaks in 100 tries with n=4", THREE), "no");
         assert_eq!(ask("breaks in 100 tries with faulty=0", THREE), "no");
-        let shown = answer("breaks in 100 tries", THREE).expect("generals").scenario;
+        let shown = answer(&REGISTRY, "breaks in 100 tries", THREE).expect("generals").scenario;
         assert_eq!(ask("validity", &shown.expect("a run")), "violated");
     }
 
@@ -406,7 +425,7 @@ mod tests {
         ] {
             let values = allowed.split(", ").map(String::from).collect();
             let error = InputError::value("question", got, Allowed::OneOf { values });
-            assert_eq!(answer(question, THREE), Err(vec![error]), "{question}");
+            assert_eq!(answer(&REGISTRY, question, THREE), Err(vec![error]), "{question}");
         }
     }
 
@@ -426,10 +445,10 @@ mod tests {
             "greatest rounds",
             "breaks in 0 tries",
         ] {
-            assert!(answer(question, THREE).is_err(), "{question}");
+            assert!(answer(&REGISTRY, question, THREE).is_err(), "{question}");
         }
-        assert!(answer("agreement with n=x", THREE).is_err());
+        assert!(answer(&REGISTRY, "agreement with n=x", THREE).is_err());
         let no_such_node = InputError::value("question", "3", Allowed::IdsUpTo { max: 2 });
-        assert_eq!(answer("decision of 3", THREE), Err(vec![no_such_node]));
+        assert_eq!(answer(&REGISTRY, "decision of 3", THREE), Err(vec![no_such_node]));
     }
 }

@@ -10,7 +10,7 @@ mod sample;
 mod sums;
 mod table;
 
-pub use bivouac_protocols::protocol::run_result::RunResult;
+pub use bivouac_protocol::run_result::RunResult;
 pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
 pub use grid::{Block, Cell, Grid};
 pub(crate) use sample::{ERROR, fact, sample_by};
@@ -18,9 +18,9 @@ pub use sample::{RunSet, sample};
 pub use sums::Sums;
 pub use table::{Row, Share, Summary, rows};
 
-use bivouac_protocols::MEASURES;
-use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::report::Measure;
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::report::Measure;
 use bivouac_sim::MILLISECOND;
 
 /// The time of a run's last event, rounded. See [`Grid::has_duration`].
@@ -28,8 +28,8 @@ pub const DURATION: Measure =
     Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
 
 /// The measures of a sweep: the duration, and those of reports.
-pub fn measures() -> impl Iterator<Item = &'static Measure> {
-    std::iter::once(&DURATION).chain(MEASURES.iter())
+pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
+    std::iter::once(&DURATION).chain(&registry.measures)
 }
 
 /// The result of each run of a block, in the order of its seeds; `None` for a run that is

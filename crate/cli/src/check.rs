@@ -8,7 +8,7 @@ use crate::style::{BAD, BOLD, paint};
 use crate::threads::Threads;
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, CheckResult, Checker, ModelReport, Origin, Series};
-use bivouac::{InputError, NodeFields, Notice, Source, milliseconds, preview};
+use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
@@ -117,7 +117,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
 
 fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
-    let mut notices = preview(&check::complete(&text), Source::File).notices;
+    let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
     let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost);
     // Nodes that cannot reach each other explain a violation without faults.
@@ -130,7 +130,7 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text).and_then(|checker| report(&checker, arguments));
+    let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(&checker, arguments));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
 }
 

@@ -2,6 +2,7 @@
 
 use crate::runs::{Column, ColumnType, identity_columns, result_columns};
 use crate::{list, sentences};
+use bivouac::REGISTRY;
 use bivouac::sweep::{DISTRIBUTION, SHARE};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -98,7 +99,7 @@ fn tables() -> Tables {
     let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
-    cell.extend(bivouac::sweep::measures().map(|of| {
+    cell.extend(bivouac::sweep::measures(&REGISTRY).map(|of| {
         let help = sentences::text("measures", of.name);
         if of.is_value() {
             Family { name: of.name, ends: &LETTERS, unit: "runs", help }

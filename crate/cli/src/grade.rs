@@ -6,6 +6,7 @@ use crate::output::{EXIT_VIOLATED, Output, invalid_input};
 use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
 use crate::{check, progress};
+use bivouac::REGISTRY;
 use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
 use clap::ValueEnum;
 use rayon::prelude::*;
@@ -114,7 +115,7 @@ fn read_assignment(name: &str) -> io::Result<Assignment> {
     let source = source.map_err(|error| {
         invalid_input(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
-    Assignment::read(&source).map_err(|wrong| {
+    Assignment::read(&REGISTRY, &source).map_err(|wrong| {
         let sentence = visible(&sentences::error(&wrong.error));
         invalid_input(format!("{name}:{}: {sentence}", wrong.line))
     })
@@ -150,7 +151,7 @@ fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
     let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
-            let mut grader = Grader::new(case, &program);
+            let mut grader = Grader::new(&REGISTRY, case, &program);
             while !grader.advance(u32::MAX) {}
             let grade = grader.grade();
             (feedback(case, &grade), grade)

@@ -4,11 +4,10 @@
 use crate::output::{file_error, invalid_input};
 use crate::{list, sentences};
 use bivouac::check::complete;
-use bivouac::protocols::PARAMS;
 use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape, nearest};
-use bivouac::{InputError, Notice, Preview, Scenario, Source, plain_text};
+use bivouac::{InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{self, BufRead};
@@ -78,13 +77,13 @@ impl Input {
     pub(crate) fn display(&self, scenario: &str) -> String {
         let pairs = scenario.split('&');
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
-            let short = |pair: &str| match PARAMS.role(key(pair)) {
+            let short = |pair: &str| match REGISTRY.params.role(key(pair)) {
                 Some(Role::Code) => format!("{}=…", key(pair)),
                 _ => pair.into(),
             };
             return pairs.map(short).collect::<Vec<_>>().join("&");
         };
-        let is_shown = |key| key != "py" && PARAMS.role(key) != Some(Role::Text);
+        let is_shown = |key| key != "py" && REGISTRY.params.role(key) != Some(Role::Text);
         let words = [file.as_str()].into_iter().chain(pairs.filter(|pair| is_shown(key(pair))));
         words.map(for_shell).collect::<Vec<_>>().join(" ")
     }
@@ -127,7 +126,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     }
     let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
     // A program of the library has a number of nodes in its first line.
-    let completed = complete(&text);
+    let completed = complete(&REGISTRY, &text);
     let n = completed.split('&').find(|pair| key(pair) == "n").unwrap_or(DEFAULT_N);
     Ok(if has(&text, "n") { text } else { format!("{text}&{n}") })
 }
@@ -171,21 +170,22 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     if settings.is_empty() {
         return text.into();
     }
-    let plain = plain_text(text);
+    let plain = plain_text(&REGISTRY, text);
     if plain != text {
         let notices = lost_notices(text).filter(|notice| !is_error(notice));
         notices.for_each(|notice| eprintln!("bivouac: {}", sentences::notice(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
-    let is_stale =
-        |key| has(settings, key) || PARAMS.all().iter().any(|it| it.key == key && is_hash(it));
+    let is_stale = |key| {
+        has(settings, key) || REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it))
+    };
     let unchanged = plain.split('&').filter(|pair| !pair.is_empty() && !is_stale(key(pair)));
     unchanged.chain([settings]).collect::<Vec<_>>().join("&")
 }
 
 /// The notices about a text that its plain text does not have.
 pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
-    let notices = Scenario::read(text, Source::File).notices.into_iter();
+    let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
 }
 
@@ -227,7 +227,8 @@ fn without_faulty(preview: &Preview) -> Option<Notice> {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };
     let key = "strategy";
-    let needs: Vec<_> = PARAMS.all().iter().filter(makes_faulty).map(|it| it.key).collect();
+    let needs: Vec<_> =
+        REGISTRY.params.all().iter().filter(makes_faulty).map(|it| it.key).collect();
     (is_given(&key) && !needs.iter().any(is_given))
         .then(|| Notice::Unused { key, needs: needs.into_iter().map(String::from).collect() })
 }

@@ -5,7 +5,7 @@
 use crate::input::{self, Input};
 use crate::output::EXIT_INPUT;
 use crate::sentences;
-use bivouac::{Source, preview};
+use bivouac::{REGISTRY, Source, preview};
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
@@ -80,7 +80,7 @@ fn scenario(text: &str) -> Option<String> {
     if text.is_empty() {
         return Some(String::new());
     }
-    let preview = preview(text, Source::File);
+    let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, "");
     // The page shows the decisions of a run that is too large, and a program's error in the editor.
     let errors = preview.errors.iter().filter(|it| !["E_COST", "E_PROGRAM"].contains(&it.code));

@@ -4,10 +4,12 @@ use crate::input::for_shell;
 use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::Family;
-use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
+use bivouac::generals::om::{Answer, Generals, GeneralsPreview};
+use bivouac::payments::PaymentReport;
+use bivouac::programs::{Output, Printed};
+use bivouac::trace::{CHANGE_NAMES, Changes, NO_VALUE, NONE};
 use bivouac::{
-    Answer, FaultReport, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value,
-    Verdict, milliseconds,
+    FaultReport, NodeReport, Preview, REGISTRY, Report, Run, Value, Verdict, milliseconds,
 };
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,10 +26,12 @@ pub(crate) fn text(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{}", paint(BOLD, heading))?;
-    for Printed { node, tick, text } in report.output.iter().flat_map(|output| &output.printed) {
+    for Printed { node, tick, text } in
+        Output::of(report).into_iter().flat_map(|output| &output.printed)
+    {
         writeln!(out, "node {node}, {} ms: {}", milliseconds(*tick), visible(text))?;
     }
-    if report.error().is_none() {
+    if report.error.is_none() {
         tables(report, run, out)?;
     }
     let all = report.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
@@ -35,7 +39,7 @@ pub(crate) fn text(
     if !report.verdict.0.is_empty() {
         writeln!(out, "{}", verdicts(all))?;
     }
-    if let Some(Generals { recursive, flat, .. }) = &report.generals
+    if let Some(Generals { recursive, flat, .. }) = Generals::of(report)
         && recursive.decisions != flat.decisions
     {
         answer("by OM(m)", recursive, out)?;
@@ -53,7 +57,7 @@ pub(crate) fn text(
 
 fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     faults(report, run, out)?;
-    match &report.generals {
+    match Generals::of(report) {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
         None if run.trace().has_messages() => nodes(report, run, out)?,
@@ -62,7 +66,11 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let row = |it: &bivouac::Measure| {
         Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)])
     };
-    style::table(&["measure", "value"], &MEASURES.iter().filter_map(row).collect::<Vec<_>>(), out)
+    style::table(
+        &["measure", "value"],
+        &REGISTRY.measures.iter().filter_map(row).collect::<Vec<_>>(),
+        out,
+    )
 }
 
 /// The rounds, the messages, the duration and the digest.
@@ -225,7 +233,7 @@ fn python(value: &Json) -> String {
 fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
         report.nodes.iter().filter(|node| node.correct).map(|node| node.id as usize).collect();
-    let row = |payment: &bivouac::PaymentReport| {
+    let row = |payment: &PaymentReport| {
         let mut holders = BTreeMap::new();
         for version in honest.iter().filter_map(|&node| *payment.decisions.get(node)?) {
             *holders.entry(version).or_default() += 1;
@@ -233,9 +241,10 @@ fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         let all = payment.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
         vec![payment.id.clone(), counts(holders), verdicts(all)]
     };
-    let rows: Vec<_> = report.payments.iter().map(row).collect();
+    let rows: Vec<_> = PaymentReport::all(report).iter().map(row).collect();
     style::table(&["payment", "honest nodes by version", "verdicts"], &rows, out)?;
-    let contested = report.payments.iter().find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
+    let contested =
+        PaymentReport::all(report).iter().find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
     let Some((id, scenario)) = contested else { return Ok(()) };
     writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", for_shell(scenario))?;
     writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
@@ -258,9 +267,8 @@ fn answer(rule: &str, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 
 /// Prints how a run that has too many messages would end, if there is a formula for it.
 pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()> {
-    let Some((valid, forecast)) =
-        preview.valid.as_ref().and_then(|valid| Some((valid, valid.forecast.as_ref()?)))
-    else {
+    let Some(valid) = &preview.valid else { return Ok(()) };
+    let Some(GeneralsPreview { forecast: Some(forecast), .. }) = valid.part.get() else {
         return Ok(());
     };
     writeln!(out, "{}", valid.scenario)?;
@@ -297,7 +305,7 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
             out,
             "{event},{},{},{},{},{},{},{},{},{},{}",
             milliseconds(events.time.at(event)),
-            EVENT_NAMES[usize::from(events.kind[event])],
+            REGISTRY.event_names[usize::from(events.kind[event])],
             number(events.node[event]),
             number(events.peer[event]),
             number(events.message[event]),

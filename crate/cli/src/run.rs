@@ -3,7 +3,7 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
 use crate::{report, sentences};
-use bivouac::{InputError, Report, Run, Source, preview};
+use bivouac::{InputError, REGISTRY, Report, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -88,10 +88,10 @@ fn run_one(
     out: &mut Output,
 ) -> io::Result<u8> {
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
-    let preview = preview(text, Source::File);
+    let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, &label);
     if preview.ok && is_accepted {
-        let run = Run::begin(text).expect("a previewed scenario begins").finish();
+        let run = Run::begin(&REGISTRY, text).expect("a previewed scenario begins").finish();
         let report = run.report();
         write_run(&run, &report, arguments, out)?;
         out.flush()?;

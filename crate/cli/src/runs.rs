@@ -2,9 +2,8 @@
 //! follow from the grid alone, so all shards have the same ones.
 
 use crate::sentences;
-use bivouac::protocols::PARAMS;
 use bivouac::sweep::{Block, DURATION, Grid, RunResult, measures, quoted};
-use bivouac::{Limit, Measure};
+use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -101,7 +100,7 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
     let property = "A column for each property, with its name. It is empty in a run that does not \
                     have this property.";
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
-    let programs = PARAMS.all().iter().filter(|param| param.key == "py");
+    let programs = REGISTRY.params.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
     let count = |name, help| Column { unit: name, ..Column::new(name, ColumnType::Int, help) };
     let mut columns = vec![
@@ -112,7 +111,7 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
         (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
         (Column::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
     ];
-    columns.extend(measures().map(|measure| {
+    columns.extend(measures(&REGISTRY).map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));
         let column = Column {
             kind: if measure.is_value() { ColumnType::Text(&[]) } else { ColumnType::Int },

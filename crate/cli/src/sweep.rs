@@ -7,7 +7,7 @@ use crate::table::{Destination, Each, Table};
 use crate::threads::Threads;
 use crate::{progress, sentences};
 use bivouac::sweep::{Block, Cell, Columns, DURATION, Grid, Share, results, results_by_engine};
-use bivouac::{Notice, Scenario, Source, plain_text, preview};
+use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
 use serde_json::json;
@@ -88,7 +88,7 @@ pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
     if arguments.each == Each::Cell && arguments.shard.is_some() {
         return Err(invalid_input(sentences::text("sweep", "shard_of_cells")));
     }
-    let mut grid = Grid::new(&text, &arguments.vary, arguments.seeds)
+    let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)
         .map_err(|error| invalid_input(sentences::error(&error)))?;
     grid.needs_duration = arguments.measures.iter().any(is_duration);
     if !check(&text, &grid) {
@@ -103,9 +103,9 @@ pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
     let mut table = Table::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;
     compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
     // The runs that are possible may all be in other shards.
-    let is_valid = |cell: &Cell| Scenario::parse(cell.text()).is_ok();
+    let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
     if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
-        for error in &preview(grid.cells()[0].text(), Source::File).errors {
+        for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
             eprintln!("bivouac: {}", sentences::error(error));
         }
         return Err(invalid_input("no cell of the sweep is a scenario that runs"));
@@ -140,7 +140,7 @@ fn compute(
 
 /// Prints the notices about a sweep. Returns whether none of them is an error.
 fn check(text: &str, grid: &Grid) -> bool {
-    let previews = || grid.cells().iter().map(|cell| preview(cell.text(), Source::File));
+    let previews = || grid.cells().iter().map(|cell| preview(&REGISTRY, cell.text(), Source::File));
     let Some(mut first) = previews().find(|it| it.valid.is_some()) else { return true };
     first.notices.retain(|notice| match notice {
         // Other seeds have other graphs.
@@ -150,6 +150,6 @@ fn check(text: &str, grid: &Grid) -> bool {
         }
         _ => true,
     });
-    first.notices.extend(input::lost_notices(text).filter(|_| plain_text(text) != text));
+    first.notices.extend(input::lost_notices(text).filter(|_| plain_text(&REGISTRY, text) != text));
     input::check(&first, "")
 }

@@ -5,7 +5,7 @@ use crate::output::{EXIT_PROGRAM, Output, invalid_input};
 use crate::runs::Schema;
 use crate::sentences::{self, text};
 use bivouac::sweep::{Block, Columns, Grid, RunResult, Sums, csv, rows};
-use bivouac::{Run, Source, preview};
+use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
@@ -151,7 +151,8 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
     let cell = &grid.cells()[index];
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
-    let why = preview(&grid.text(cell, 0), Source::File).errors.first().map(sentences::error);
+    let why =
+        preview(&REGISTRY, &grid.text(cell, 0), Source::File).errors.first().map(sentences::error);
     let where_and_why: Vec<String> = values.chain(why).collect();
     let all = runs + refused;
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
@@ -163,7 +164,7 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let first =
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
-    let again = Run::begin(&grid.text(cell, run)).ok().map(Run::finish);
+    let again = Run::begin(&REGISTRY, &grid.text(cell, run)).ok().map(Run::finish);
     let why = again.and_then(|run| run.judgement().error.as_ref().map(sentences::violation));
     let why = why.unwrap_or_default();
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));

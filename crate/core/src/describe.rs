@@ -1,12 +1,10 @@
 //! Everything that a scenario can contain, as data: for the editor, and for people who write
 //! scenarios.
 
-use bivouac_protocols::protocol::Algorithm;
-use bivouac_protocols::protocol::report::Measure;
-use bivouac_protocols::{MEASURES, PARAMS, PROTOCOLS};
-
+use crate::REGISTRY;
+use bivouac_protocol::Algorithm;
+use bivouac_protocol::report::Measure;
 use bivouac_scenario::params::Param;
-
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -30,12 +28,13 @@ pub struct Description {
 pub fn describe() -> Description {
     Description {
         engine: crate::MAJOR_VERSION,
-        algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
-        library: PROTOCOLS
+        algorithms: REGISTRY.protocols.iter().map(|protocol| protocol.algorithm()).collect(),
+        library: REGISTRY
+            .protocols
             .iter()
             .filter_map(|it| Some((it.name(), it.algorithm().title?)))
             .collect(),
-        params: PARAMS.all(),
-        measures: &MEASURES,
+        params: REGISTRY.params.all(),
+        measures: &REGISTRY.measures,
     }
 }

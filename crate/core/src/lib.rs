@@ -4,30 +4,30 @@
 //! here reads a clock, a file or the order of a hash map.
 //!
 //! ```
-//! let run = bivouac::Run::begin("v=2&alg=om&n=4&m=1&faulty=2").unwrap().finish();
+//! use bivouac::{REGISTRY, Run};
+//!
+//! let run = Run::begin(&REGISTRY, "v=2&alg=om&n=4&m=1&faulty=2").unwrap().finish();
 //! let report = run.report();
 //! assert_eq!(report.messages.sent, 9);
 //! assert_eq!(report.decisions[1].as_deref(), Some("a"));
 //! ```
 
 mod describe;
+mod registry;
 mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
 pub use bivouac_analysis::{assignment, check, plain_text, sweep};
-pub use bivouac_protocols::preview::{Preview, preview};
-pub use bivouac_protocols::protocol::limit::Limit;
-pub use bivouac_protocols::protocol::monitor::Verdict;
-pub use bivouac_protocols::protocol::report::{
-    Answer, FaultReport, Generals, Measure, NodeReport, PaymentReport, Printed, Report,
-};
-pub use bivouac_protocols::protocol::run::Run;
-pub use bivouac_protocols::protocol::violation::{
+pub use bivouac_protocol::limit::Limit;
+pub use bivouac_protocol::monitor::Verdict;
+pub use bivouac_protocol::preview::{Preview, preview};
+pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, Report};
+pub use bivouac_protocol::run::Run;
+pub use bivouac_protocol::violation::{
     End as RunEnd, NodeFields, Reason as ViolationReason, Violation,
 };
-pub use bivouac_protocols::protocol::{Family, Scenario};
-pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
+pub use bivouac_protocol::{Family, MAJOR_VERSION, Scenario};
 pub use bivouac_scenario::{ATTACK, InputError, Notice, Source, TEXT_MAX};
 pub use bivouac_sim::fields::MessageKind;
 pub use bivouac_sim::message_key::{MessageKey, Path, Step};
@@ -37,17 +37,18 @@ pub use bivouac_sim::omissions::Omissions;
 pub use bivouac_sim::rng::{Draws, Purpose, below, draw};
 pub use bivouac_sim::{NodeId, Tick, Value, milliseconds};
 pub use describe::{Description, describe};
+pub use registry::REGISTRY;
 pub use request::Request;
 
+pub use bivouac_algorithms::{generals, payments, votes};
 pub use bivouac_analysis::questions;
-pub use bivouac_protocols as protocols;
-pub use bivouac_protocols::ledger;
-pub use bivouac_protocols::protocol::rounding;
+pub use bivouac_programs as programs;
+pub use bivouac_protocol::rounding;
 
 /// The text of scenarios, and what it describes.
 pub mod scenario {
-    pub use bivouac_protocols::protocol::cost;
-    pub use bivouac_protocols::protocol::scenario::{Reading, Scenario, Strategy};
+    pub use bivouac_protocol::cost;
+    pub use bivouac_protocol::scenario::{Reading, Scenario, Strategy};
     pub use bivouac_scenario::*;
     pub use bivouac_sim::schedule::{
         Action, MessageFault, MessageId, ScheduleEntry, Selector, Which,
@@ -56,7 +57,6 @@ pub mod scenario {
 
 /// The record of a run, and its buffer for the page.
 pub mod trace {
-    pub use bivouac_protocols::EVENT_NAMES;
-    pub use bivouac_protocols::encode;
+    pub use bivouac_protocol::encode;
     pub use bivouac_sim::trace::*;
 }

@@ -1,6 +1,9 @@
 //! TypeScript declarations of the data that the page gets, generated from the types in Rust.
 
-use bivouac_protocols::{encode, om, preview, program, protocol};
+use bivouac_algorithms::generals::om;
+use bivouac_algorithms::payments;
+use bivouac_programs as programs;
+use bivouac_protocol::{self as protocol, encode, preview};
 use ts_rs::{Config, TS};
 
 /// Adds the declarations of some types to a text.
@@ -17,7 +20,21 @@ pub fn declarations() -> String {
     results(&mut text);
     checks(&mut text);
     assignments(&mut text);
+    parts(&mut text);
     text.join("\n\n") + "\n"
+}
+
+/// The parts that protocols add to the shared types, and these types with all parts that the page
+/// may find in them. It asks for [`om::Generals`] by itself.
+fn parts(text: &mut Vec<String>) {
+    declare!(text, om::GeneralsPreview);
+    declare!(text, payments::PaymentsPart, payments::PaymentsHeader);
+    declare!(text, programs::ProgramPart, programs::ProgramHeader);
+    text.extend([
+        "export type Valid = SharedValid & Partial<GeneralsPreview>;".into(),
+        "export type Report = SharedReport & Partial<PaymentsPart & ProgramPart>;".into(),
+        "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;".into(),
+    ]);
 }
 
 /// What is known before a run.
@@ -36,7 +53,7 @@ fn scenarios(text: &mut Vec<String>) {
         protocol::Algorithm,
         protocol::AlgorithmStep,
         protocol::Family,
-        bivouac_protocols::program::Handlers,
+        programs::Handlers,
         protocol::Speed,
         crate::describe::Description,
         crate::Request,
@@ -81,32 +98,32 @@ fn results(text: &mut Vec<String>) {
         protocol::monitor::VerdictEvent,
         protocol::report::Counts,
         protocol::report::NodeReport,
-        protocol::report::Generals,
-        protocol::report::PaymentReport,
+        om::Generals,
+        payments::PaymentReport,
         protocol::report::FaultReport,
         bivouac_sim::trace::FaultDetail,
         bivouac_sim::trace::Missed,
         bivouac_sim::trace::RoundSpan,
         protocol::report::Measure,
-        protocol::report::Answer,
-        protocol::report::Output,
-        protocol::report::Printed,
+        om::Answer,
+        programs::Output,
+        programs::Printed,
         protocol::report::RunError,
         protocol::run::Progress,
         bivouac_interpreter::Problem,
         bivouac_interpreter::TracebackEntry,
-        program::ProgramCall,
-        program::Variable,
+        programs::ProgramCall,
+        programs::Variable,
         om::ReportTree,
         om::Level,
         bivouac_analysis::questions::QuestionAnswer,
         bivouac_analysis::sweep::RunSet,
-        bivouac_protocols::payments::formulas::Formula,
+        payments::formulas::Formula,
         bivouac_analysis::sweep::Share,
         crate::MessageKind,
         encode::Header,
         encode::Table,
         encode::Column,
-        bivouac_protocols::payments::PaymentTerms,
+        payments::PaymentTerms,
     );
 }

@@ -8,8 +8,8 @@ use rand::rngs::ChaCha8Rng;
 use rand::{Rng, SeedableRng, TryRng};
 use std::convert::Infallible;
 
-/// What a draw is for. Draws with different purposes are independent. Protocols have further
-/// purposes, with other numbers.
+/// The id of an RNG stream. Draws with different purposes are independent. A protocol declares its
+/// own purposes, with numbers that differ from each other and from those below.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Purpose(pub u64);
 

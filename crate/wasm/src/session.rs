@@ -7,10 +7,11 @@ use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Origin, Series, Shrinker};
-use bivouac::protocols::{om, program};
+use bivouac::generals::om;
+use bivouac::programs;
 use bivouac::questions;
 use bivouac::trace::{Record, encode::encode};
-use bivouac::{Run, Scenario, Source, sweep};
+use bivouac::{REGISTRY, Run, Scenario, Source, sweep};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -81,15 +82,15 @@ impl Session {
                 self.work = Some(Work::CheckAll { search, runs });
                 return Ok(None);
             }
-            Request::Assignments {} => to_js(&assignment::shipped()),
-            Request::Assignment { source } => to_js(&Assignment::read(&source)),
+            Request::Assignments {} => to_js(&assignment::shipped(&REGISTRY)),
+            Request::Assignment { source } => to_js(&Assignment::read(&REGISTRY, &source)),
             Request::Grade { source, case, program } => {
                 return self.begin_grade(&source, case, &program);
             }
             Request::Describe {} => to_js(&bivouac::describe()),
             Request::Parse { text, file } => {
                 let source = if file { Source::File } else { Source::Link };
-                to_js(&bivouac::preview(&text, source))
+                to_js(&bivouac::preview(&REGISTRY, &text, source))
             }
             Request::ReportTree { tick, node } => {
                 let run = self.run()?;
@@ -97,19 +98,21 @@ impl Session {
                 to_js(&tree.ok_or_else(no_general)?)
             }
             Request::ProgramCall { tick, node } => {
-                to_js(&program::last_call(self.run()?.scenario(), tick as u64, node))
+                to_js(&programs::last_call(self.run()?.scenario(), tick as u64, node))
             }
             Request::Cells { text, axes } => {
-                let grid = sweep::Grid::new(&text, &axes, 1)?;
+                let grid = sweep::Grid::new(&REGISTRY, &text, &axes, 1)?;
                 to_js(&grid.cells().iter().map(sweep::Cell::text).collect::<Vec<_>>())
             }
             Request::Sample { text, fact, from, to } => {
-                to_js(&sweep::sample(&text, &fact, from.into()..to.into()))
+                to_js(&sweep::sample(&REGISTRY, &text, &fact, from.into()..to.into()))
             }
             Request::RunSet { text, fact, marked, runs } => {
-                to_js(&sweep::RunSet::new(&text, &fact, marked, runs))
+                to_js(&sweep::RunSet::new(&REGISTRY, &text, &fact, marked, runs))
             }
-            Request::Question { question, text } => to_js(&questions::answer(&question, &text)?),
+            Request::Question { question, text } => {
+                to_js(&questions::answer(&REGISTRY, &question, &text)?)
+            }
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
                 to_js(&seed.to_string())
@@ -120,7 +123,7 @@ impl Session {
     fn begin_run(&mut self, text: &str) -> Result<Option<JsValue>, Failure> {
         // The last run is removed before, so that two traces are never in memory together.
         *self = Self::new();
-        self.run = Some(Run::of(Scenario::parse(text)?, Record::Everything)?);
+        self.run = Some(Run::of(Scenario::parse(&REGISTRY, text)?, Record::Everything)?);
         self.work = Some(Work::Run);
         Ok(None)
     }
@@ -128,7 +131,7 @@ impl Session {
     fn checker(&mut self, text: String) -> Result<Rc<Checker>, Failure> {
         let checker = match self.checker.take() {
             Some((last, checker)) if last == text => checker,
-            _ => Rc::new(Checker::new(&text)?),
+            _ => Rc::new(Checker::new(&REGISTRY, &text)?),
         };
         self.checker = Some((text, Rc::clone(&checker)));
         Ok(checker)
@@ -156,9 +159,9 @@ impl Session {
         program: &str,
     ) -> Result<Option<JsValue>, Failure> {
         self.stop();
-        let cases = Assignment::read(source).map_err(|wrong| wrong.error)?.cases;
+        let cases = Assignment::read(&REGISTRY, source).map_err(|wrong| wrong.error)?.cases;
         let case = cases.get(index).ok_or_else(|| Failure::misuse("there is no such case"))?;
-        self.work = Some(Work::Grade(Box::new(Grader::new(case, program))));
+        self.work = Some(Work::Grade(Box::new(Grader::new(&REGISTRY, case, program))));
         Ok(None)
     }
 

@@ -2,12 +2,12 @@
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
 //! `tests/fuzz` includes this file and `written.rs`, so they use no other support of the tests.
 
-use bivouac::protocols::om;
+use bivouac::generals::om;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
 use bivouac::trace::Record;
 use bivouac::trace::encode::encode;
-use bivouac::{Notice, Run, Scenario, Source, preview};
+use bivouac::{Notice, REGISTRY, Run, Scenario, Source, preview};
 use std::fmt::Write;
 
 use super::written;
@@ -29,9 +29,9 @@ pub(crate) fn file(bytes: &[u8]) {
 
 fn read(bytes: &[u8], source: Source) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
-    let seen = preview(text, source);
+    let seen = preview(&REGISTRY, text, source);
     assert!(seen.errors.iter().all(|error| error.got.chars().count() <= 60), "{text:?}");
-    let Some(scenario) = Scenario::read(text, source).scenario else { return };
+    let Some(scenario) = Scenario::read(&REGISTRY, text, source).scenario else { return };
     let canonical = scenario.text();
     let rest = canonical.strip_prefix("v=2&").expect("a version");
     let signed = format!("v=2&c={}&{rest}", checksum(rest));
@@ -39,7 +39,7 @@ fn read(bytes: &[u8], source: Source) {
         if written.len() > bivouac::TEXT_MAX {
             continue;
         }
-        let again = Scenario::read(written, Source::File);
+        let again = Scenario::read(&REGISTRY, written, Source::File);
         assert!(again.errors.is_empty(), "{text:?} {:?}", again.errors);
         assert!(
             again
@@ -55,7 +55,8 @@ fn read(bytes: &[u8], source: Source) {
 /// Reads the other messages of a page: a moment of a run, or the axes of a sweep.
 pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
-        let run = Run::begin("alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
+        let run =
+            Run::begin(&REGISTRY, "alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
         assert_eq!(om::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };
@@ -64,7 +65,7 @@ pub(crate) fn message(bytes: &[u8]) {
         || text.matches("..").count() > 1
         || text.matches(',').count() > 12;
     if let Some(axes) = serde_json::from_str::<Vec<String>>(text).ok().filter(|_| !long) {
-        let grid = Grid::new("alg=om&n=4&m=1", &axes, 3);
+        let grid = Grid::new(&REGISTRY, "alg=om&n=4&m=1", &axes, 3);
         assert!(grid.err().is_none_or(|error| !error.key.is_empty()));
     }
 }
@@ -78,7 +79,7 @@ fn moment(bytes: &[u8]) -> Option<(u64, u32)> {
 /// Runs a small scenario. Its digest must not depend on slices or on whether a trace is kept.
 pub(crate) fn run(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
-    let Some(scenario) = Scenario::read(text, Source::File).scenario else { return };
+    let Some(scenario) = Scenario::read(&REGISTRY, text, Source::File).scenario else { return };
     let cost = bivouac::scenario::cost::Cost::of(&scenario);
     if scenario.nodes() > 40 || cost.messages.is_none_or(|all| all > MESSAGES_MAX) {
         return;
@@ -103,7 +104,7 @@ pub(crate) fn python(bytes: &[u8]) {
     for byte in text.bytes() {
         write!(scenario, "%{byte:02X}").expect("a string takes all");
     }
-    if let Ok(mut run) = Run::begin(&scenario) {
+    if let Ok(mut run) = Run::begin(&REGISTRY, &scenario) {
         run.advance(20);
         assert!(!run.report().digest.is_empty());
     }

@@ -2,8 +2,8 @@
 //! new keys without a change here. Most texts are valid. Of most others, a part is.
 
 use super::scenarios::Pick;
+use bivouac::REGISTRY;
 use bivouac::describe;
-use bivouac::protocols::PARAMS;
 use bivouac::scenario::ParamType;
 use bivouac::scenario::params::Param;
 
@@ -21,7 +21,7 @@ pub(crate) fn random_text(pick: &mut Pick) -> String {
     let mut pairs = vec![format!("alg={algorithm}"), format!("n={n}")];
     let seldom = pick.between(1, 20);
     let skipped = ["v", "c", "alg", "n"];
-    for param in PARAMS.all().iter().filter(|param| param.belongs_to(algorithm)) {
+    for param in REGISTRY.params.all().iter().filter(|param| param.belongs_to(algorithm)) {
         if !skipped.contains(&param.key) && pick.between(0, seldom) == 0 {
             pairs.push(format!("{}={}", param.key, value(pick, param, n)));
         }

@@ -3,6 +3,7 @@
 
 use super::AssignmentCase;
 use crate::check::{CheckReport, CheckResult, Checker, Origin, Shrinker};
+use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
 
@@ -65,7 +66,7 @@ impl Grade {
 
 impl Grader {
     /// Begins to grade a program, which may be any text.
-    pub fn new(case: &AssignmentCase, program: &str) -> Self {
+    pub fn new(registry: &'static Registry, case: &AssignmentCase, program: &str) -> Self {
         let program = bivouac_interpreter::source_text(program);
         let checker = if program.len() > PROGRAM_MAX {
             Err(vec![InputError::too_long("py", program.len(), PROGRAM_MAX)])
@@ -74,7 +75,7 @@ impl Grader {
             let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
             Err(vec![InputError::value("py", "", allowed)])
         } else {
-            Checker::new(&format!("{}&py={}", case.scenario, escape(&program)))
+            Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
         };
         Self { case: case.clone(), checker, runs: 0, steps: 0, shrinker: None }
     }

@@ -13,9 +13,9 @@ mod transitions;
 
 use super::{CheckReport, CheckResult, Checker, Shrinker};
 use alphabet::{Alphabet, LIES_MAX};
-use bivouac_protocols::program::GRACE_ROUNDS;
-use bivouac_protocols::program::steps::{Refusal, Steps};
-use bivouac_protocols::protocol::monitor::Kind;
+use bivouac_programs::GRACE_ROUNDS;
+use bivouac_programs::steps::{Refusal, Steps};
+use bivouac_protocol::monitor::Kind;
 use bivouac_scenario::InputError;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::network::Messengers;

@@ -7,8 +7,8 @@
 use super::swarm::Random;
 use super::{Case, Checker};
 use bivouac_interpreter::{Data, is_separator};
-use bivouac_protocols::program::{Content, write_fields};
-use bivouac_protocols::protocol::Family;
+use bivouac_programs::{Content, write_fields};
+use bivouac_protocol::Family;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_scenario::schedule::PAYLOAD_MAX;

@@ -6,7 +6,7 @@
 use super::swarm::{self, Random, UNIT_MAX};
 use super::{Checker, Origin};
 use bivouac_interpreter::Gauge;
-use bivouac_protocols::protocol::ProtocolRun;
+use bivouac_protocol::ProtocolRun;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;

@@ -1,9 +1,10 @@
 //! Reads what is to be checked, and measures how long the algorithm takes.
 
 use super::{Case, Checker, swarm};
-use bivouac_protocols::program::{ProgramConfig, Stop, USUAL_DELAYS};
-use bivouac_protocols::protocol::run::refusal;
-use bivouac_protocols::protocol::{ProtocolRun, Scenario};
+use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
+use bivouac_protocol::Registry;
+use bivouac_protocol::run::refusal;
+use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
@@ -35,11 +36,13 @@ pub(super) struct Scale {
 }
 
 /// A text with the first line of its program. If the algorithm has no key `f`, that key is renamed.
-pub fn complete(text: &str) -> String {
-    let Some(scenario) = Scenario::read(text, Source::File).scenario else { return text.into() };
+pub fn complete(registry: &'static Registry, text: &str) -> String {
+    let Some(scenario) = Scenario::read(registry, text, Source::File).scenario else {
+        return text.into();
+    };
     let algorithm = scenario.protocol.algorithm();
     if algorithm.has_program {
-        let text = crate::plain_text(text);
+        let text = crate::plain_text(registry, text);
         // In the scenario, another program has taken the place of a wrong one.
         let given = text.split('&').find_map(|pair| unescape(pair.strip_prefix("py=")?));
         let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
@@ -138,7 +141,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     settings.put("t", ParamValue::Int(t.unwrap_or(0)));
     // By default the tolerance follows from the number of faulty nodes.
     if let Some(key) = tolerance
-        && let Some(text) = Scenario::of(settings.clone())?.values_by_key().get(key)
+        && let Some(text) = Scenario::of(given.registry, settings.clone())?.values_by_key().get(key)
     {
         settings.put(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
     }
@@ -146,7 +149,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
         settings.forget(key);
     }
     settings.put("strategy", ParamValue::Word("honest"));
-    Scenario::of(settings)
+    Scenario::of(given.registry, settings)
 }
 
 impl Checker {
@@ -154,8 +157,8 @@ impl Checker {
     ///
     /// # Errors
     /// The text is wrong, states no model, sets faults, or has too many messages.
-    pub fn new(text: &str) -> Result<Self, Errors> {
-        let given = Scenario::parse(&complete(text))?;
+    pub fn new(registry: &'static Registry, text: &str) -> Result<Self, Errors> {
+        let given = Scenario::parse(registry, &complete(registry, text))?;
         let (base, strategies) = (base(&given)?, strategies(&given)?);
         if let Some(error) = refusal(&base, Record::Everything) {
             return Err(vec![error]);
@@ -187,7 +190,7 @@ impl Checker {
         let mut settings = self.base.settings.clone();
         settings
             .put("deadline", ParamValue::Time(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
-        self.base = Scenario::of(settings)?;
+        self.base = Scenario::of(self.base.registry, settings)?;
         Ok(())
     }
 

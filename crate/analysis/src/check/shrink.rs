@@ -1,7 +1,7 @@
 //! Shrinks a counterexample until no entry can go (delta debugging; Zeller, Hildebrandt 2002).
 
 use super::{Case, Checker};
-use bivouac_protocols::protocol::violation::Violation;
+use bivouac_protocol::violation::Violation;
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
 use std::ops::Range;

@@ -5,11 +5,11 @@ mod causes;
 mod text;
 
 use super::Case;
+use bivouac_algorithms::generals::om;
 use bivouac_interpreter::Effects;
-use bivouac_protocols::om;
-use bivouac_protocols::protocol::report::as_milliseconds;
-use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::Violation;
+use bivouac_protocol::report::as_milliseconds;
+use bivouac_protocol::run::Run;
+use bivouac_protocol::violation::Violation;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
 use bivouac_sim::trace::{EventKind, NO_VALUE, Outcome};
 use bivouac_sim::{NodeId, Tick, Value};

@@ -4,9 +4,9 @@
 use super::lies::Liars;
 use super::{Case, Checker, Origin};
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::Content;
-use bivouac_protocols::protocol::Speed;
-use bivouac_protocols::protocol::scenario::SourceFactory;
+use bivouac_programs::Content;
+use bivouac_protocol::Speed;
+use bivouac_protocol::scenario::SourceFactory;
 use bivouac_scenario::model::{FaultKind, Model, ProblemKind};
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};

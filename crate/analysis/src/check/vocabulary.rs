@@ -2,8 +2,8 @@
 //! send what honest nodes would send only with other inputs.
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::Content;
-use bivouac_protocols::protocol::scenario::SourceFactory;
+use bivouac_programs::Content;
+use bivouac_protocol::scenario::SourceFactory;
 use bivouac_sim::engine::{FaultSource, Outgoing};
 use bivouac_sim::schedule::ScheduleEntry;
 use std::sync::{Arc, Mutex};

@@ -2,8 +2,8 @@
 //! question would be answered with no for ever.
 
 use super::{ERROR, NONE};
-use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::monitor::Verdict;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::Verdict;
 use bivouac_scenario::{Allowed, InputError};
 
 /// What follows `is`.

@@ -3,9 +3,10 @@
 use super::expected::Answers;
 use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question};
 use crate::sweep::{Share, fact, sample_by};
-use bivouac_protocols::protocol::run::refusal;
-use bivouac_protocols::protocol::run_result::RunResult;
-use bivouac_protocols::protocol::{Scenario, rounding};
+use bivouac_protocol::Registry;
+use bivouac_protocol::run::refusal;
+use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::{Scenario, rounding};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::trace::Record;
 
@@ -13,13 +14,20 @@ use bivouac_sim::trace::Record;
 const RUNS_MAX: u64 = 2000;
 
 /// A fact about the run of a text: a property's verdict, `rounds`, `messages` or a measure.
-pub(super) fn of_run(name: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let scenario = Scenario::parse(text)?;
+pub(super) fn of_run(
+    registry: &'static Registry,
+    name: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let scenario = Scenario::parse(registry, text)?;
     if let Some(error) = refusal(&scenario, Record::Sums) {
         return Err(vec![error]);
     }
     let result = RunResult::of(scenario).expect("the run is not refused");
-    Ok(QuestionAnswer::new(fact(&result, name).ok_or_else(|| unknown(&result, name))?, text))
+    Ok(QuestionAnswer::new(
+        fact(registry, &result, name).ok_or_else(|| unknown(&result, name))?,
+        text,
+    ))
 }
 
 /// The error that lists all that can be asked about this run.
@@ -35,23 +43,31 @@ fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
 
 /// In how many of 100 runs a fact is as given: `200 runs where agreement=held`. The run that is
 /// shown is the first of these; if there is none, the first run.
-pub(super) fn percent(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+pub(super) fn percent(
+    registry: &'static Registry,
+    question: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
     let (runs, condition) =
         question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
-    let runs = sample(name, runs, text)?;
-    let expected = Answers::of(name, &Scenario::parse(text)?).exactly(expected)?;
+    let runs = sample(registry, name, runs, text)?;
+    let expected = Answers::of(name, &Scenario::parse(registry, text)?).exactly(expected)?;
     let count = runs.iter().filter(|(_, value)| *value == expected).count() as u64;
     let shown = runs.iter().position(|(_, value)| *value == expected);
     let percent = rounding::scaled(count, runs.len() as u64, 100);
     let share = Some(Share::with_interval(count, runs.len() as u64));
-    let runs = RunSet { share, ..RunSet::new(text, name, Some(expected), runs) };
+    let runs = RunSet { share, ..RunSet::new(registry, text, name, Some(expected), runs) };
     Ok(runs.into_answer(percent, shown.unwrap_or(0)))
 }
 
 /// The greatest number in some runs, and the first run that has it: `rounds in 500 runs`.
-pub(super) fn greatest(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let (runs, numbers) = numbers("greatest", question, text)?;
+pub(super) fn greatest(
+    registry: &'static Registry,
+    question: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let (runs, numbers) = numbers(registry, "greatest", question, text)?;
     let most = numbers.iter().copied().max().unwrap_or(0);
     let shown = numbers.iter().position(|&number| number == most);
     let runs = RunSet { marked: Some(most.to_string()), formula: None, ..runs };
@@ -59,8 +75,12 @@ pub(super) fn greatest(question: &str, text: &str) -> Result<QuestionAnswer, Vec
 }
 
 /// The mean number in some runs, rounded, and the run that is nearest to it.
-pub(super) fn mean(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let (runs, numbers) = numbers("mean", question, text)?;
+pub(super) fn mean(
+    registry: &'static Registry,
+    question: &str,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let (runs, numbers) = numbers(registry, "mean", question, text)?;
     let (sum, count) = (numbers.iter().sum::<u64>(), numbers.len() as u64);
     let mean = (2 * sum + count) / (2 * count);
     let shown = (0..numbers.len()).min_by_key(|&index| numbers[index].abs_diff(mean));
@@ -69,25 +89,34 @@ pub(super) fn mean(question: &str, text: &str) -> Result<QuestionAnswer, Vec<Inp
 
 /// Some runs and a number of each, 0 where there is an error: `rounds in 500 runs`.
 fn numbers(
+    registry: &'static Registry,
     statistic: &'static str,
     question: &str,
     text: &str,
 ) -> Result<(RunSet, Vec<u64>), Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
     let (name, runs) = runs.ok_or_else(|| no_question(question))?;
-    let runs = RunSet { statistic, ..RunSet::new(text, name, None, sample(name, runs, text)?) };
+    let runs = RunSet {
+        statistic,
+        ..RunSet::new(registry, text, name, None, sample(registry, name, runs, text)?)
+    };
     let number = |value: &String| if value == ERROR { Some(0) } else { value.parse().ok() };
     let numbers: Option<_> = runs.values.iter().map(number).collect();
     Ok((runs, numbers.ok_or_else(|| no_question(name))?))
 }
 
 /// The seed and the value of each run. Those that lack the fact are left out; at least one remains.
-fn sample(name: &str, runs: &str, text: &str) -> Result<Vec<(String, String)>, Vec<InputError>> {
+fn sample(
+    registry: &'static Registry,
+    name: &str,
+    runs: &str,
+    text: &str,
+) -> Result<Vec<(String, String)>, Vec<InputError>> {
     let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
     let indices = 0..runs.ok_or_else(|| no_question(name))?;
     // The first run finds out what is wrong with the text or with the name.
-    of_run(name, text)?;
-    let runs = sample_by(text, indices, |result| fact(result, name));
+    of_run(registry, name, text)?;
+    let runs = sample_by(registry, text, indices, |result| fact(registry, result, name));
     if runs.is_empty() { Err(no_question(name)) } else { Ok(runs) }
 }
 

@@ -3,13 +3,15 @@
 use super::grid::Grid;
 use super::measures;
 use super::table::{Row, Share, Summary};
-use bivouac_protocols::protocol::rounding;
+use bivouac_protocol::Registry;
+use bivouac_protocol::rounding;
 use std::collections::BTreeSet;
 
 /// The table as columns: the keys that vary, counts, shares with their intervals, and
 /// distributions.
 #[derive(Clone, Debug)]
 pub struct Columns<'a> {
+    registry: &'static Registry,
     keys: Vec<&'a str>,
     shares: Vec<String>,
     /// Rounds and messages.
@@ -34,7 +36,7 @@ impl<'a> Columns<'a> {
     /// of one of its properties, `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
         LENGTHS.contains(&name)
-            || measures().any(|measure| measure.name == name)
+            || measures(grid.registry).any(|measure| measure.name == name)
             || grid.properties().flat_map(Share::names).any(|share| share == name)
     }
 
@@ -45,6 +47,7 @@ impl<'a> Columns<'a> {
         let values = rows.iter().flat_map(|row| &row.values);
         let letters = values.flat_map(|(&name, counts)| counts.keys().map(move |&it| (name, it)));
         Self {
+            registry: grid.registry,
             letters: letters.collect(),
             keys: keys.unwrap_or_default(),
             shares: grid.properties().flat_map(Share::names).collect(),
@@ -57,8 +60,9 @@ impl<'a> Columns<'a> {
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
-        let quantities = measures().filter(|measure| !measure.is_value());
+        let quantities = measures(self.registry).filter(|measure| !measure.is_value());
         Self {
+            registry: self.registry,
             keys: self.keys,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: LENGTHS.into_iter().filter(chosen).collect(),

@@ -1,8 +1,9 @@
 //! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
 
 use crate::plain_text;
-use bivouac_protocols::protocol::monitor::Name;
-use bivouac_protocols::protocol::{Algorithm, Scenario, Speed};
+use bivouac_protocol::Registry;
+use bivouac_protocol::monitor::Name;
+use bivouac_protocol::{Algorithm, Scenario, Speed};
 use bivouac_scenario::{Allowed, InputError, ParamType, Source};
 use bivouac_sim::rng::{Purpose, draw};
 use std::collections::BTreeSet;
@@ -12,6 +13,8 @@ use std::sync::OnceLock;
 /// What is swept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
+    /// The protocols that its cells may name.
+    pub(crate) registry: &'static Registry,
     /// The scenario, in which each cell replaces the keys that vary.
     scenario: String,
     /// The keys that vary, with their values; keys that vary together share an axis.
@@ -71,10 +74,16 @@ impl Grid {
     ///
     /// # Errors
     /// An axis that is malformed, or too many cells or seeds.
-    pub fn new(scenario: &str, axes: &[String], seeds: u64) -> Result<Self, InputError> {
+    pub fn new(
+        registry: &'static Registry,
+        scenario: &str,
+        axes: &[String],
+        seeds: u64,
+    ) -> Result<Self, InputError> {
         let axes = axes.iter().map(|axis| read_axis(axis)).collect::<Result<Vec<_>, _>>()?;
-        let scenario = plain_text(scenario);
-        Self { scenario, axes, seeds, needs_duration: false, cells: Vec::new() }.with_cells()
+        let scenario = plain_text(registry, scenario);
+        Self { registry, scenario, axes, seeds, needs_duration: false, cells: Vec::new() }
+            .with_cells()
     }
 
     fn with_cells(mut self) -> Result<Self, InputError> {
@@ -171,7 +180,7 @@ impl Grid {
         let model = self.read(cell);
         seeds.map(move |index| {
             let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
-            again.or_else(|| Scenario::parse(&self.text(cell, index)).ok())
+            again.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
         })
     }
 
@@ -195,7 +204,11 @@ impl Grid {
     /// The scenario of a cell with its own seed, if it is valid. One that is not has properties
     /// too, because it may be valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        let reading = Scenario::read(&pairs(&self.scenario, &cell.values).join("&"), Source::File);
+        let reading = Scenario::read(
+            self.registry,
+            &pairs(&self.scenario, &cell.values).join("&"),
+            Source::File,
+        );
         let is_valid = reading.errors.is_empty();
         cell.known.get_or_init(|| {
             let scenario = reading.scenario.as_ref();
@@ -294,10 +307,11 @@ fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::REGISTRY;
 
     fn grid(axes: &[&str], seeds: u64) -> Result<Grid, InputError> {
         let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
-        Grid::new("v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
+        Grid::new(&REGISTRY, "v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
     }
 
     #[test]
@@ -349,8 +363,8 @@ mod tests {
             "v=2&alg=lottery&n=8&t=1&faulty=random",
             "v=2&alg=om&n=3&t=4",
         ] {
-            let grid = Grid::new(text, &[], 40).expect("a grid");
-            let read = |index| Scenario::parse(&grid.text(&grid.cells()[0], index)).ok();
+            let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
+            let read = |index| Scenario::parse(&REGISTRY, &grid.text(&grid.cells()[0], index)).ok();
             let each: Vec<_> = (0..40).map(read).collect();
             assert_eq!(each.iter().any(Option::is_some), !text.ends_with("t=4"), "{text}");
             assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), each, "{text}");
@@ -375,16 +389,17 @@ mod tests {
             ("nonsense", vec!["n=4..5"]),
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
-            let grid = Grid::new(text, &axes, 3).expect("a grid");
+            let grid = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
             assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
             for (index, cell) in grid.cells().iter().enumerate() {
-                let (whole, plain) = pair_by_pair(&plain_text(text), &cell.values);
-                let seed = Scenario::parse(&whole).map_or(1, |scenario| scenario.seed);
+                let (whole, plain) = pair_by_pair(&plain_text(&REGISTRY, text), &cell.values);
+                let seed = Scenario::parse(&REGISTRY, &whole).map_or(1, |scenario| scenario.seed);
                 let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));
                 let texts: Vec<String> = (0..3).map(run).collect();
-                let read: Vec<_> = texts.iter().map(|text| Scenario::parse(text).ok()).collect();
+                let read: Vec<_> =
+                    texts.iter().map(|text| Scenario::parse(&REGISTRY, text).ok()).collect();
                 // The order of the two questions must not matter.
-                let again = Grid::new(text, &axes, 3).expect("a grid");
+                let again = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
                 assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
                 assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");

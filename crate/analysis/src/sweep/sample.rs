@@ -3,12 +3,12 @@
 
 use super::grid::Grid;
 use super::table::Share;
-use bivouac_protocols::MEASURES;
-use bivouac_protocols::payments::formulas::{Formula, formula};
-use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::conditions::conditions;
-use bivouac_protocols::protocol::monitor::Verdict;
-use bivouac_protocols::protocol::run_result::RunResult;
+use bivouac_algorithms::payments::formulas::{Formula, formula};
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::conditions::conditions;
+use bivouac_protocol::monitor::Verdict;
+use bivouac_protocol::run_result::RunResult;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -44,6 +44,7 @@ pub struct RunSet {
 impl RunSet {
     /// Sums up runs, each a seed and a value: as the share of `marked`, or else as their mean.
     pub fn new(
+        registry: &'static Registry,
         text: &str,
         fact: &str,
         marked: Option<String>,
@@ -53,7 +54,7 @@ impl RunSet {
         let count = |wanted: &str| values.iter().filter(|value| *value == wanted).count() as u64;
         let judged = values.len() as u64 - count(Verdict::Vacuous.name());
         let numbers: Vec<f64> = values.iter().filter_map(|value| value.parse().ok()).collect();
-        let scenario = Scenario::parse(text).ok();
+        let scenario = Scenario::parse(registry, text).ok();
         // The mean of a measure is the share of the runs with 1 if it is never more than 1.
         let applies = |formula: &Formula| {
             marked.as_ref().is_none_or(|marked| formula.name == "rosenfeld" && marked == "1")
@@ -61,7 +62,7 @@ impl RunSet {
         let share = marked.as_ref().filter(|_| judged > 0);
         let unmet = scenario.iter().flat_map(conditions).find(|condition| !condition.holds);
         Self {
-            scenario: cell_of(text).cells()[0].text().into(),
+            scenario: cell_of(registry, text).cells()[0].text().into(),
             fact: fact.into(),
             statistic: if marked.is_some() { "percent" } else { "mean" },
             share: share.map(|marked| Share::with_interval(count(marked), judged)),
@@ -77,25 +78,31 @@ impl RunSet {
 
 /// The seed and the value of a fact for the runs with these numbers, as a sweep counts them: a run
 /// without the fact is `vacuous`, and the rounds of a run that does not terminate are `open`.
-pub fn sample(text: &str, name: &str, runs: Range<u64>) -> Vec<(String, String)> {
-    sample_by(text, runs, |result| {
+pub fn sample(
+    registry: &'static Registry,
+    text: &str,
+    name: &str,
+    runs: Range<u64>,
+) -> Vec<(String, String)> {
+    sample_by(registry, text, runs, |result| {
         if name == "all" {
             return Some(value_of(worst(result), result));
         }
         if name == "rounds" && !result.terminated && result.error.is_none() {
             return Some(Verdict::Open.name().into());
         }
-        fact(result, name).or_else(|| Some(Verdict::Vacuous.name().into()))
+        fact(registry, result, name).or_else(|| Some(Verdict::Vacuous.name().into()))
     })
 }
 
 /// The seed and the value of each run. Runs that are not possible or have no value are left out.
 pub(crate) fn sample_by(
+    registry: &'static Registry,
     text: &str,
     runs: Range<u64>,
     value: impl Fn(&RunResult) -> Option<String>,
 ) -> Vec<(String, String)> {
-    let grid = cell_of(text);
+    let grid = cell_of(registry, text);
     let run = |(index, scenario): (u64, Option<Scenario>)| {
         Some((grid.seed(&grid.cells()[0], index).to_string(), value(&RunResult::of(scenario?)?)?))
     };
@@ -103,12 +110,12 @@ pub(crate) fn sample_by(
 }
 
 /// A grid of one cell. It has a seed for every number, however many runs there are.
-fn cell_of(text: &str) -> Grid {
-    Grid::new(text, &[], 1).expect("a grid of one cell")
+fn cell_of(registry: &'static Registry, text: &str) -> Grid {
+    Grid::new(registry, text, &[], 1).expect("a grid of one cell")
 }
 
 /// The value of a fact; `None` if the run has no such fact.
-pub(crate) fn fact(result: &RunResult, name: &str) -> Option<String> {
+pub(crate) fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Option<String> {
     if let Some(verdict) = result.verdict.get(name) {
         return Some(value_of(verdict, result));
     }
@@ -116,7 +123,7 @@ pub(crate) fn fact(result: &RunResult, name: &str) -> Option<String> {
         "rounds" => Some(result.rounds.to_string()),
         "messages" => Some(result.sent.to_string()),
         _ => {
-            let measure = MEASURES.iter().find(|it| it.name == name)?;
+            let measure = registry.measures.iter().find(|it| it.name == name)?;
             let text = |&number| measure.letter(number).map_or(number.to_string(), String::from);
             result.measures.get(name).map(text)
         }
@@ -140,16 +147,23 @@ fn worst(result: &RunResult) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::REGISTRY;
 
     fn set(text: &str, fact: &str, marked: Option<&str>) -> RunSet {
-        RunSet::new(text, fact, marked.map(Into::into), sample(text, fact, 0..5))
+        RunSet::new(
+            &REGISTRY,
+            text,
+            fact,
+            marked.map(Into::into),
+            sample(&REGISTRY, text, fact, 0..5),
+        )
     }
 
     #[test]
     fn the_runs_do_not_depend_on_the_size_of_the_parts() {
         let text = "v=2&alg=ben-or&n=6&t=1&strategy=random&seed=7";
-        let parts = [0..7, 7..40].map(|runs| sample(text, "rounds", runs));
-        assert_eq!(parts.concat(), sample(text, "rounds", 0..40));
+        let parts = [0..7, 7..40].map(|runs| sample(&REGISTRY, text, "rounds", runs));
+        assert_eq!(parts.concat(), sample(&REGISTRY, text, "rounds", 0..40));
     }
 
     /// Three generals with one traitor agree, but do not obey.

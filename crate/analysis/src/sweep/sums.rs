@@ -1,7 +1,7 @@
 //! The sums of some runs of one cell. They are whole numbers, so they do not depend on the order.
 
-use bivouac_protocols::protocol::monitor::Verdict;
-use bivouac_protocols::protocol::run_result::RunResult;
+use bivouac_protocol::monitor::Verdict;
+use bivouac_protocol::run_result::RunResult;
 use std::collections::BTreeMap;
 
 /// How often each whole number occurred.

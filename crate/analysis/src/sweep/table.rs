@@ -3,8 +3,8 @@
 use super::grid::Grid;
 use super::measures;
 use super::sums::{Histogram, Sums};
-use bivouac_protocols::protocol::monitor::Verdict;
-use bivouac_protocols::protocol::report::Measure;
+use bivouac_protocol::monitor::Verdict;
+use bivouac_protocol::report::Measure;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -153,8 +153,11 @@ impl Summary {
 }
 
 /// The measures that some run has, with their histograms.
-fn histograms(sums: &Sums) -> impl Iterator<Item = (&'static Measure, &Histogram)> {
-    measures().filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
+fn histograms<'a>(
+    grid: &Grid,
+    sums: &'a Sums,
+) -> impl Iterator<Item = (&'static Measure, &'a Histogram)> {
+    measures(grid.registry).filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
 }
 
 /// The name of a measure that is a value, and its histogram by letter.
@@ -180,11 +183,11 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             verdicts: Share::all(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
-            measures: histograms(sum)
+            measures: histograms(grid, sum)
                 .filter(|(measure, _)| !measure.is_value())
                 .map(|(measure, histogram)| (measure.name.into(), Summary::of(histogram)))
                 .collect(),
-            values: histograms(sum).filter_map(by_letter).collect(),
+            values: histograms(grid, sum).filter_map(by_letter).collect(),
         })
         .collect()
 }

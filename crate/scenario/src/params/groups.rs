@@ -2,7 +2,7 @@
 
 use super::Fallback::{Derived, Nothing, Required, Value};
 use super::Role::{Algorithm, Fault, Faulty, Graph, Label, Network, Seed, Size, Text};
-use super::{DURATION, NODES, NODES_MAX, Param, SEED, SHARE, TICKS_MAX, choice, param};
+use super::{DURATION, NODES, NODES_MAX, Param, ROUNDS, SEED, SHARE, TICKS_MAX, choice, param};
 use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
@@ -19,6 +19,10 @@ pub const fn strategy(names: &'static [&'static str], default: &'static str) -> 
 /// The time limit of a run.
 pub const UNTIL: Param =
     param("until", Algorithm, DURATION, Nothing).guesses(&["duration", "time", "limit"]);
+
+/// The number of nodes, and the limits of a run in rounds and in time.
+pub const SIZE_AND_LIMITS: &[Param] =
+    &[N, param("rounds", Algorithm, ROUNDS, Value("1000")).unit("rounds"), UNTIL];
 
 /// What each node holds at the start.
 pub const INPUTS: &[Param] = &[param("inputs", Algorithm, ParamType::Values, Nothing), SHARES];

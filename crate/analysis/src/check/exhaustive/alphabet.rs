@@ -4,8 +4,8 @@
 //! in `me.values`. Within a kind, the contents of the fields are combined in all ways.
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::steps::{Letter, Steps};
-use bivouac_protocols::program::write_fields;
+use bivouac_programs::steps::{Letter, Steps};
+use bivouac_programs::write_fields;
 use bivouac_sim::message_key::Step;
 use bivouac_sim::{NodeId, Round};
 use std::collections::{BTreeMap, BTreeSet};

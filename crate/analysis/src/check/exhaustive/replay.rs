@@ -9,9 +9,9 @@ use super::sets::{Configuration, Sets};
 use super::system::{Change, Path, last_messages};
 use super::transitions::{Transitions, is_seen};
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::steps::{Act, Letter, Steps, Trigger};
-use bivouac_protocols::program::write_fields;
-use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
+use bivouac_programs::steps::{Act, Letter, Steps, Trigger};
+use bivouac_programs::write_fields;
+use bivouac_protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
 use bivouac_sim::engine::{FaultSource, Outgoing};
 use bivouac_sim::message_key::{MessageKey, Step};
@@ -143,7 +143,7 @@ pub(super) fn confirm(
         let mut fast = checker.clone();
         let delay = ParamValue::Time(checker.base.network.delay.div_ceil(SPEED_UP));
         fast.base.settings.put("delay", delay);
-        fast.base = scenario(fast.base.settings, &mut Vec::new());
+        fast.base = scenario(fast.base.registry, fast.base.settings, &mut Vec::new());
         attempts.extend([(checker.clone(), true), (fast, true)]);
     }
     let seeds = if path.is_cut { SEEDS_IF_CUT } else { SEEDS };

@@ -7,8 +7,8 @@
 
 use super::transitions::{Label, SILENT, Transitions};
 use super::{Halt, SLICE};
-use bivouac_protocols::program::Table;
-use bivouac_protocols::program::steps::{Local, Trigger};
+use bivouac_programs::Table;
+use bivouac_programs::steps::{Local, Trigger};
 use rustc_hash::FxHashMap;
 use std::ops::Range;
 use std::rc::Rc;

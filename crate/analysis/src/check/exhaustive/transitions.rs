@@ -1,8 +1,8 @@
 //! The steps of single nodes, each computed once. Only here does the program run.
 
 use super::{Halt, Reason};
-use bivouac_protocols::program::Table;
-use bivouac_protocols::program::steps::{Act, Local, Steps, Trigger};
+use bivouac_programs::Table;
+use bivouac_programs::steps::{Act, Local, Steps, Trigger};
 use bivouac_sim::{NodeId, Value};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;

@@ -2,9 +2,9 @@
 //! the one that sent its message, and on those that last changed the variables that it uses.
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::{Handler, ProgramConfig, history};
-use bivouac_protocols::protocol::run::Run;
-use bivouac_protocols::protocol::violation::{Reason, Violation};
+use bivouac_programs::{Handler, ProgramConfig, history};
+use bivouac_protocol::run::Run;
+use bivouac_protocol::violation::{Reason, Violation};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::EventKind;
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! A message as a story writes it. That is Python, and needs no translation.
 
 use bivouac_interpreter::shortened;
-use bivouac_protocols::protocol::run::Run;
+use bivouac_protocol::run::Run;
 use bivouac_sim::trace::NONE;
 use bivouac_sim::{NO_PROPOSAL, NodeId, Value};
 use serde_json::{Value as Json, json};

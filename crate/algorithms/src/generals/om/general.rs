@@ -1,0 +1,146 @@
+//! The nodes: a commander who gives an order, and lieutenants who relay it.
+
+use super::COMMANDER;
+use super::eig_tree::{EigTree, Received};
+use super::params::{OmConfig, Rule, Tie};
+use bivouac_protocol::Scenario;
+use bivouac_scenario::{Alphabet, RETREAT};
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::{MessageKey, Path};
+use bivouac_sim::node::{Context, Message, Node};
+use bivouac_sim::{NodeId, Round, Value};
+
+/// "The generals along `path` said `value`."
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Report {
+    path: Path,
+    value: Value,
+}
+
+impl Report {
+    /// A report along `path`.
+    pub fn new(path: Path, value: Value) -> Self {
+        Self { path, value }
+    }
+
+    /// See [`Node::forge`]. It has no other fields.
+    pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
+        let (MessageKey::Path(path), "") = (key, fields) else { return None };
+        Some(Self { path, value })
+    }
+}
+
+impl Message for Report {
+    fn key(&self) -> MessageKey {
+        MessageKey::Path(self.path)
+    }
+
+    fn value(&self) -> Value {
+        self.value
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        Self { value, ..*self }
+    }
+}
+
+/// A general: the commander, or a lieutenant with the tree of the reports that it received.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct General {
+    me: NodeId,
+    n: u32,
+    m: u32,
+    order: Value,
+    rule: Rule,
+    tie: Tie,
+    tree: EigTree,
+}
+
+/// The generals of a scenario, by id.
+pub fn generals(scenario: &Scenario) -> Vec<General> {
+    let om: &OmConfig = scenario.config();
+    let general = |me| General {
+        me,
+        n: scenario.n,
+        m: om.m,
+        order: om.order,
+        rule: om.rule,
+        tie: om.tie,
+        tree: EigTree::new(scenario.n, om.m, me),
+    };
+    (0..scenario.n).map(general).collect()
+}
+
+/// How many rounds of messages a scenario has.
+pub fn rounds(scenario: &Scenario) -> Round {
+    let om: &OmConfig = scenario.config();
+    om.m as Round + 1
+}
+
+impl Node for General {
+    type Message = Report;
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
+        Report::forged(key, value, fields)
+    }
+
+    fn kind_of(report: &Report) -> MessageKind {
+        MessageKind::new(if report.path.round() == 1 { "order" } else { "relay" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        Some(if self.me == COMMANDER {
+            Fields::of("order", Alphabet::Orders.name(self.order))
+        } else {
+            Fields::of("missing_reports", self.tree.missing)
+        })
+    }
+
+    fn start(&mut self, cx: &mut Context<Report>) {
+        if self.me == COMMANDER {
+            self.send_to_the_rest(Path::from_origin(COMMANDER), self.order, cx);
+        }
+    }
+
+    fn receive(&mut self, _from: NodeId, report: Report, cx: &mut Context<Report>) {
+        self.record(report.path, Received::Value(report.value), cx);
+    }
+
+    fn round_ended(&mut self, round: Round, cx: &mut Context<Report>) {
+        for path in self.tree.missing(round) {
+            cx.report_silence(path);
+            self.record(path, Received::Silence, cx);
+        }
+    }
+}
+
+impl General {
+    /// Stores the report of a path, relays it (step 2), and decides when no report is missing (step
+    /// 3).
+    fn record(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
+        if !self.tree.record(path.hops(), report) {
+            return;
+        }
+        if u32::from(path.round()) <= self.m {
+            self.send_to_the_rest(path.then(self.me), report.counts_as(), cx);
+        }
+        if self.tree.complete() {
+            cx.decide(self.decision(), 0);
+        }
+    }
+
+    /// Sends `value` along `path` to all who are not on it.
+    fn send_to_the_rest(&self, path: Path, value: Value, cx: &mut Context<Report>) {
+        for to in (0..self.n).filter(|&to| !path.passes(to)) {
+            cx.send(to, Report { path, value });
+        }
+    }
+
+    fn decision(&self) -> Value {
+        let votes = match self.rule {
+            Rule::Recursive => self.tree.resolve(),
+            Rule::Flat => self.tree.count(self.tie),
+        };
+        votes.answer.unwrap_or(RETREAT)
+    }
+}

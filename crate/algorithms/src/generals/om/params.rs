@@ -1,0 +1,116 @@
+//! The parameters of oral messages, and which paths its messages have.
+
+use bivouac_protocol::{Config, Members};
+use bivouac_scenario::params::Fallback::{Derived, Value};
+use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
+use bivouac_scenario::params::groups::{N, UNTIL, strategy};
+use bivouac_scenario::params::{Param, choice, param};
+use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, RETREAT, choice};
+use bivouac_sim::NodeId;
+use bivouac_sim::rng::Purpose;
+use bivouac_sim::rng::draw;
+
+/// The RNG stream for the commander's order (`order=random`).
+const COMMANDER_ORDER_DRAWS: Purpose = Purpose(2);
+
+/// The parameters of OM(m).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct OmConfig {
+    /// How many times reports are relayed.
+    pub m: u32,
+    /// The commander's order, before any lie.
+    pub order: bivouac_sim::Value,
+    /// Which rule decides.
+    pub rule: Rule,
+    /// The decision if the flat count is a tie.
+    pub tie: Tie,
+}
+
+choice! {
+    /// The commander's order: whether the city can be attacked.
+    Order {
+        /// The city can be attacked.
+        Attack = "attack",
+        /// It cannot.
+        Retreat = "retreat",
+        /// Chance decides.
+        Random = "random",
+    }
+}
+
+choice! {
+    /// Which of two rules decides.
+    Rule {
+        /// OM(m): the majority of each level of reports, up to the first.
+        Recursive = "recursive",
+        /// Every report counts as a vote.
+        Flat = "flat",
+    }
+}
+
+choice! {
+    /// The decision if the flat count is a tie. A tie in OM(m) is always RETREAT.
+    Tie {
+        /// The default order.
+        Retreat = "retreat",
+        /// The order as the commander sent it.
+        First = "first",
+    }
+}
+
+/// The most generals; with m = 1 they send about a million messages.
+const GENERALS_MAX: u64 = 1_000;
+
+/// What faulty generals may do.
+const STRATEGIES: &[&str] = &[
+    "honest",
+    "retreat",
+    "attack",
+    "flip",
+    "alternate",
+    "split",
+    "equivocate",
+    "silent",
+    "random",
+];
+
+#[rustfmt::skip]
+pub(super) const PARAMS: &[Param] = &[
+    Param { kind: ParamType::Int { min: 1, max: GENERALS_MAX }, unit: "generals", ..N },
+    param("m", Size, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("min(t, n - 2)"))
+        .unit("rounds").prominent(),
+    strategy(STRATEGIES, "retreat"),
+    param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
+    param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
+    param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")),
+    param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
+    // The generals stop waiting, so late messages count as lost.
+    Param { role: Fault, ..UNTIL },
+];
+
+/// Reads the parameters.
+pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
+    let deepest = members.n.saturating_sub(2);
+    reader.at_most("m", (0, deepest), "n - 2");
+    let m = reader.settings.int("m").map(|m| m as u32);
+    Config::new(OmConfig {
+        m: m.unwrap_or(deepest.min(members.faulty.len() as u32)),
+        order: match Order::named(reader.word("order")) {
+            Order::Attack => ATTACK,
+            Order::Retreat => RETREAT,
+            Order::Random => {
+                bivouac_sim::Value((draw(members.seed, COMMANDER_ORDER_DRAWS, &[]) & 1) as u8)
+            }
+        },
+        rule: Rule::named(reader.word("rule")),
+        tie: Tie::named(reader.word("tie")),
+    })
+}
+
+/// What would be allowed in place of a path to a general that no report has.
+pub(super) fn path_error(hops: &[u16], to: NodeId, n: u32, m: u32) -> Option<Allowed> {
+    let repeats = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
+    let known = hops.iter().all(|&hop| NodeId::from(hop) < n && NodeId::from(hop) != to);
+    let wrong = hops.first() != Some(&0) || repeats || !known || hops.len() as u32 > m + 1;
+    wrong.then_some(Allowed::PathsUpTo { max: n - 1, hops: m + 1 })
+}

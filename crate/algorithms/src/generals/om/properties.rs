@@ -1,0 +1,58 @@
+//! The properties of OM(m): the conditions IC1 and IC2 of the paper, and termination.
+
+use super::OmConfig;
+use super::report::Answer;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Judgement, Property};
+use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::report::names;
+use bivouac_protocol::violation::{End, Reason};
+use bivouac_scenario::Alphabet;
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::EventKind;
+
+type Decisions = Nodes<Value>;
+
+fn name(value: Value) -> String {
+    Alphabet::Orders.name(value).into()
+}
+
+pub(super) fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
+    let order = scenario.config::<OmConfig>().order;
+    vec![
+        Property::always("agreement", "generals-agreement", |generals: &Decisions, is_over| {
+            generals.agreement(is_over, &name)
+        }),
+        Property::always("validity", "generals-validity", move |generals: &Decisions, is_over| {
+            generals.obeys(order, is_over, &name)
+        }),
+        Property::eventually("termination", "generals-termination", |generals: &Decisions, _| {
+            generals.all_have_one(Reason::Undecided)
+        }),
+    ]
+}
+
+fn generals(scenario: &Scenario) -> Decisions {
+    Nodes { has_commander: true, ..Nodes::of(scenario) }
+}
+
+/// The judgement on a finished run. A time-out ends it, too: the generals stop waiting and decide.
+pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    let decisions = changes(engine.trace(), EventKind::DECIDE);
+    let replay = Replay::new(scenario, engine.trace(), Some(End::Rest));
+    replay.judge(properties(scenario), generals(scenario), decisions)
+}
+
+/// The judgement on decisions that were computed without an engine.
+pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> Judgement {
+    let generals = generals(scenario).with(decisions.iter().copied());
+    judge_last(properties(scenario), &generals, Some(End::Rest))
+}
+
+/// The same as an answer.
+pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> Answer {
+    let verdicts = judge_decisions(scenario, decisions).verdicts;
+    let (agreement, validity) = (verdicts["agreement"], verdicts["validity"]);
+    Answer { decisions: names(scenario, decisions), agreement, validity }
+}

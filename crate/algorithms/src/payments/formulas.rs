@@ -1,0 +1,103 @@
+//! What the papers expect of many runs of a lottery. A formula is given only for a scenario that
+//! meets its assumptions, so that it can stand beside the runs.
+
+use super::config::PaymentsConfig;
+use crate::payments::gossip::{Client, Service};
+use crate::payments::lottery::{Leader, LotteryConfig, Mining};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_sim::MILLION;
+use serde::Serialize;
+
+/// The papers assume that blocks arrive at once. Here the time between two blocks is at least this
+/// many times the delay.
+const DELAYS: u64 = 100;
+/// The papers assume a race without end. This is the chance of a win that a run may cut off.
+const CUT_OFF_MAX: f64 = 0.005;
+/// A selfish miner's last blocks are still secret when a run ends. They matter little in a run of
+/// at least so many blocks, up to this share of the power.
+const SELFISH_LIMITS: (u32, f64) = (100, 0.4);
+
+/// The mean of a measure according to a formula.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Formula {
+    /// `rosenfeld`, `eyal-sirer`, or `power` for the share of an honest miner.
+    pub name: &'static str,
+    /// The mean, in thousandths of the measure's unit.
+    pub mean_pm: u32,
+}
+
+/// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
+/// one faulty miner, and a complete network without faults and with short delays.
+pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
+    let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
+    let until = config.until(&scenario.schedule);
+    let (lottery, &[attacker]) = (lottery.as_ref()?, &scenario.faulty[..]) else { return None };
+    let n = scenario.n as usize;
+    let neighbours = scenario.neighbours();
+    let complete = neighbours[..n]
+        .iter()
+        .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
+    let total = lottery.power.iter().sum::<u64>() as f64;
+    let q = lottery.power[attacker as usize] as f64 / total;
+    let blocks = f64::from(lottery.blocks);
+    // The honest miners alone reach the last block in half of the time.
+    let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
+    let is_fast = lottery.block_time >= DELAYS * scenario.network.delay;
+    let is_ideal = scenario.is_reliable() && !gossip.is_course && gossip.service == Service::Flood;
+    let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
+    if !(is_ideal && is_fair && complete && is_fast && has_time) {
+        return None;
+    }
+    let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
+    let (name, mean) = match (measure, scenario.strategy) {
+        ("shipped_lost", Strategy::Private)
+            if pays_once && attacker != lottery.merchant && cut_off(q, lottery) <= CUT_OFF_MAX =>
+        {
+            ("rosenfeld", double_spend(q, lottery.confirmations))
+        }
+        ("faulty_blocks", Strategy::Selfish)
+            if lottery.blocks >= SELFISH_LIMITS.0 && q <= SELFISH_LIMITS.1 =>
+        {
+            ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
+        }
+        ("faulty_blocks", Strategy::Honest) => ("power", blocks * q),
+        _ => return None,
+    };
+    Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
+}
+
+/// A bound on the chance that an attacker with share `q` would win only after the last block
+/// (Chernoff).
+fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
+    if lottery.confirmations > lottery.blocks {
+        return 1.0;
+    }
+    let p = 1.0 - q;
+    libm::pow(4.0 * p * q, lottery.blocks.into())
+}
+
+/// The chance that an attacker with share `q` < 1/2 and one block mined in advance reverses a
+/// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
+/// equation 1).
+fn double_spend(q: f64, n: u32) -> f64 {
+    let (p, depth) = (1.0 - q, f64::from(n));
+    // The terms of the paper's sum, without binomial coefficients that would overflow.
+    let (mut honest, mut attacker, mut sum) = (libm::pow(p, depth), libm::pow(q, depth), 0.0);
+    for m in (0..n).map(f64::from) {
+        sum += honest - attacker;
+        honest *= q * (m + depth) / (m + 1.0);
+        attacker *= p * (m + depth) / (m + 1.0);
+    }
+    1.0 - sum
+}
+
+/// The share of the blocks that a selfish miner with share `alpha` of the power gets, if `gamma` of
+/// the others choose its block in a tie (Eyal, Sirer, "Majority is not enough", 2014, equation 8).
+fn selfish_share(alpha: f64, gamma: f64) -> f64 {
+    let rest = 1.0 - alpha;
+    let gained =
+        alpha * rest * rest * (4.0 * alpha + gamma * (1.0 - 2.0 * alpha)) - alpha * alpha * alpha;
+    gained / (1.0 - alpha * (1.0 + (2.0 - alpha) * alpha))
+}

@@ -1,0 +1,57 @@
+//! Gossip among nodes: a node that receives a payment sends it on to a few neighbours (push), or
+//! regularly asks a few neighbours for payments that it does not have (pull; Demers et al.,
+//! "Epidemic algorithms for replicated database maintenance", PODC 1987). The course's network of
+//! 2020 has push, pull, pull with ranges, and push with pull. There are also flooding, and no
+//! sending on at all.
+//!
+//! A node keeps the first version of a payment that it receives. Clients make payments and receive
+//! nothing. Where nodes hold different versions in the end, another run may decide on one.
+
+mod config;
+mod links;
+mod message;
+mod node;
+mod store;
+mod wallet;
+
+pub(crate) use config::{
+    BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, PING_EVERY, Service, configure,
+};
+pub(crate) use message::{Content, GossipMessage};
+pub(crate) use node::{BlockProducer, GossipNode, WIN, nodes};
+pub(crate) use store::{Store, StoredPayment};
+
+use super::{MESSAGE_STEPS, PaymentProtocol, ledger, measures};
+use bivouac_protocol::{Algorithm, AlgorithmStep, Family, STEP, Speed};
+use bivouac_scenario::Alphabet;
+
+/// Gossip among nodes.
+pub static GOSSIP: PaymentProtocol = PaymentProtocol {
+    algorithm: &ALGORITHM,
+    params: config::PARAMS,
+    configure: |reader, _members| super::config::configure(reader, None),
+};
+
+static ALGORITHM: Algorithm = Algorithm {
+    name: "gossip",
+    alphabet: Alphabet::Letters,
+    family: Family::Payments,
+    has_program: false,
+    proposals: false,
+    tolerance: None,
+    speed: Speed::Slow,
+    steps: STEPS,
+    title: None,
+    event_kinds: ledger::EVENT_KINDS,
+    measures: &[measures::OF_PAYMENTS],
+};
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "make", kinds: &["produce", "skip"], weight: 5, ..STEP },
+    AlgorithmStep { name: "keep", kinds: &["store", "reject"], ..STEP },
+    AlgorithmStep { name: "link", kinds: &["link", "unlink"], ..STEP },
+    MESSAGE_STEPS[0],
+    MESSAGE_STEPS[1],
+    MESSAGE_STEPS[2],
+    MESSAGE_STEPS[3],
+];

@@ -1,0 +1,438 @@
+//! The part of a node in a lottery: it waits until it wins, makes blocks, and keeps a chain.
+//!
+//! A node puts its block on top of the longest valid chain that it knows, with payments that are
+//! not in that chain yet. With normal times it chooses the place of the block before it waits, as
+//! the course's nodes do, else when it wins.
+
+mod selfish;
+
+use super::chain::{Added, Chain};
+use super::merchant::Merchant;
+use super::params::{BLOCK_MAX, Mining};
+use super::time;
+use crate::payments::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
+use crate::payments::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
+use crate::payments::lottery::params::{Leader, LotteryConfig};
+use crate::payments::lottery::time::LOTTERY_DRAWS;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_sim::node::{Context, NodeEvent};
+use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
+use std::rc::Rc;
+
+/// How many times all nodes together may draw. A run ends when one has used up its equal share.
+const DRAWS_MAX: u64 = 4_000_000;
+
+/// What a winner does.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Policy {
+    /// It makes a block and sends it.
+    Publish,
+    /// It acts as an honest node, but the adversary withholds all that it sends.
+    Silent,
+    /// It makes a block and sends it to nobody.
+    Withhold,
+    /// It makes a private chain with the other version of each payment. When the merchant has
+    /// shipped and the private chain is longer than the public one, it publishes the chain. It
+    /// never gives up.
+    Private,
+    /// It keeps its blocks secret until others find one.
+    Selfish,
+}
+
+/// The part of a node in a lottery.
+#[derive(Clone, Debug)]
+pub(crate) struct Miner {
+    me: NodeId,
+    lottery: Rc<SharedLottery>,
+    policy: Policy,
+    /// What it does if it is Byzantine.
+    byzantine_policy: Policy,
+    chain: Chain,
+    merchant: Merchant,
+    /// With normal times, the block on top of which it puts its next one.
+    picked: BlockId,
+    /// The blocks of its private chain, and the public block before them.
+    private: Vec<Rc<Block>>,
+    base: BlockId,
+    /// A selfish miner: the length of the public chain, and where its own was as long.
+    public: u32,
+    race: Option<u32>,
+    /// How many blocks it has made.
+    made: u32,
+    /// How many times it has drawn.
+    drawn: u64,
+    /// When its timer for the current draw expires.
+    due: Tick,
+}
+
+impl Miner {
+    /// The part of `me` at the start.
+    pub(crate) fn new(scenario: &Scenario, lottery: &Rc<SharedLottery>, me: NodeId) -> Self {
+        let byzantine_policy = match scenario.strategy {
+            Strategy::Silent => Policy::Silent,
+            Strategy::Withhold => Policy::Withhold,
+            Strategy::Private => Policy::Private,
+            Strategy::Selfish => Policy::Selfish,
+            _ => Policy::Publish,
+        };
+        let policy = if scenario.is_honest(me) { Policy::Publish } else { byzantine_policy };
+        Self {
+            me,
+            policy,
+            byzantine_policy,
+            chain: Chain::new(),
+            merchant: Merchant::new(&lottery.config, me),
+            lottery: Rc::clone(lottery),
+            picked: GENESIS,
+            private: Vec::new(),
+            base: GENESIS,
+            public: 0,
+            race: None,
+            made: 0,
+            drawn: 0,
+            due: 0,
+        }
+    }
+
+    /// Its chain.
+    pub(crate) fn chain(&self) -> &Chain {
+        &self.chain
+    }
+
+    /// What it knows about final and shipped payments.
+    pub(crate) fn merchant(&self) -> &Merchant {
+        &self.merchant
+    }
+
+    /// What it does with its blocks now.
+    pub(super) fn policy(&self) -> Policy {
+        self.policy
+    }
+
+    /// Its weight in the lottery.
+    pub(super) fn power(&self) -> u64 {
+        self.lottery.power[self.me as usize]
+    }
+
+    /// The height of the last block that it has not published yet; 0 if there is none.
+    pub(super) fn private_height(&self) -> u32 {
+        self.private.last().map_or(0, |block| block.height)
+    }
+
+    /// Draws when to win next, or waits for the next slot.
+    fn wait(&mut self, cx: &mut Context<GossipMessage>) {
+        let power = self.power();
+        if power == 0 {
+            return;
+        }
+        let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.drawn]);
+        self.drawn += 1;
+        self.picked = self.chain.head();
+        let waits = match self.lottery.config.mining {
+            Mining::Normal => time::normal(&self.lottery.config, &mut draws),
+            Mining::Slots => {
+                self.lottery.config.block_time - cx.now % self.lottery.config.block_time
+            }
+            Mining::Exponential => time::exponential(
+                self.lottery.config.block_time,
+                power,
+                self.lottery.total,
+                &mut draws,
+            ),
+        };
+        self.due = cx.now + waits;
+        cx.wake_in(waits, WIN);
+    }
+
+    /// Whether the run has to end, because it has drawn too often or has no id for a further block.
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.drawn * self.lottery.power.len() as u64 > DRAWS_MAX || self.made >= NTH_MAX
+    }
+
+    /// Whether it wins now. A timer that is late has expired while the node was crashed.
+    fn wins(&self, cx: &Context<GossipMessage>) -> bool {
+        if cx.now > self.due {
+            return false;
+        }
+        self.lottery.config.mining != Mining::Slots || {
+            let slot = cx.now / self.lottery.config.block_time;
+            let seed = cx.draw(LOTTERY_DRAWS, &[]);
+            time::winners(seed, slot, &self.lottery.power, self.lottery.config.winners)
+                .contains(&self.me)
+        }
+    }
+
+    /// The block on top of which it puts its next one.
+    fn tip(&self) -> BlockId {
+        match self.policy {
+            Policy::Private => self.private.last().map_or(self.base, |block| block.id),
+            _ if self.lottery.config.mining == Mining::Normal => self.picked,
+            _ => self.chain.head(),
+        }
+    }
+
+    /// The payments that it keeps and that are not in the chain up to `parent`.
+    fn open_payments(&self, store: &Store, parent: BlockId) -> Vec<Payment> {
+        if self.policy == Policy::Private {
+            let included = |payment: &Payment| {
+                let mut earlier = self.private.iter().flat_map(|block| &block.payments);
+                earlier.any(|other| other.id == payment.id)
+            };
+            let stored =
+                store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
+            return other_versions(
+                &stored.filter(|payment| !included(payment)).collect::<Vec<_>>(),
+            );
+        }
+        let elsewhere = parent != self.chain.head();
+        let before = |payment: &Payment| {
+            let mut earlier = self.chain.back(parent).flat_map(|block| &block.payments);
+            elsewhere && earlier.any(|other| other.id == payment.id)
+        };
+        let stored =
+            store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
+        let included =
+            |payment: &Payment| if elsewhere { before(payment) } else { self.chain.has(payment) };
+        stored.filter(|payment| !included(payment)).take(BLOCK_MAX).collect()
+    }
+
+    fn make(
+        &mut self,
+        parent: BlockId,
+        payments: Vec<Payment>,
+        cx: &mut Context<GossipMessage>,
+    ) -> Rc<Block> {
+        self.made += 1;
+        let own = self.private.last().filter(|block| block.id == parent).map(|block| block.height);
+        let height = own.unwrap_or_else(|| self.chain.height_of(parent)) + 1;
+        let id = number(self.me, self.made);
+        let block = Rc::new(Block { id, parent, height, payments });
+        cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
+        cx.attach(block.clone());
+        block
+    }
+
+    /// Adds a block to the chain and reports what changes.
+    fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        if let Added::Grown(Some(left)) = self.add_or_follow(block, cx) {
+            let kind = if left > 0 { ledger::REORGANISE } else { ledger::HEAD };
+            let number = if left > 0 { left } else { self.chain.height() };
+            cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
+            self.merchant.check(&self.chain, cx);
+        }
+    }
+
+    /// The blocks of the private chain that it publishes now: all, if the chain is longer than the
+    /// public one and the merchant has shipped.
+    fn release(&mut self) -> Vec<Rc<Block>> {
+        if self.policy == Policy::Selfish {
+            return self.release_selfish();
+        }
+        if self.policy != Policy::Private {
+            return Vec::new();
+        }
+        let private = self.private_height();
+        let public = self.chain.height();
+        let paid = self.chain.decided().map(|(_, _, height)| height).min();
+        let shipped =
+            paid.is_some_and(|height| public + 1 >= height + self.lottery.config.confirmations);
+        if !shipped || private <= public {
+            return Vec::new();
+        }
+        self.policy = Policy::Publish;
+        std::mem::take(&mut self.private)
+    }
+}
+
+/// A node of gossip that may take part in a lottery.
+pub(crate) type GossipNode = crate::payments::gossip::GossipNode<Miner>;
+
+impl GossipNode {
+    /// The time that a node had to wait is over. If it wins, it makes a block.
+    pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
+        let Some(mut miner) = self.miner.take() else { return };
+        if miner.wins(cx) {
+            let parent = miner.tip();
+            let payments = miner.open_payments(self.store(), parent);
+            let block = miner.make(parent, payments, cx);
+            match miner.policy {
+                Policy::Private => miner.private.push(block),
+                Policy::Withhold => {
+                    miner.add(&block, cx);
+                }
+                Policy::Selfish => {
+                    miner.add(&block, cx);
+                    miner.private.push(block);
+                }
+                Policy::Publish | Policy::Silent => {
+                    miner.add(&block, cx);
+                    let receivers = self.block_receivers(None, cx);
+                    self.send_block(&receivers, &block, cx);
+                }
+            }
+            self.release_blocks(&mut miner, cx);
+        }
+        miner.wait(cx);
+        self.miner = Some(miner);
+    }
+
+    /// Adds a block to the chain, sends it on, and asks for its ancestors if they are missing.
+    /// Most blocks are known already; then only a private chain may react.
+    pub(crate) fn receive_block(
+        &mut self,
+        from: NodeId,
+        block: &Rc<Block>,
+        (hop, ttl): (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let Some(miner) = &self.miner else { return };
+        let attached = miner.chain.block(block.id).is_some();
+        let new = !miner.chain.has_seen(block.id);
+        let onward = match self.gossip().service {
+            Service::Direct => false,
+            Service::Flood => new,
+            _ => ttl > 0,
+        };
+        if attached && !onward && miner.policy != Policy::Private {
+            return;
+        }
+        let Some(mut miner) = self.miner.take() else { return };
+        miner.public = miner.public.max(block.height);
+        if new {
+            miner.add(block, cx);
+        }
+        if miner.chain.lacks_parent(block) {
+            let request = Content::BlockRequest(block.parent, miner.chain.locator());
+            self.send(&[from], 1, &request, cx);
+        }
+        if onward {
+            let receivers = self.block_receivers(Some(from), cx);
+            let content = Content::Block(Rc::clone(block), ttl.saturating_sub(1));
+            self.send(&receivers, hop.saturating_add(1), &content, cx);
+        }
+        self.release_blocks(&mut miner, cx);
+        self.miner = Some(miner);
+    }
+
+    /// Adds the blocks that it has asked for, the newest first. If it changes to another chain, it
+    /// passes the last block on, because its neighbours may have missed the same blocks.
+    fn catch_up(&mut self, from: NodeId, blocks: &[Rc<Block>], cx: &mut Context<GossipMessage>) {
+        let Some(mut miner) = self.miner.take() else { return };
+        let old_head = miner.chain.head();
+        for block in blocks {
+            miner.add(block, cx);
+        }
+        if let Some(head) = miner.chain.block(miner.chain.head())
+            && head.id != old_head
+            && self.gossip().service != Service::Direct
+        {
+            let receivers = self.block_receivers(Some(from), cx);
+            self.send(&receivers, 1, &Content::Block(Rc::clone(head), 0), cx);
+        }
+        self.release_blocks(&mut miner, cx);
+        self.miner = Some(miner);
+    }
+
+    /// The nodes to which it sends a block.
+    fn block_receivers(&self, from: Option<NodeId>, cx: &Context<GossipMessage>) -> Vec<NodeId> {
+        match self.gossip().service {
+            Service::Direct | Service::Flood => self.all_links(from),
+            _ => self.some_links(self.gossip().fanout, from, cx),
+        }
+    }
+
+    fn send_block(&mut self, to: &[NodeId], block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        self.send(to, 1, &Content::Block(Rc::clone(block), self.gossip().ttl), cx);
+    }
+
+    fn release_blocks(&mut self, miner: &mut Miner, cx: &mut Context<GossipMessage>) {
+        for block in miner.release() {
+            miner.add(&block, cx);
+            let receivers = self.all_links(None);
+            self.send_block(&receivers, &block, cx);
+        }
+    }
+}
+
+/// The other version of each payment.
+fn other_versions(payments: &[Payment]) -> Vec<Payment> {
+    let other =
+        |payment: &Payment| Payment { version: Value(1 - payment.version.0.min(1)), ..*payment };
+    payments.iter().map(other).collect()
+}
+
+/// What all nodes of a lottery share.
+#[derive(Debug)]
+pub(crate) struct SharedLottery {
+    pub(super) config: LotteryConfig,
+    /// Each node's share of the power, 0 for those that may not win, and the sum of all.
+    pub(super) power: Vec<u64>,
+    pub(super) total: u64,
+    pub(super) faulty: Vec<NodeId>,
+}
+
+impl SharedLottery {
+    /// The lottery of a scenario.
+    pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Rc<Self> {
+        let may_win = |id: NodeId| config.leader == Leader::Any || scenario.is_honest(id);
+        let share = |(&share, id)| if may_win(id) { share } else { 0 };
+        let power: Vec<u64> = config.power.iter().zip(0..).map(share).collect();
+        let total = power.iter().sum();
+        Rc::new(Self { config: config.clone(), power, total, faulty: scenario.faulty.clone() })
+    }
+}
+
+impl BlockProducer for Miner {
+    /// Begins. A private chain has one block from the start.
+    fn start(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.policy == Policy::Private {
+            let block = self.make(self.base, Vec::new(), cx);
+            self.private.push(block);
+        }
+        self.wait(cx);
+    }
+
+    /// It becomes Byzantine, or honest, and gives up its private chain. A new one begins here.
+    fn set_byzantine(&mut self, byzantine: bool) {
+        self.policy = if byzantine { self.byzantine_policy } else { Policy::Publish };
+        self.private.clear();
+        self.race = None;
+        self.base = self.chain.head();
+    }
+
+    /// It reveals no secret block.
+    fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]> {
+        if self.private.iter().any(|block| block.id == id) {
+            return Rc::default();
+        }
+        self.chain.back(id).take_while(|block| !locator.contains(&block.id)).cloned().collect()
+    }
+
+    fn height(&self) -> u32 {
+        self.chain.height()
+    }
+
+    fn wake(node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        node.finish_mining(cx);
+    }
+
+    fn receive(
+        node: &mut GossipNode,
+        from: NodeId,
+        block: &Rc<Block>,
+        hops: (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    ) {
+        node.receive_block(from, block, hops, cx);
+    }
+
+    fn receive_missing(
+        node: &mut GossipNode,
+        from: NodeId,
+        blocks: &[Rc<Block>],
+        cx: &mut Context<GossipMessage>,
+    ) {
+        node.catch_up(from, blocks, cx);
+    }
+}

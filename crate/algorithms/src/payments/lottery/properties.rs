@@ -1,0 +1,174 @@
+//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is
+//! spent twice (Nakamoto 2008, sections 2 and 11).
+
+use super::ending::{Miners, Race};
+use super::miner::Miner;
+use super::params::{BLOCKS_MAX, LotteryConfig};
+use crate::payments::ledger::{self, Block, BlockId, PaymentId};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, Verdict, listed};
+use bivouac_protocol::properties::{Change, Nodes, Replay};
+use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::Trace;
+use std::collections::BTreeMap;
+
+const SAME_CHAIN: &str = "same_chain";
+const FINALITY: &str = "finality";
+const NO_DOUBLE_SPEND: &str = "no_double_spend";
+
+/// The chain of a node.
+#[derive(Clone, Copy, PartialEq)]
+struct Head {
+    /// The index of its last block.
+    block: usize,
+    /// Whether the node has replaced a confirmed block to get it.
+    reverses: bool,
+    /// Whether it has the other version of a payment for which the node has shipped.
+    double_spend: bool,
+}
+
+/// The height of each block and the index of its parent, in the order in which they were made.
+#[derive(Default)]
+struct Tree(Vec<(u32, Option<usize>)>);
+
+impl Tree {
+    /// A block and those before it.
+    fn back(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
+        std::iter::successors(block, |&child| self.0[child].1)
+    }
+
+    fn height(&self, block: Option<usize>) -> u32 {
+        block.map_or(0, |block| self.0[block].0)
+    }
+}
+
+/// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
+/// nodes `can_agree` later.
+fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
+    let none_has = |fault: fn(Head) -> Option<Reason>| {
+        move |nodes: &Nodes<Head>, _| {
+            if nodes.honest().next().is_none() {
+                return Outcome::Vacuous;
+            }
+            let violation = |(node, head): (_, Option<Head>)| {
+                Some(Violation::new(fault(head?)?, vec![node], Vec::new()))
+            };
+            nodes.correct().find_map(violation).map_or(Outcome::Held, Outcome::from)
+        }
+    };
+    vec![
+        Property::eventually(SAME_CHAIN, "same-chain", move |nodes, is_over| {
+            match same_chain(nodes, &tree, confirm, is_over) {
+                Outcome::Fails(_) if can_agree => Outcome::Open,
+                outcome => outcome,
+            }
+        }),
+        Property::always(
+            FINALITY,
+            "finality",
+            none_has(|it| it.reverses.then_some(Reason::Reversed)),
+        ),
+        Property::always(
+            NO_DOUBLE_SPEND,
+            "no-double-spend",
+            none_has(|it| it.double_spend.then_some(Reason::Merchant)),
+        ),
+    ]
+}
+
+/// Each correct node has the confirmed blocks of the longest chain. The newest block never counts,
+/// because it may be on its way when the run ends.
+fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Outcome {
+    let heads = nodes.distinct();
+    let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
+    let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
+    let height = (tree.height(longest) + 1).saturating_sub(confirm.max(2));
+    if height == 0 {
+        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+    }
+    let block = |head| tree.back(head).find(|&block| tree.0[block].0 <= height);
+    let confirmed = block(longest);
+    match heads().find(|&(_, head)| block(head) != confirmed) {
+        Some((last, _)) => Violation::new(Reason::Fork, vec![first, last], Vec::new()).into(),
+        None => Outcome::Held,
+    }
+}
+
+pub(crate) fn list() -> Vec<PropertyInfo> {
+    listed(properties(Tree::default(), 0, false))
+}
+
+/// The limit that has ended a run before its last block, if there is one.
+pub(crate) fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
+    let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
+    Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
+}
+
+/// The judgement on a finished run.
+pub(crate) fn judge(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    engine: &Engine,
+    replay: &Replay,
+) -> Judgement {
+    let trace = engine.trace();
+    let miners = Miners { engine };
+    let mut judgement = judge_chains(scenario, lottery, trace, replay, miners.can_agree());
+    let races = miners.races();
+    let may_reverse = races.iter().any(|race| race.may_reverse(lottery.confirmations));
+    if may_reverse {
+        judgement.leave_open(FINALITY, trace.ticks());
+    }
+    if races.iter().any(Race::may_spend_twice) {
+        judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
+    }
+    let is_too_long = miners.all().any(|miner| miner.chain().height() >= BLOCKS_MAX as u32);
+    let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
+    judgement.limit = early_limit(scenario, engine)
+        .or(may_reverse.then_some(Limit::Race))
+        .or(is_cut_off.then_some(Limit::Blocks));
+    judgement
+}
+
+/// The judgement on the chains that the nodes have had.
+fn judge_chains(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    trace: &Trace,
+    replay: &Replay,
+    can_agree: bool,
+) -> Judgement {
+    let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
+    let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
+    let tree =
+        Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
+    let events = trace.events();
+    let mut heads: Vec<Change<Head>> = Vec::new();
+    // What the merchant has shipped for, and the height of its chain.
+    let (mut shipped, mut height) = (BTreeMap::<PaymentId, Value>::new(), 0_u32);
+    for (kind, event) in trace.events_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
+        let (node, subject) = (events.node[event], events.subject_id[event]);
+        if kind == ledger::SHIP {
+            shipped.insert(subject, Value(events.value[event]));
+            continue;
+        }
+        let block = indices[&subject];
+        let replaced = if kind == ledger::REORGANISE { events.round[event].into() } else { 0 };
+        let mut double_spend = false;
+        if node == lottery.merchant {
+            let kept =
+                std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
+            let new = tree.back(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
+            let mut payments = new.flat_map(|block| &block.payments);
+            double_spend =
+                payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
+        }
+        let reverses = replaced >= lottery.confirmations;
+        heads.push((event, node, Some(Head { block, reverses, double_spend })));
+    }
+    let properties = properties(tree, lottery.confirmations, can_agree);
+    replay.judge(properties, Nodes::of(scenario), heads)
+}

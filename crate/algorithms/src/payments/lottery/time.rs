@@ -1,0 +1,72 @@
+//! How long a lottery takes, and who wins it.
+
+use super::params::LotteryConfig;
+use bivouac_sim::network::Normal;
+use bivouac_sim::network::latency::normal_ticks;
+use bivouac_sim::rng::Purpose;
+use bivouac_sim::rng::{Draws, below, draw};
+use bivouac_sim::{NodeId, Tick};
+
+/// The RNG stream for the time until a miner wins, or for the winners of a slot.
+pub(super) const LOTTERY_DRAWS: Purpose = Purpose(23);
+
+/// How long a node with this share of the power waits until it wins (Nakamoto 2008). It is equally
+/// likely to win at every moment, so the time is exponentially distributed.
+pub(super) fn exponential(mean: Tick, power: u64, total: u64, draws: &mut Draws) -> Tick {
+    let waits = -libm::log(1.0 - draws.fraction()) * mean as f64 * total as f64 / power as f64;
+    (libm::round(waits) as Tick).max(1)
+}
+
+/// How long a node waits in the course's lottery, whatever the others do.
+pub(super) fn normal(lottery: &LotteryConfig, draws: &mut Draws) -> Tick {
+    normal_ticks(Normal { mean: lottery.block_time, sd: lottery.block_time / 5 }, draws).max(1)
+}
+
+/// The winners of a slot: different nodes, drawn by their shares of the power that is left. Every
+/// node can compute them from the seed.
+pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
+    let mut left = power.to_vec();
+    let mut winners = Vec::new();
+    for index in 0..u64::from(count) {
+        let total: u64 = left.iter().sum();
+        if total == 0 {
+            break;
+        }
+        let mut lot = below(total, draw(seed, LOTTERY_DRAWS, &[slot, index]));
+        let winner = left.iter().position(|&share| {
+            let hit = lot < share;
+            lot = lot.saturating_sub(share);
+            hit
+        });
+        let winner = winner.expect("a lot below the total hits a share");
+        left[winner] = 0;
+        winners.push(winner as NodeId);
+    }
+    winners
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slot_has_as_many_different_winners_as_asked_for_in_proportion_to_their_power() {
+        let mut first = [0_u32; 3];
+        for slot in 0..30_000 {
+            let winners = winners(5, slot, &[1, 2, 0], 2);
+            assert_eq!(winners.len(), 2);
+            assert_ne!(winners[0], winners[1]);
+            first[winners[0] as usize] += 1;
+        }
+        assert_eq!(first[2], 0);
+        assert!(first[0].abs_diff(10_000) < 400, "{first:?}");
+    }
+
+    #[test]
+    fn waiting_times_have_the_mean_of_their_share() {
+        let sum: Tick = (0..50_000)
+            .map(|k| exponential(1_000, 1, 4, &mut Draws::new(1, LOTTERY_DRAWS, &[k])))
+            .sum();
+        assert!((sum / 50_000).abs_diff(4_000) < 100, "{}", sum / 50_000);
+    }
+}

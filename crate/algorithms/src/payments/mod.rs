@@ -1,0 +1,147 @@
+//! The family of payments: a client pays, and nodes pass its payments on, by [`gossip`] alone or
+//! with a [`lottery`]. Both share the files of this folder: their run, properties and report.
+
+pub mod gossip;
+pub mod lottery;
+
+mod columns;
+mod config;
+mod cost;
+mod decide;
+pub mod formulas;
+pub mod ledger;
+mod measures;
+mod properties;
+mod report;
+mod run;
+
+pub use report::{PaymentReport, PaymentsPart};
+
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::encode::NamedColumn;
+use bivouac_protocol::monitor::PropertyInfo;
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Config, Members, Part, Protocol, ProtocolRun, STEP, Scenario,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::GRAPH_DETAILS;
+use bivouac_scenario::{ParamReader, units};
+use bivouac_sim::NodeId;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use config::PaymentsConfig;
+use serde::Serialize;
+
+/// The most messages of a run. It may send more than was estimated, up to this limit.
+pub const NETWORK_MESSAGES_MAX: u128 = 4_000_000;
+
+/// The steps that belong to types of message.
+const MESSAGE_STEPS: [AlgorithmStep; 4] = [
+    AlgorithmStep { name: "pass", messages: &["item"], ..STEP },
+    AlgorithmStep { name: "ask", messages: &["known", "news", "request", "response"], ..STEP },
+    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..STEP },
+    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..STEP },
+];
+
+/// A protocol of this family.
+pub struct PaymentProtocol {
+    algorithm: &'static Algorithm,
+    /// Its parameters, beside those of the client and the graph.
+    params: &'static [Param],
+    configure: fn(&mut ParamReader, &Members) -> PaymentsConfig,
+}
+
+impl Protocol for PaymentProtocol {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [gossip::PAYMENTS, self.params, GRAPH_DETAILS].concat()
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        Config::new((self.configure)(reader, members))
+    }
+
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        properties::list(scenario)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::about(cost::messages(scenario))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        run::start(scenario, record)
+    }
+
+    fn client_links(&self, config: &Config) -> u32 {
+        config.get::<PaymentsConfig>().map_or(0, |config| config.gossip.client.links)
+    }
+
+    fn adjust(&self, scenario: &mut Scenario) {
+        let config: &PaymentsConfig = scenario.config();
+        let validation = config.gossip.validation;
+        scenario.until = Some(config.until(&scenario.schedule));
+        scenario.network.validation = Some(validation);
+    }
+
+    fn message_limit(&self) -> u128 {
+        NETWORK_MESSAGES_MAX
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        match &scenario.config::<PaymentsConfig>().lottery {
+            Some(lottery) => lottery::conditions(scenario, lottery),
+            None => Vec::new(),
+        }
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let config: &PaymentsConfig = scenario.config();
+        match key {
+            "until" => Some(units::time_text(config.until(&scenario.schedule))),
+            "blocks" => Some(config.lottery.as_ref()?.blocks.to_string()),
+            _ => None,
+        }
+    }
+
+    fn rounds(&self, _scenario: &Scenario, _trace: &Trace) -> Vec<RoundSpan> {
+        Vec::new()
+    }
+
+    fn header_part(&self, scenario: &Scenario) -> Part {
+        let lottery = scenario.config::<PaymentsConfig>().lottery.as_ref();
+        let payments = PaymentTerms {
+            balance: gossip::BALANCE,
+            merchant: lottery.map(|lottery| lottery.merchant),
+            confirmations: lottery.map_or(0, |lottery| lottery.confirmations),
+        };
+        Part::new(PaymentsHeader { payments })
+    }
+
+    fn columns(&self, scenario: &Scenario, trace: &Trace) -> Vec<NamedColumn<'static>> {
+        columns::columns(trace, scenario.seed)
+    }
+}
+
+/// What gossip and the lottery add to the header of an encoded trace.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentsHeader {
+    /// The terms of payments.
+    pub payments: PaymentTerms,
+}
+
+/// The terms for the client and the merchant.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentTerms {
+    /// What the client has at first.
+    pub balance: u32,
+    /// The merchant, in a lottery.
+    pub merchant: Option<NodeId>,
+    /// How many confirmations a payment needs before the merchant ships; 0 without a lottery.
+    pub confirmations: u32,
+}

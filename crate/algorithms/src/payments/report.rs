@@ -1,0 +1,147 @@
+//! The report on gossip or a lottery, payment by payment.
+
+use super::config::PaymentsConfig;
+use super::decide;
+use super::measures::measures;
+use crate::payments::ledger::{self, PaymentId, creator, sequence_of};
+use crate::payments::lottery::{GossipNode, Miner};
+use bivouac_protocol::monitor::{Judgement, Verdicts};
+use bivouac_protocol::report::{Measures, Named, Report, names};
+use bivouac_protocol::{Part, ProtocolReport, Scenario};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::{NodeId, Round, Value};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// What gossip and the lottery add to a report.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentsPart {
+    /// One entry for each payment.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<PaymentReport>>"))]
+    pub payments: Vec<PaymentReport>,
+}
+
+/// The decisions about one payment.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentReport {
+    /// The client's name and the payment's number.
+    pub id: String,
+    /// The payment's number in the trace.
+    pub subject: PaymentId,
+    /// The version that each node received first.
+    pub inputs: Vec<Named>,
+    /// The same, or in a lottery the version that is confirmed in each chain.
+    pub decisions: Vec<Named>,
+    /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
+    #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, bivouac_protocol::monitor::Verdict>"))]
+    pub verdict: Verdicts,
+    /// How many rounds it took; where payments are put into blocks, the height of the chain.
+    pub rounds: u16,
+    /// If honest nodes of gossip hold different versions, and the trace is kept: by algorithm, the
+    /// scenario in which it decides between them.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub decide: BTreeMap<&'static str, String>,
+}
+
+impl PaymentReport {
+    /// The payments of a report; none if it is one of another family.
+    pub fn all(report: &Report) -> &[Self] {
+        report.part.get::<PaymentsPart>().map_or(&[], |part| &part.payments)
+    }
+}
+
+/// The report on a finished run.
+pub(super) fn report(
+    scenario: &Scenario,
+    engine: &Engine,
+    judgement: &Judgement,
+) -> ProtocolReport {
+    let (nodes, trace) = (&engine.nodes()[..scenario.n as usize], engine.trace());
+    let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
+    let versions: Vec<Versions> = ids.map(|id| Versions::of(scenario, nodes, id)).collect();
+    let mut measures = measures(scenario, nodes, engine);
+    add_counts(&mut measures, scenario, &versions);
+    let payments: Vec<_> = versions
+        .iter()
+        .map(|payment| payment.report(scenario, judgement, trace.keeps_all()))
+        .collect();
+    let rounds = payments.iter().map(|payment| payment.rounds).max().unwrap_or(0);
+    let decisions = vec![None; scenario.nodes() as usize];
+    let part = Part::new(PaymentsPart { payments });
+    ProtocolReport { measures, part, ..ProtocolReport::of_decisions(decisions, rounds) }
+}
+
+/// The versions of one payment at the end of a run.
+struct Versions {
+    id: PaymentId,
+    /// What each node received first.
+    held: Vec<Option<Value>>,
+    /// The same, or what is confirmed in its chain.
+    decided: Vec<Option<Value>>,
+    rounds: Round,
+}
+
+impl Versions {
+    fn of(scenario: &Scenario, nodes: &[GossipNode], id: PaymentId) -> Self {
+        let PaymentsConfig { gossip, lottery, .. } = scenario.config();
+        let stored = || nodes.iter().map(|node| node.store().get(id));
+        let held: Vec<_> = stored().map(|stored| Some(stored?.payment.version)).collect();
+        if let Some(lottery) = lottery {
+            let chains = || nodes.iter().filter_map(GossipNode::miner).map(Miner::chain);
+            let decided = chains().map(|chain| chain.version(id, lottery.confirmations));
+            let with_it = chains().filter(|it| it.version(id, lottery.confirmations).is_some());
+            let height = with_it.fold(0, |height, chain| chain.height().max(height));
+            let rounds = Round::try_from(height).unwrap_or(Round::MAX);
+            return Self { id, held, decided: decided.collect(), rounds };
+        }
+        // The rounds of gossip count from the first node that has the payment.
+        let rounds = || stored().flatten().map(|stored| gossip.round_at(stored.tick));
+        let taken = rounds().max().zip(rounds().min()).filter(|_| gossip.service.has_rounds());
+        let rounds =
+            taken.map_or(0, |(last, first)| (last - first).min(Round::MAX.into()) as Round);
+        Self { id, decided: held.clone(), held, rounds }
+    }
+
+    fn report(
+        &self,
+        scenario: &Scenario,
+        judgement: &Judgement,
+        is_for_readers: bool,
+    ) -> PaymentReport {
+        let offers = is_for_readers && scenario.config::<PaymentsConfig>().lottery.is_none();
+        let inputs = offers.then(|| decide::inputs(scenario, &self.held)).flatten();
+        PaymentReport {
+            id: format!("{}_{}", name(scenario, creator(self.id)), sequence_of(self.id)),
+            subject: self.id,
+            inputs: names(scenario, &self.held),
+            decisions: names(scenario, &self.decided),
+            verdict: judgement.subjects.get(&self.id).cloned().unwrap_or_default(),
+            rounds: self.rounds,
+            decide: inputs.map(|inputs| decide::scenarios(scenario, &inputs)).unwrap_or_default(),
+        }
+    }
+}
+
+/// The name of a node.
+fn name(scenario: &Scenario, node: NodeId) -> String {
+    let given = scenario.names.get(node as usize).filter(|name| !name.is_empty());
+    given.cloned().unwrap_or_else(|| node.to_string())
+}
+
+/// Counts the payments of which correct nodes received both versions first, and those for which
+/// they all end with one version.
+fn add_counts(measures: &mut Measures, scenario: &Scenario, payments: &[Versions]) {
+    if payments.is_empty() {
+        return;
+    }
+    let is_settled = |payment: &&Versions| {
+        let mut versions = scenario.correct_nodes().map(|node| payment.decided[node as usize]);
+        versions.next().flatten().is_some_and(|first| versions.all(|it| it == Some(first)))
+    };
+    let contested = payments.iter().filter(|it| decide::inputs(scenario, &it.held).is_some());
+    measures.insert("contested", contested.count() as u64);
+    measures.insert("settled", payments.iter().filter(is_settled).count() as u64);
+}

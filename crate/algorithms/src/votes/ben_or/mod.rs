@@ -1,0 +1,154 @@
+//! Random agreement: Ben-Or, "Another advantage of free choice", PODC 1983, protocols A and B.
+//!
+//! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
+//! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
+//! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
+//! coin. Protocol B tolerates f Byzantine nodes if n > 5f, protocol A with f crashes if n > 2f. The
+//! course's exercise is a third variant with fixed thresholds.
+//!
+//! A decision is valid if it is the value that all honest nodes start with, if they start with one.
+//! In protocol A all nodes count, because a node is sincere until it crashes.
+
+mod node;
+mod params;
+
+pub use node::{BenOrNode, nodes};
+pub use params::{BenOrConfig, Coin, Variant};
+
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::properties::{Nodes, Replay, changes};
+use bivouac_protocol::report::measure;
+use bivouac_protocol::violation::{End, Reason};
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, Record};
+
+/// Random agreement.
+pub struct BenOr;
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "report", kinds: OF_A_MESSAGE, phase: 1, ..STEP },
+    AlgorithmStep { name: "propose", kinds: OF_A_MESSAGE, phase: 2, ..STEP },
+    AlgorithmStep { name: "adopt", kinds: &["hold"], rounds: (1, u16::MAX), weight: 4, ..STEP },
+    AlgorithmStep { name: "toss", kinds: &["toss"], weight: 6, ..STEP },
+    AlgorithmStep { name: "decide", kinds: &["decide"], weight: 9, ..STEP },
+];
+
+static ALGORITHM: Algorithm = Algorithm {
+    name: "ben-or",
+    alphabet: Alphabet::Letters,
+    family: Family::Votes,
+    has_program: false,
+    proposals: true,
+    tolerance: Some("f"),
+    speed: Speed::Medium,
+    steps: STEPS,
+    title: None,
+    event_kinds: &[],
+    measures: &[&[measure("tosses", "coins")]],
+};
+
+impl Protocol for BenOr {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        params::params()
+    }
+
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        listed(properties(scenario))
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        let n = u128::from(scenario.n);
+        Cost::rounds(2 * n * (n - 1), scenario.config::<BenOrConfig>().rounds.into())
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let mut engine = Engine::new(scenario.setup(record), nodes(scenario));
+        if scenario.config::<BenOrConfig>().variant == Variant::Course {
+            engine.end_when_all_decided(scenario.n);
+        }
+        Box::new(EngineRun { engine, judge, report })
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        let ben_or: &BenOrConfig = scenario.config();
+        let (n, f) = (u64::from(scenario.n), u64::from(ben_or.f));
+        let enough = match ben_or.variant {
+            Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
+            Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
+        };
+        vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let config: &BenOrConfig = scenario.config();
+        match key {
+            "f" => Some(config.f.to_string()),
+            "faults" if config.variant == Variant::Crash => Some("crash".into()),
+            "timing" => Some("async".into()),
+            _ => None,
+        }
+    }
+}
+
+type Decisions = Nodes<Value>;
+
+fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
+    let name = |value| Alphabet::Letters.name(value).into();
+    let (inputs, variant) = (scenario.inputs.clone(), scenario.config::<BenOrConfig>().variant);
+    vec![
+        Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
+            nodes.agreement(is_over, &name)
+        }),
+        Property::always("validity", "unanimous", move |nodes: &Decisions, is_over| {
+            if variant == Variant::Crash {
+                return nodes.keeps_unanimous(inputs.iter().copied(), is_over, &name);
+            }
+            let inputs = nodes.honest().map(|(node, _)| inputs[node as usize]);
+            nodes.keeps_unanimous(inputs, is_over, &name)
+        }),
+        Property::eventually("termination", "termination", |nodes: &Decisions, _| {
+            nodes.all_have_one(Reason::Undecided)
+        }),
+    ]
+}
+
+fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    let (trace, rounds) = (engine.trace(), scenario.config::<BenOrConfig>().rounds);
+    let is_last = trace.tally().rounds >= rounds;
+    let end = if is_last { End::Rounds { rounds, chance: true } } else { End::Rest };
+    let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();
+    let replay = Replay::new(scenario, trace, is_over.then_some(end));
+    replay.judge(properties(scenario), Nodes::of(scenario), changes(trace, EventKind::DECIDE))
+}
+
+fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+    let mut report = ProtocolReport::of_trace(scenario, engine.trace());
+    report.held.clone_from(&engine.trace().tally().held);
+    let tosses = &engine.trace().tally().tosses;
+    let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();
+    report.measures.insert("tosses", tosses);
+    let rounds = scenario.config::<BenOrConfig>().rounds;
+    let is_undecided = scenario.correct_nodes().any(|it| report.decisions[it as usize].is_none());
+    if is_undecided && engine.trace().tally().rounds >= rounds {
+        report.limit = Some(Limit::Rounds { rounds });
+    }
+    report
+}

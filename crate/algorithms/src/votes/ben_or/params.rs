@@ -1,0 +1,77 @@
+//! The parameters of random agreement.
+
+use bivouac_protocol::{Config, Members};
+use bivouac_scenario::params::Fallback::{Derived, Value};
+use bivouac_scenario::params::Role::{Algorithm, Fault};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS, strategy};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
+use bivouac_scenario::{ParamReader, choice};
+use bivouac_sim::Round;
+
+/// The parameters of random agreement.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct BenOrConfig {
+    /// Which version of the protocol.
+    pub variant: Variant,
+    /// How many faulty nodes it is set up for.
+    pub f: u32,
+    /// Who tosses a coin.
+    pub coin: Coin,
+    /// The most rounds.
+    pub rounds: Round,
+}
+
+choice! {
+    /// Which version of the protocol.
+    Variant {
+        /// The course's version, with fixed thresholds.
+        Course = "course",
+        /// Ben-Or's protocol B, against Byzantine nodes: n > 5f.
+        Byzantine = "byzantine",
+        /// Ben-Or's protocol A, against crashes: n > 2f.
+        Crash = "crash",
+    }
+}
+
+choice! {
+    /// Who tosses a coin.
+    Coin {
+        /// Each node has its own.
+        Local = "local",
+        /// All nodes share one.
+        Common = "common",
+    }
+}
+
+/// What faulty nodes may do.
+#[rustfmt::skip]
+const STRATEGIES: &[&str] = &[
+    "honest", "same", "random", "equivocate", "flip", "split", "course", "crash", "silent",
+];
+
+#[rustfmt::skip]
+const PARAMS: &[Param] = &[
+    param("variant", Algorithm, choice(Variant::NAMES), Value("byzantine")).prominent(),
+    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
+    param("coin", Algorithm, choice(Coin::NAMES), Value("local")).prominent(),
+    strategy(STRATEGIES, "random"),
+    param("miss", Fault, NODES_OR_NONE, Value("0")).unit("messages"),
+];
+
+/// All parameters.
+pub(super) fn params() -> Vec<Param> {
+    [PARAMS, SIZE_AND_LIMITS, INPUTS, COMPLETE_GRAPH].concat()
+}
+
+/// Reads the parameters.
+pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
+    let Members { n, faulty, .. } = *members;
+    reader.at_most("f", (0, n - 1), "n - 1");
+    let f = reader.settings.int("f").map(|f| f as u32);
+    Config::new(BenOrConfig {
+        variant: Variant::named(reader.word("variant")),
+        f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
+        coin: Coin::named(reader.word("coin")),
+        rounds: reader.int("rounds") as Round,
+    })
+}

@@ -1,0 +1,132 @@
+//! The parameters of votes.
+
+use super::large_run::SIMULATED_NODES_MAX;
+use bivouac_protocol::{Config, Members};
+use bivouac_scenario::params::Fallback::{Derived, Value};
+use bivouac_scenario::params::Role::Algorithm;
+use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
+use bivouac_scenario::params::{Param, ROUNDS, choice, param};
+use bivouac_scenario::{ParamReader, ParamType, choice};
+use bivouac_sim::Round;
+
+/// The parameters of a majority vote, among all or among neighbours.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VotingConfig {
+    /// How many votes a value needs to be adopted.
+    pub rule: VoteRule,
+    /// Which value wins a tie.
+    pub tie: NeighbourTie,
+    /// When nodes vote.
+    pub update: Update,
+    /// Whether a node's own value counts as a vote.
+    pub own_vote: bool,
+    /// Who ends the run.
+    pub stop: Stop,
+    /// For how many rounds a value must be stable before a node decides by itself; or for how many
+    /// the observer goes on after all correct nodes hold one value.
+    pub stable: Round,
+    /// The most rounds.
+    pub rounds: Round,
+}
+
+choice! {
+    /// How many votes a value needs.
+    VoteRule {
+        /// More than half of the votes.
+        Strict = "strict",
+        /// More than any other value.
+        Plurality = "plurality",
+        /// At least two thirds of the votes.
+        TwoThirds = "two_thirds",
+    }
+}
+
+choice! {
+    /// Which value wins if several have the most votes.
+    NeighbourTie {
+        /// The value of the neighbour with the lowest id.
+        First = "first",
+        /// The value the node holds.
+        Own = "own",
+        /// A random one of them.
+        Random = "random",
+        /// The first one in the alphabet.
+        Lowest = "lowest",
+    }
+}
+
+choice! {
+    /// When nodes vote.
+    Update {
+        /// One after another: later nodes see the new values of the earlier ones.
+        InPlace = "in_place",
+        /// All at the same time.
+        Sync = "sync",
+    }
+}
+
+choice! {
+    /// Who ends the run.
+    Stop {
+        /// An observer that sees what all honest nodes hold.
+        Agreed = "agreed",
+        /// Each node decides by itself when its value has been stable for some rounds.
+        Decided = "decided",
+    }
+}
+
+/// The size and the limits of a vote among neighbours. [`default_rounds`] gives the default.
+#[rustfmt::skip]
+pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
+    N,
+    param("rounds", Algorithm, ROUNDS, Derived("100 to 10000")).unit("rounds"),
+    UNTIL,
+];
+
+/// A grid of 64 by 64 needs about 1,000 rounds, and one in a hundred more than 3,000. Liars often
+/// keep a vote from ever settling, and nobody should wait for so many rounds of that.
+fn default_rounds(members: &Members) -> Round {
+    let without_liars = if members.n > SIMULATED_NODES_MAX { 10_000 } else { 1_000 };
+    if members.faulty.is_empty() { without_liars } else { without_liars / 10 }
+}
+
+/// What faulty voters may do.
+#[rustfmt::skip]
+const STRATEGIES: &[&str] = &[
+    "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
+];
+
+/// The parameters of majority votes, among all or among neighbours.
+#[rustfmt::skip]
+pub(crate) const MAJORITY_VOTES: &[Param] = &[
+    param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values")
+        .prominent(),
+    param("stop", Algorithm, choice(Stop::NAMES), Value("agreed")),
+    param("stable", Algorithm, ParamType::Int { min: 0, max: 10_000 }, Value("0")).unit("rounds")
+        .defaults_with(&[("stop", "decided", "3")]),
+    strategy(STRATEGIES, "random"),
+];
+
+/// The parameters of votes among neighbours alone.
+#[rustfmt::skip]
+pub(super) const PARAMS: &[Param] = &[
+    param("rule", Algorithm, choice(VoteRule::NAMES), Value("plurality")),
+    param("tie", Algorithm, choice(NeighbourTie::NAMES), Value("first"))
+        .needs(&[("rule", &["plurality"])]).prominent(),
+    param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
+    graph("grid").prominent(),
+];
+
+/// Reads the parameters. `among_all` says that everybody votes with everybody.
+pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
+    let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
+    Config::new(VotingConfig {
+        rule: VoteRule::named(reader.word("rule")),
+        tie: NeighbourTie::named(reader.word("tie")),
+        update: if among_all { Update::Sync } else { Update::named(reader.word("update")) },
+        own_vote: among_all,
+        stop: Stop::named(reader.word("stop")),
+        stable: reader.int("stable") as Round,
+        rounds: rounds.unwrap_or_else(|| default_rounds(members)),
+    })
+}

@@ -1,0 +1,99 @@
+//! The properties of majority votes. Convergence and validity are about the values that nodes hold.
+//! Agreement is about decisions, which there are only where nodes stop by themselves.
+
+use super::evaluation::Evaluation;
+use super::params::{NeighbourTie, Stop, VotingConfig};
+use super::vote_counts::VoteCounts;
+use super::voter::repeats;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
+use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::violation::{End, Reason, Violation};
+use bivouac_scenario::Alphabet;
+use bivouac_sim::Value;
+use bivouac_sim::engine::{Engine, Observation};
+use bivouac_sim::trace::{EventKind, Trace};
+
+type Values = Nodes<Value>;
+
+fn name(value: Value) -> String {
+    Alphabet::Letters.name(value).into()
+}
+
+fn of_values(scenario: &Scenario) -> Vec<Property<Values>> {
+    let inputs = scenario.inputs.clone();
+    vec![
+        Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
+            nodes.convergence(is_over, &name)
+        }),
+        Property::always("validity", "majority", move |nodes, is_over| {
+            validity(nodes, &inputs, is_over)
+        }),
+    ]
+}
+
+/// No value was more common among the correct nodes at the start than the one that they end with.
+fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Outcome {
+    let [(_, Some(value))] = nodes.distinct()[..] else {
+        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+    };
+    let leaders = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize])).leaders();
+    if leaders.contains(&value) {
+        Outcome::Held
+    } else if is_over {
+        Violation::new(Reason::NotMostCommon, Vec::new(), vec![name(value), name(leaders[0])])
+            .into()
+    } else {
+        Outcome::Open
+    }
+}
+
+fn of_decisions(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
+    let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
+    let is_local = scenario.config::<VotingConfig>().stop == Stop::Decided;
+    is_local.then(|| vec![Property::always("agreement", "agreement", agreement)])
+}
+
+pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
+    listed(
+        of_values(scenario).into_iter().chain(of_decisions(scenario).unwrap_or_default()).collect(),
+    )
+}
+
+/// Why the observer has ended the vote. `None` if another limit has ended it before.
+fn end(scenario: &Scenario, seen: &Observation) -> Option<End> {
+    let voting: &VotingConfig = scenario.config();
+    match seen.stuck {
+        Some((period, _)) => Some(End::Cycle { period }),
+        None if seen.reached.is_some() => Some(End::Stop),
+        None if seen.rounds < voting.rounds => None,
+        None => {
+            let chance = !repeats(scenario) || voting.tie == NeighbourTie::Random;
+            Some(End::Rounds { rounds: seen.rounds, chance })
+        }
+    }
+}
+
+/// The judgement on a finished run.
+pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
+}
+
+/// The judgement on the trace of a vote, whose observer has seen `seen`.
+pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
+    let replay = Replay::new(scenario, trace, end(scenario, seen));
+    let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
+    let decided = of_decisions(scenario).map(|list| by(list, EventKind::DECIDE));
+    decided.into_iter().fold(by(of_values(scenario), EventKind::HOLD), Judgement::and)
+}
+
+/// The judgement on a vote that was evaluated without a trace.
+pub(super) fn judge_evaluation(scenario: &Scenario, vote: &Evaluation) -> Judgement {
+    let end = end(scenario, vote.observation());
+    let held = Nodes::of(scenario).with(vote.held_by_nodes());
+    let decided = of_decisions(scenario).map(|list| {
+        let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
+        judge_last(list, &Nodes::of(scenario).with(decisions), end)
+    });
+    decided.into_iter().fold(judge_last(of_values(scenario), &held, end), Judgement::and)
+}

@@ -1,0 +1,113 @@
+//! Counts votes and finds the value that wins.
+
+use super::params::{NeighbourTie, VoteRule, VotingConfig};
+use bivouac_sim::rng::below;
+use bivouac_sim::{VALUES_MAX, Value};
+
+/// Votes by value, and the order in which the values first came up.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct VoteCounts {
+    counts: [u32; VALUES_MAX as usize],
+    /// The values that came up, by number.
+    order: [u8; VALUES_MAX as usize],
+    distinct: u8,
+}
+
+impl VoteCounts {
+    /// The counts of some votes.
+    pub fn of(votes: impl IntoIterator<Item = Value>) -> Self {
+        let mut counts = Self::default();
+        votes.into_iter().for_each(|value| counts.add(value));
+        counts
+    }
+
+    /// Adds a vote.
+    pub fn add(&mut self, value: Value) {
+        let count = &mut self.counts[usize::from(value.0)];
+        if *count == 0 {
+            self.order[usize::from(self.distinct)] = value.0;
+            self.distinct += 1;
+        }
+        *count += 1;
+    }
+
+    /// How many votes a value has.
+    pub fn count(&self, value: Value) -> u32 {
+        self.counts[usize::from(value.0)]
+    }
+
+    /// How many votes there are.
+    pub fn total(&self) -> u32 {
+        self.counts.iter().sum()
+    }
+
+    /// The values with the most votes, in the order in which they first came up.
+    pub fn leaders(&self) -> Vec<Value> {
+        self.leading().collect()
+    }
+
+    fn leading(&self) -> impl Iterator<Item = Value> + Clone {
+        let most = self.counts.iter().copied().max().unwrap_or(0);
+        let came = self.order[..usize::from(self.distinct)].iter().map(|&value| Value(value));
+        came.filter(move |&value| self.count(value) == most)
+    }
+
+    /// The value that wins; `None` if none has enough votes. Then a node keeps its value. `draw`
+    /// gives random bits, and is called only if they break a tie.
+    #[inline]
+    pub fn winner(&self, voting: &VotingConfig, draw: impl FnOnce() -> u64) -> Option<Value> {
+        let mut leaders = self.leading();
+        let first = leaders.clone().next()?;
+        let tied = leaders.clone().count();
+        match voting.rule {
+            VoteRule::Strict => (2 * self.count(first) > self.total()).then_some(first),
+            VoteRule::TwoThirds => (3 * self.count(first) >= 2 * self.total()).then_some(first),
+            VoteRule::Plurality if tied == 1 => Some(first),
+            VoteRule::Plurality => match voting.tie {
+                NeighbourTie::First => Some(first),
+                NeighbourTie::Lowest => leaders.min(),
+                NeighbourTie::Own => None,
+                NeighbourTie::Random => leaders.nth(below(tied as u64, draw()) as usize),
+            },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivouac_protocol::Scenario;
+
+    fn count(votes: &[u8]) -> VoteCounts {
+        VoteCounts::of(votes.iter().copied().map(Value))
+    }
+
+    /// The number of the value that wins by the rules that some keys choose.
+    fn winner(votes: &[u8], keys: &str, chance: u64) -> Option<u8> {
+        let text = format!("alg=neighbours&n=9&{keys}");
+        let scenario = Scenario::parse(&crate::REGISTRY, &text).expect("a valid scenario");
+        count(votes).winner(scenario.config(), || chance).map(|value| value.0)
+    }
+
+    /// Seed row 45.
+    #[test]
+    fn each_rule_needs_its_own_share_of_the_votes() {
+        let wins = |votes: &[u8], rule| winner(votes, &format!("rule={rule}&tie=lowest"), 0);
+        assert_eq!(wins(&[0, 1, 1], "strict"), Some(1));
+        assert_eq!(wins(&[0, 1, 1, 2], "strict"), None, "half is not more than half");
+        assert_eq!(wins(&[0, 1, 1, 2], "plurality"), Some(1));
+        assert_eq!(wins(&[0, 1, 1], "two_thirds"), Some(1), "exactly two thirds are enough");
+        assert_eq!(wins(&[0, 0, 1, 1, 1], "two_thirds"), None);
+        assert_eq!(wins(&[], "plurality"), None);
+    }
+
+    /// Seed row 45.
+    #[test]
+    fn the_rule_for_ties_decides_a_tie() {
+        let tied = |keys: &str, chance| winner(&[2, 0, 0, 2, 1], keys, chance);
+        assert_eq!(tied("tie=first", 0), Some(2));
+        assert_eq!(tied("tie=lowest", 0), Some(0));
+        assert_eq!(tied("tie=own", 0), None, "it keeps its value");
+        assert_eq!(tied("tie=random", u64::MAX), Some(0));
+    }
+}

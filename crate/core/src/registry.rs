@@ -1,0 +1,24 @@
+//! The one list of protocols. The programs of the library need no entry: the build finds their
+//! folders.
+
+use bivouac_algorithms::{generals, payments, votes};
+use bivouac_programs::{LIBRARY, OWN_PROGRAM};
+use bivouac_protocol::{Protocol, Registry};
+use std::sync::LazyLock;
+
+/// In the order in which people choose between them.
+static BUILT_IN: &[&dyn Protocol] = &[
+    &generals::om::OralMessages,
+    &votes::majority::MAJORITY,
+    &votes::neighbours::NEIGHBOURS,
+    &votes::ben_or::BenOr,
+    &OWN_PROGRAM,
+    &payments::gossip::GOSSIP,
+    &payments::lottery::LOTTERY,
+];
+
+/// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
+pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
+    let library: Vec<_> = LIBRARY.iter().map(|program| program as &dyn Protocol).collect();
+    Registry::new(BUILT_IN, &library)
+});

@@ -1,0 +1,71 @@
+//! The content of a program's message as plain data, and as the text of a fault.
+//!
+//! Python has no literal for a message or a signed value inside a field. A fault writes them as
+//! `Message_(sender=0, …)` and `Signed_(value='a', signers=[0])`.
+
+use crate::node::ProgramMessage;
+use bivouac_interpreter::{Arguments, Data};
+use bivouac_sim::NodeId;
+use std::any::Any;
+
+/// Each type of record, with its name in a fault.
+const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "Signed_")];
+
+/// What a program has put into a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Content {
+    /// Its value. One that the table of values does not take is the field `value` instead.
+    pub value: Data,
+    /// Who signed the value.
+    pub signers: Vec<NodeId>,
+    /// Its named fields.
+    pub fields: Vec<(String, Data)>,
+}
+
+impl Content {
+    /// The content of a message, if it is a program's.
+    pub fn of(message: &dyn Any) -> Option<Self> {
+        let message: &ProgramMessage = message.downcast_ref()?;
+        let (signers, fields) = (message.signers.to_vec(), message.fields.named.clone());
+        Some(Self { value: message.data(), signers, fields })
+    }
+
+    /// The named fields of any message, without a copy.
+    pub fn fields_of(message: &dyn Any) -> &[(String, Data)] {
+        message.downcast_ref::<ProgramMessage>().map_or(&[], |message| &message.fields.named)
+    }
+}
+
+/// Fields as a fault writes them.
+pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
+    fn write(data: &mut Data) {
+        data.parts_mut().into_iter().for_each(write);
+        if let Data::Record(kind, fields) = data
+            && let Some((_, name)) = RECORDS.iter().find(|(known, _)| known == kind)
+        {
+            let state = Arguments { values: Vec::new(), named: std::mem::take(fields) };
+            *data = Data::Instance((*name).into(), Box::new(state));
+        }
+    }
+    for (_, data) in &mut named {
+        write(data);
+    }
+    Arguments { values: Vec::new(), named }.to_string()
+}
+
+/// The fields that a fault has written.
+pub(crate) fn read_fields(text: &str) -> Option<Vec<(String, Data)>> {
+    fn read(data: &mut Data) {
+        data.parts_mut().into_iter().for_each(read);
+        if let Data::Instance(name, state) = data
+            && let Some((kind, _)) = RECORDS.iter().find(|(_, known)| known == name)
+        {
+            *data = Data::Record(kind, std::mem::take(&mut state.named));
+        }
+    }
+    let mut named = Arguments::parse(text)?.named;
+    for (_, data) in &mut named {
+        read(data);
+    }
+    Some(named)
+}

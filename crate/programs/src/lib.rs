@@ -1,0 +1,195 @@
+//! An algorithm in a subset of Python: one that a reader writes, or one of the library.
+//!
+//! Each node runs its own copy of the program. The program can do what any node can do, so
+//! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
+//! problem that the program must solve, such as consensus (Fischer, Lynch, Paterson 1985).
+
+mod content;
+mod host;
+mod log;
+mod node;
+mod output;
+mod params;
+mod properties;
+mod python;
+mod run;
+mod show;
+mod signatures;
+pub mod steps;
+mod supervisor;
+mod table;
+mod watch;
+
+pub use content::{Content, write_fields};
+pub use output::{Output, Printed, ProgramPart};
+pub use params::{ProgramConfig, Stop};
+pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
+pub use table::Table;
+pub use watch::{Handler, History, ProgramCall, Variable, history, last_call};
+
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Part, Protocol, ProtocolRun,
+    STEP, Scenario, Speed,
+};
+use bivouac_scenario::model::ProblemKind;
+use bivouac_scenario::params::{Fallback, Param};
+use bivouac_scenario::{Alphabet, ParamReader, escape};
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::{NodeId, Value};
+use serde::Serialize;
+
+/// An algorithm in Python.
+pub struct InPython {
+    algorithm: &'static Algorithm,
+    /// The keys whose defaults differ from those of a reader's program.
+    defaults: &'static [(&'static str, &'static str)],
+    /// The program that runs unless the scenario has one.
+    text: &'static str,
+}
+
+/// The algorithm that a reader writes.
+pub static OWN_PROGRAM: InPython =
+    InPython { algorithm: &ALGORITHM, defaults: &[], text: params::FIRST };
+
+/// One algorithm for each folder of `www/content/programs`. `build.rs` writes the list.
+#[allow(clippy::unreadable_literal, reason = "the list is generated")]
+pub static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep {
+        name: "choose",
+        kinds: &["hold", "toss"],
+        rounds: (1, u16::MAX),
+        weight: 4,
+        ..STEP
+    },
+    AlgorithmStep { name: "stop", kinds: &["decide"], weight: 9, ..STEP },
+];
+
+const ALGORITHM: Algorithm = Algorithm {
+    name: "program",
+    alphabet: Alphabet::Letters,
+    family: Family::Programs,
+    has_program: true,
+    proposals: true,
+    tolerance: Some("f"),
+    speed: Speed::Medium,
+    steps: STEPS,
+    title: None,
+    event_kinds: &[],
+    measures: &[],
+};
+
+/// A program whose nodes are shown as generals. Its values are `r` and `a`, as those of OM(m).
+const OF_GENERALS: Algorithm =
+    Algorithm { family: Family::Generals, proposals: false, ..ALGORITHM };
+
+/// Which of the handlers that a program may omit it defines.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Handlers {
+    /// `wake`: the program sets timers.
+    pub wake: bool,
+    /// `request`: the program takes requests of clients.
+    pub request: bool,
+}
+
+/// What a program adds to the header of an encoded trace.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ProgramHeader {
+    /// The optional handlers of the nodes' program.
+    pub program: Handlers,
+}
+
+/// The node whose value the others must decide in a broadcast.
+const SENDER: NodeId = 0;
+/// The value that a single node can forbid in an atomic commit.
+const COMMIT: Value = Value(0);
+
+impl Protocol for InPython {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        listed(properties::properties(scenario))
+    }
+
+    fn params(&self) -> Vec<Param> {
+        let mut params = params::params();
+        for &(key, value) in self.defaults {
+            let param = params.iter_mut().find(|param| param.key == key);
+            let param =
+                param.unwrap_or_else(|| panic!("{}: {key} takes no default", self.algorithm.name));
+            param.default = Fallback::Value(value);
+        }
+        params
+    }
+
+    /// With another program, an algorithm of the library becomes the reader's own.
+    fn normalize(&self, reader: &mut ParamReader) {
+        match self.algorithm.title.and_then(|_| reader.settings.string(params::KEY)) {
+            Some(text) if text == self.text => reader.settings.forget(params::KEY),
+            Some(_) => {
+                // A deadline takes the place of a default time limit.
+                let has_deadline = reader.settings.has("deadline") && !reader.settings.has("until");
+                reader.settings.change_algorithm(ALGORITHM.name);
+                if has_deadline {
+                    reader.settings.forget("until");
+                }
+            }
+            None => {}
+        }
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members, self.text)
+    }
+
+    /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::about(Some(2 * scenario.links()))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        Box::new(run::ProgramRun::begin(scenario, record))
+    }
+
+    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
+            Vec::new()
+        } else if self.algorithm.family == Family::Generals {
+            trace.rounds_of_relays()
+        } else {
+            trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
+        }
+    }
+
+    fn header_part(&self, scenario: &Scenario) -> Part {
+        let program = &scenario.config::<ProgramConfig>().program;
+        let handlers =
+            Handlers { wake: program.defines("wake"), request: program.defines("request") };
+        Part::new(ProgramHeader { program: handlers })
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        let f = u64::from(scenario.config::<ProgramConfig>().f);
+        vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let config: &ProgramConfig = scenario.config();
+        match key {
+            "f" => Some(config.f.to_string()),
+            "problem" => Some(ProblemKind::NAMES[config.problem as usize].into()),
+            "requests" => Some(if config.has_client { "on" } else { "off" }.into()),
+            params::KEY => Some(escape(&config.text)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,550 @@
+//! A node that runs a program.
+
+use crate::content::read_fields;
+use crate::host::{NodeHost, OWN_FIELDS, Outbox, Progress, names_of};
+use crate::run::Shared;
+use crate::signatures::{Signatures, Signers, signers_of};
+use crate::{ProgramConfig, Stop};
+use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::properties::{Nodes, Role};
+use bivouac_scenario::ValueTable;
+use bivouac_scenario::model::ProblemKind;
+use bivouac_sim::fields::{self, MessageKind};
+use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Randomness, Timer};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+/// The most bytes of the name of a kind. A longer one is a field like any other.
+const KIND_MAX: usize = 40;
+/// About how much memory an event takes while it waits in the queue.
+pub(crate) const QUEUED_BYTES: u64 = 96;
+
+/// The timer that ends a round of fixed length, one tick before the observer looks.
+const END_OF_ROUND: Timer = Timer::MAX;
+
+/// The fields that a program gives to a message. All receivers of a broadcast share them. They
+/// count as memory of the run until the last one has read them.
+#[derive(Debug)]
+pub(crate) struct Fields {
+    pub(crate) named: Vec<(String, Data)>,
+    budget: Budget,
+    bytes: u64,
+}
+
+impl Fields {
+    pub(crate) fn new(
+        mut named: Vec<(String, Data)>,
+        receivers: usize,
+        budget: Budget,
+    ) -> Result<Rc<Self>, Problem> {
+        named.shrink_to_fit();
+        let bytes = Data::bytes_of_fields(&named) + QUEUED_BYTES * (1 + receivers as u64);
+        budget.allocate(bytes)?;
+        Ok(Rc::new(Self { named, budget, bytes }))
+    }
+}
+
+impl Drop for Fields {
+    fn drop(&mut self) {
+        self.budget.free(self.bytes);
+    }
+}
+
+/// A message of a program: a value, and named fields.
+#[derive(Clone, Debug)]
+pub(crate) struct ProgramMessage {
+    pub(crate) step: Step,
+    /// Its index in the table, or else [`ValueTable::within`] of the field [`VALUE`].
+    pub(crate) value: Value,
+    /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
+    pub(crate) exact: Option<Rc<Data>>,
+    pub(crate) table: Rc<RefCell<ValueTable>>,
+    pub(crate) fields: Rc<Fields>,
+    pub(crate) signers: Signers,
+    pub(crate) signatures: Rc<RefCell<Signatures>>,
+    /// Whether the value was changed to one that its signers have not signed.
+    pub(crate) forged: bool,
+    /// The same for a signed value or a message within its fields.
+    pub(crate) forged_field: bool,
+}
+
+/// The field with the value of a message, if the table of values does not take it.
+pub(crate) const VALUE: &str = "value";
+
+/// What the engine knows of the value of a message, and [`ProgramMessage::exact`]. Data that the
+/// table does not take is added to the fields. A signature needs a value in the table.
+pub(crate) fn place_value(
+    mut data: Data,
+    is_signed: bool,
+    named: &mut Vec<(String, Data)>,
+    table: &RefCell<ValueTable>,
+) -> Result<(Value, Option<Rc<Data>>), Problem> {
+    let mut table = table.borrow_mut();
+    let index = if is_signed { Some(table.intern(&data)?) } else { table.intern_sent(&data) };
+    let Some(value) = index else {
+        let value = table.within(&mut data);
+        named.push((VALUE.into(), data));
+        return Ok((value, None));
+    };
+    let differs = !matches!(data, Data::Text(_)) && data != table.data(value);
+    Ok((value, differs.then(|| Rc::new(data))))
+}
+
+fn take(named: &mut Vec<(String, Data)>, name: &str) -> Option<Data> {
+    named.iter().position(|(known, _)| known == name).map(|index| named.remove(index).1)
+}
+
+impl ProgramMessage {
+    /// That field is always the last one.
+    fn has_value_field(&self) -> bool {
+        self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
+    }
+
+    /// Its value as a program sees it; `None` if that is among the fields.
+    pub(crate) fn data(&self) -> Data {
+        if self.has_value_field() {
+            return Data::None;
+        }
+        self.exact.as_deref().map_or_else(|| self.table.borrow().data(self.value), Data::clone)
+    }
+
+    /// Whether a fault has made up a signature in these fields.
+    fn forges(&self, fields: &[(String, Data)]) -> bool {
+        fields.iter().any(|(_, data)| self.signatures.borrow().is_forged(data, &self.table))
+    }
+}
+
+impl Message for ProgramMessage {
+    fn key(&self) -> MessageKey {
+        MessageKey::Step(self.step)
+    }
+
+    fn value(&self) -> Value {
+        if self.value == NOTHING { NO_PROPOSAL } else { self.value }
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        let forged = !self.signatures.borrow().are_genuine(&self.signers, value);
+        let exact = self.exact.clone().filter(|_| value == self.value);
+        let mut message = Self { value, exact, forged, ..self.clone() };
+        if value != self.value && self.has_value_field() {
+            let mut named = self.fields.named.clone();
+            for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE) {
+                self.table.borrow().replace_within(data, value);
+            }
+            // Without memory for the lie, the run ends at its next step.
+            message.fields =
+                Fields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
+        }
+        message
+    }
+
+    fn alter_fields(&mut self, fields: &str) -> Option<bool> {
+        let mut named = self.fields.named.clone();
+        let mut given = read_fields(fields)?;
+        let forges = self.forges(&given);
+        let (mut value, mut exact) = (self.value, self.exact.clone());
+        match take(&mut given, VALUE) {
+            Some(mut data) if self.has_value_field() => {
+                value = self.table.borrow().within(&mut data);
+                given.push((VALUE.into(), data));
+            }
+            Some(data) => {
+                (value, exact) =
+                    place_value(data, !self.signers.is_empty(), &mut named, &self.table).ok()?;
+            }
+            None => {}
+        }
+        for (name, data) in given {
+            named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
+        }
+        let changed = named != self.fields.named || value != self.value;
+        self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        self.forged_field |= forges;
+        (self.value, self.exact) = (value, exact);
+        *self = self.with_value(value);
+        Some(changed)
+    }
+
+    fn meta(&self) -> MessageMeta {
+        MessageMeta {
+            forged: self.forged || self.forged_field,
+            fixed_value: self.value == NOTHING,
+            value_in_fields: self.has_value_field(),
+            ..MessageMeta::default()
+        }
+    }
+
+    fn signers(&self) -> Vec<NodeId> {
+        self.signers.to_vec()
+    }
+
+    fn fields(&self) -> fields::Fields {
+        let named = self.fields.named.iter();
+        named.fold(fields::Fields::default(), |all, (name, data)| all.with(name.clone(), data))
+    }
+}
+
+/// A node: its copy of the program, and what the program cannot change.
+#[derive(Debug)]
+pub(crate) struct ProgramNode {
+    /// Nothing before the start, after an error, and while it is crashed.
+    pub(crate) machine: Option<Machine>,
+    crashed: bool,
+    has_started: bool,
+    is_byzantine: bool,
+    seed: u64,
+    /// The id that the program sees. Only that of a twin differs from the true one.
+    role: NodeId,
+    /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
+    pub(crate) disk: Option<Data>,
+    pub(crate) outbox: Outbox,
+    config: Rc<ProgramConfig>,
+    /// How long a round takes, if an observer ends the run.
+    round_ticks: Tick,
+    /// Whether the program has run since its state was described.
+    has_run: Cell<bool>,
+    pub(crate) shared: Rc<RefCell<Shared>>,
+}
+
+/// The nodes of a scenario, by id.
+pub(crate) fn nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<ProgramNode> {
+    let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
+    let (config, roles) = (scenario.config::<ProgramConfig>(), Nodes::<Value>::of(scenario).roles);
+    let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != super::SENDER;
+    let (undecided, goes_on) =
+        (scenario.correct_nodes().filter(decides).collect(), config.goes_on());
+    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0, goes_on }));
+    let node = |(id, neighbours): (NodeId, _)| ProgramNode {
+        machine: None,
+        crashed: false,
+        has_started: false,
+        is_byzantine: roles[id as usize] == Role::Byzantine,
+        seed: scenario.seed,
+        role: id,
+        disk: shared.borrow().config.disks.get(&id).cloned(),
+        outbox: Outbox::new(
+            id,
+            neighbours,
+            scenario,
+            shared.borrow().values.clone(),
+            &signatures,
+            &progress,
+        ),
+        config: shared.borrow().config.clone(),
+        round_ticks: scenario.slot_ticks(),
+        has_run: Cell::new(true),
+        shared: shared.clone(),
+    };
+    (0..scenario.n).zip(scenario.neighbours()).map(node).collect()
+}
+
+/// Milliseconds, as programs count time.
+pub(crate) fn milliseconds(ticks: Tick) -> Data {
+    Data::Float(ticks as f64 / 1e3)
+}
+
+impl Node for ProgramNode {
+    type Message = ProgramMessage;
+
+    fn kind_of(message: &ProgramMessage) -> MessageKind {
+        match message.fields.named.iter().find(|(name, _)| name == "kind") {
+            Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
+            // A member of an enumeration.
+            Some((_, Data::Name(name)))
+                if let Some((_, kind)) = name.split_once('.')
+                    && kind.len() <= KIND_MAX =>
+            {
+                MessageKind::new(kind.to_owned())
+            }
+            _ => MessageKind::new(""),
+        }
+    }
+
+    fn state(&self) -> Option<fields::Fields> {
+        let machine = self.machine.as_ref().filter(|_| !self.shared.borrow().has_failed())?;
+        self.has_run.take().then(|| super::show::state(machine, &self.config))
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        self.outbox.timers.get(timer as usize).map(Data::to_text)
+    }
+
+    fn start(&mut self, cx: &mut Context<ProgramMessage>) {
+        self.has_started = true;
+        if !self.outbox.generals {
+            cx.hold(self.outbox.input, 0);
+        }
+        if self.config.stop == Stop::Agreed && self.config.has_rounds() {
+            cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
+        }
+        if !self.crashed {
+            self.boot(cx);
+        }
+    }
+
+    fn crash(&mut self, now: Tick, unfinished: &[Effect]) -> bool {
+        if !self.has_started && self.config.properties.is_some() {
+            self.publish_start();
+        }
+        self.crashed = true;
+        self.outbox.crash(unfinished);
+        match self.machine.take().map(|machine| machine.into_field("disk")) {
+            Some(Ok(disk)) => self.disk = disk.or(Some(Data::None)),
+            Some(Err(error)) if !self.shared.borrow().has_failed() => {
+                self.shared.borrow_mut().fail(self.outbox.me, now, error);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn recover(&mut self, cx: &mut Context<ProgramMessage>) {
+        if !std::mem::take(&mut self.crashed) {
+            return;
+        }
+        // The engine counts the rounds that it ends. Other rounds are state of the program.
+        self.outbox.round = self.outbox.progress.borrow().ended.saturating_add(1);
+        if self.outbox.decided.is_none() {
+            self.outbox.held = self.outbox.input;
+            if !self.outbox.generals {
+                cx.hold(self.outbox.input, self.outbox.round);
+            }
+        }
+        self.boot(cx);
+    }
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
+        let MessageKey::Step(step) = key else { return None };
+        let (mut named, table) = (read_fields(fields)?, self.outbox.table.clone());
+        let signers =
+            take(&mut named, "signers").map_or(Some(Signers::default()), |it| signers_of(&it))?;
+        let data = take(&mut named, VALUE);
+        if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return None;
+        }
+        let (value, exact) = match data {
+            Some(data) => place_value(data, !signers.is_empty(), &mut named, &table).ok()?,
+            None => (value, None),
+        };
+        let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
+        let signatures = self.outbox.signatures.clone();
+        let message = ProgramMessage {
+            step,
+            value,
+            exact,
+            table,
+            fields,
+            signers,
+            signatures,
+            forged: false,
+            forged_field: false,
+        };
+        Some(ProgramMessage {
+            forged_field: message.forges(&message.fields.named),
+            ..message.with_value(value)
+        })
+    }
+
+    fn twin(&self, role: NodeId, input: Value) -> Option<Self> {
+        let mut outbox = self.outbox.clone();
+        outbox.input = if outbox.generals && role != super::SENDER { NO_PROPOSAL } else { input };
+        outbox.progress =
+            Rc::new(RefCell::new(Progress { undecided: Vec::new(), ended: 0, goes_on: true }));
+        let budget = self.shared.borrow().budget.sibling();
+        Some(Self {
+            machine: None,
+            role,
+            disk: self.disk.clone(),
+            config: self.config.clone(),
+            has_run: Cell::new(false),
+            shared: Shared::with(self.config.clone(), outbox.table.clone(), budget),
+            outbox,
+            ..*self
+        })
+    }
+
+    fn has_timer(&self, timer: Timer, name: &str) -> bool {
+        let known = self.outbox.timers.get(timer as usize);
+        known.is_some_and(|known| name.is_empty() || known.to_string() == name)
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.config.program.defines("request")
+    }
+
+    fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
+        let command = Arguments::parse(command).and_then(|mut given| given.values.pop());
+        self.call("request", vec![Argument::Data(command.unwrap_or(Data::None))], cx);
+    }
+
+    fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
+        let ProgramMessage {
+            step: Step { round, phase, .. }, value, exact, fields, signers, ..
+        } = message;
+        self.outbox.record(round, from);
+        let own = [
+            ("sender", Data::from(from)),
+            ("value", exact.map_or_else(|| self.outbox.data(value), Rc::unwrap_or_clone)),
+            ("round", Data::from(u32::from(round))),
+            ("phase", Data::from(u32::from(phase))),
+            ("signers", names_of(&signers)),
+        ];
+        let mut all = Vec::with_capacity(own.len() + fields.named.len());
+        let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
+        all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
+        all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
+        self.call_within_round("receive", Argument::Record("message", all), cx);
+    }
+
+    fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
+        if timer == END_OF_ROUND {
+            // After a restart this timer is late.
+            cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
+            return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
+        }
+        let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
+        self.call_within_round("wake", Argument::Data(name), cx);
+    }
+
+    /// After the last honest node has decided, programs are not told about later rounds.
+    fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
+        let mut progress = self.outbox.progress.borrow_mut();
+        if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {
+            return;
+        }
+        progress.ended = progress.ended.max(round);
+        drop(progress);
+        self.outbox.ending = Some(self.outbox.round.max(round));
+        self.outbox.round = self.outbox.round.max(round.saturating_add(1));
+        let now = Data::from(u32::from(self.outbox.round));
+        if let Some(machine) = &mut self.machine {
+            machine.set_field("round", &now);
+        }
+        // No round follows the last one, so nothing may arrive any more.
+        self.outbox.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
+        for (to, message) in std::mem::take(&mut self.outbox.waiting) {
+            self.outbox.send(to, message, cx);
+        }
+        self.call("end_round", vec![Argument::Data(Data::from(u32::from(round)))], cx);
+        (self.outbox.ending, self.outbox.holds_back) = (None, false);
+    }
+
+    fn set_byzantine(&mut self, byzantine: bool) {
+        self.is_byzantine = true;
+        let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
+        if byzantine {
+            faulty.insert(self.outbox.me)
+        } else {
+            faulty.remove(&self.outbox.me)
+        };
+    }
+
+    fn held(&self) -> Option<Value> {
+        Some(self.outbox.held).filter(|&held| held != NO_PROPOSAL)
+    }
+}
+
+impl ProgramNode {
+    /// Runs the program from its top, with nothing but its disk.
+    fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() {
+            return;
+        }
+        let recovers = self.disk.is_some() && self.config.program.defines("recover");
+        let mut fields = self.first_fields();
+        // Readers see all fields, so only a program that uses the disk gets one.
+        if self.config.text.contains("disk") {
+            fields.push(("disk", self.disk.take().unwrap_or(Data::None)));
+        }
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
+            Ok(machine) => {
+                self.shared.borrow_mut().publish(self.outbox.me, self.machine.insert(machine));
+            }
+            Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
+        }
+        self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
+    }
+
+    /// The node crashes before it starts. Properties still see the variables that `start` gives it.
+    /// They come from a copy that shares nothing with the run.
+    fn publish_start(&self) {
+        let Some(mut copy) = self.twin(self.role, self.outbox.input) else { return };
+        copy.outbox.table = Rc::new(RefCell::new(self.outbox.table.borrow().clone()));
+        copy.outbox.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
+        copy.start(&mut Context::new(Randomness::Seed(self.seed)));
+        if let Some(machine) = &mut copy.machine {
+            self.shared.borrow_mut().publish(self.outbox.me, machine);
+        }
+    }
+
+    /// A message makes one hop in a round. So what this handler sends to others belongs to the
+    /// next. With an observer, rounds have a fixed length instead.
+    fn call_within_round(
+        &mut self,
+        name: &str,
+        argument: Argument,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        self.outbox.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
+        self.call(name, vec![argument], cx);
+        self.outbox.holds_back = false;
+    }
+
+    /// The fields that `me` has at the start.
+    fn first_fields(&self) -> Vec<(&'static str, Data)> {
+        let Outbox { n, values, neighbours, .. } = &self.outbox;
+        let known = |value| self.outbox.data(Value(value));
+        let mut neighbours = neighbours.clone();
+        neighbours.sort_unstable();
+        let fields = [
+            ("id", Data::from(self.role)),
+            ("n", Data::from(*n)),
+            ("f", Data::from(self.config.f)),
+            ("rounds", Data::from(u32::from(self.config.rounds))),
+            ("input", self.outbox.data(self.outbox.input)),
+            ("value", self.outbox.data(self.outbox.input)),
+            ("values", Data::List((0..*values).map(known).collect())),
+            ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
+            ("round", Data::from(u32::from(self.outbox.round))),
+            ("now", milliseconds(0)),
+        ];
+        fields.into()
+    }
+
+    /// Calls a function of the program, if it has it. After an error no node does anything.
+    fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
+            return;
+        }
+        let Some(machine) = &mut self.machine else { return };
+        machine.set_field("now", &milliseconds(cx.now));
+        let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
+        let begun = self.shared.borrow().recorder.begin(name, &arguments);
+        let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
+        machine.lines = wants_lines.then(Vec::new);
+        let before = if watched { machine.fields() } else { Vec::new() };
+        self.has_run.set(true);
+        arguments.insert(0, Argument::Me);
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        let result = machine.call(name, arguments, &mut host);
+        let mut shared = self.shared.borrow_mut();
+        shared.last = Some(self.outbox.me);
+        if let Some(handler) = begun {
+            shared.recorder.end((self.outbox.me, cx.now), handler, machine);
+        } else if watched {
+            let lines = machine.lines.take().unwrap_or_default();
+            shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
+        }
+        match result {
+            Ok(_) => shared.publish(self.outbox.me, machine),
+            // A Byzantine node may as well stop.
+            Err(_) if self.is_byzantine => self.machine = None,
+            Err(error) => shared.fail(self.outbox.me, cx.now, error),
+        }
+    }
+}

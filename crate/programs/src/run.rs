@@ -1,0 +1,240 @@
+//! A run of a program, and the lines that it prints.
+
+use crate::log::Committed;
+use crate::node::{ProgramNode, nodes};
+use crate::output::{Output, Printed, ProgramPart};
+use crate::params::{KEY, ProgramConfig, Stop};
+use crate::properties::NodeState;
+use crate::supervisor::{Handle, Judge};
+use crate::watch::Recorder;
+use bivouac_interpreter::{Budget, Error, Gauge, Machine, Problem};
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::Judgement;
+use bivouac_protocol::report::RunError;
+use bivouac_protocol::{Part, ProtocolReport, ProtocolRun, Scenario, TracedRun};
+use bivouac_scenario::model::ProblemKind;
+use bivouac_scenario::{InputError, ValueName, ValueTable};
+use bivouac_sim::engine::{Engine, Faults, Setup};
+use bivouac_sim::trace::{Record, Trace};
+use bivouac_sim::{NodeId, Tick};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The most lines of output that are kept. One more line, `…`, stands for the rest.
+const PRINTED_MAX: usize = 1_000;
+
+/// Of how many messages the report has the fields.
+const REPORTED_MAX: usize = 10_000;
+
+/// How many bytes a byte of output counts. The report copies it several times, and may escape it.
+const PRINTED_BYTES: u64 = 32;
+
+/// What all nodes of a run write to, and no program can read.
+#[derive(Debug)]
+pub(crate) struct Shared {
+    pub(crate) config: Rc<ProgramConfig>,
+    pub(crate) values: Rc<RefCell<ValueTable>>,
+    output: Output,
+    pub(crate) budget: Budget,
+    /// How many timers all nodes have set so far.
+    pub(crate) timers_set: u64,
+    /// Whether a node has tossed a coin or drawn a random number.
+    pub(crate) uses_chance: bool,
+    pub(crate) recorder: Recorder,
+    /// The node that has run the last handler, until its gauges are read.
+    pub(crate) last: Option<NodeId>,
+    /// What properties read of each node; empty if they are not judged.
+    pub(crate) states: Vec<NodeState>,
+    /// Whether one of them has changed since the monitor saw them.
+    pub(crate) has_changed: bool,
+    /// The budget of the properties in Python, and of the copies for them.
+    pub(crate) judging: Budget,
+    /// Whether those are still called.
+    pub(crate) copies_fields: bool,
+}
+
+impl Shared {
+    pub(crate) fn of_run(scenario: &Scenario) -> Rc<RefCell<Self>> {
+        let letters = || ValueTable::letters(scenario.values);
+        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
+        let config: &ProgramConfig = scenario.config();
+        let budget = Budget::new(config.steps_max);
+        let shared = Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
+        shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
+        shared
+    }
+
+    pub(crate) fn with(
+        config: Rc<ProgramConfig>,
+        values: Rc<RefCell<ValueTable>>,
+        budget: Budget,
+    ) -> Rc<RefCell<Self>> {
+        Rc::new(RefCell::new(Self {
+            output: Output::default(),
+            judging: budget.sibling(),
+            budget,
+            timers_set: 0,
+            uses_chance: false,
+            recorder: Recorder::new(&config),
+            last: None,
+            config,
+            values,
+            states: Vec::new(),
+            has_changed: false,
+            copies_fields: true,
+        }))
+    }
+
+    /// Copies what properties read of a node.
+    pub(crate) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
+        let Some(state) = self.states.get_mut(node as usize) else { return };
+        let module = self.config.properties.as_ref().filter(|_| self.copies_fields);
+        let new = NodeState {
+            committed: if self.config.has_log {
+                Committed::of(machine)
+            } else {
+                Committed::default()
+            },
+            fields: module.map(|module| Rc::new(module.fields(machine, &self.judging))),
+        };
+        // If the copies have used up the budget, the next call of a property says so.
+        self.has_changed |= module.is_some() && self.judging.spend(0).is_err();
+        if new != *state {
+            (*state, self.has_changed) = (new, true);
+        }
+    }
+
+    pub(crate) fn error(&self) -> Option<&RunError> {
+        self.output.error.as_ref()
+    }
+
+    pub(crate) fn take_error(&mut self) -> Option<RunError> {
+        self.output.error.take()
+    }
+
+    pub(crate) fn has_failed(&self) -> bool {
+        self.output.error.is_some()
+    }
+
+    /// Ends the run: no node does anything after that.
+    pub(crate) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
+        let error = InputError::of_program(KEY, &self.config.text, error);
+        self.output.error = Some(RunError { node, tick, error });
+    }
+
+    pub(crate) fn print(&mut self, node: NodeId, tick: Tick, text: &str) -> Result<(), Problem> {
+        let text = match self.output.printed.len() {
+            ..PRINTED_MAX => text,
+            PRINTED_MAX => "…",
+            _ => return Ok(()),
+        };
+        self.budget.allocate(PRINTED_BYTES * text.len() as u64)?;
+        self.output.printed.push(Printed { node, tick, text: text.into() });
+        Ok(())
+    }
+}
+
+/// A run of a program.
+pub(crate) struct ProgramRun {
+    engine: Box<Engine>,
+    shared: Rc<RefCell<Shared>>,
+    judge: Rc<RefCell<Judge>>,
+    is_over: bool,
+}
+
+impl ProgramRun {
+    pub(crate) fn begin(scenario: &Scenario, record: Record) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let shared = Shared::of_run(scenario);
+        let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
+        let is_observed = config.stop == Stop::Agreed;
+        let setup = Setup {
+            observer: is_observed.then(|| scenario.observer(scenario.slot_ticks(), config.rounds)),
+            rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
+            supervisor: Some(Box::new(Handle(judge.clone()))),
+            ..scenario.setup(record)
+        };
+        let mut engine = Engine::new(setup, nodes(scenario, &shared));
+        if config.stop == Stop::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
+            engine.end_when_all_decided(scenario.n);
+        }
+        Self { engine, shared, judge, is_over: false }
+    }
+}
+
+impl ProtocolRun for ProgramRun {
+    fn engine(&self) -> &Engine {
+        &self.engine
+    }
+
+    fn has_failed(&self) -> bool {
+        self.judge.borrow().has_failed()
+    }
+
+    fn terminated(&self) -> Option<Tick> {
+        self.judge.borrow().terminated
+    }
+
+    fn uses_chance(&self) -> bool {
+        self.shared.borrow().uses_chance
+    }
+
+    fn steps(&self) -> u64 {
+        self.shared.borrow().budget.total_steps()
+    }
+
+    fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
+        let node = self.shared.borrow_mut().last.take()?;
+        self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.gauges(out);
+        Some(node)
+    }
+}
+
+impl TracedRun for ProgramRun {
+    fn trace(&self) -> &Trace {
+        self.engine.trace()
+    }
+
+    fn faults(&self) -> &Faults {
+        self.engine.faults()
+    }
+
+    fn advance(&mut self, budget: u32) -> bool {
+        if !self.is_over && self.engine.advance(budget) {
+            self.is_over = true;
+            self.judge.borrow_mut().finish(&self.engine);
+        }
+        self.is_over
+    }
+
+    fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
+        self.shared.borrow().values.borrow().names()
+    }
+
+    fn judge(&self, _scenario: &Scenario) -> Judgement {
+        self.judge.borrow().judgement()
+    }
+
+    fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
+        let engine = self.engine();
+        let fields = &engine.trace().descriptions().fields;
+        let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
+        let output = Output { fields, ..self.shared.borrow().output.clone() };
+        let agreed = engine.observation().and_then(|seen| seen.reached);
+        let report = match agreed.filter(|_| output.error.is_none()) {
+            // The value that a node holds counts as its decision, unless it has decided.
+            Some(round) => {
+                let held = engine.held().into_iter().zip(&engine.trace().tally().decided);
+                let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
+                ProtocolReport::of_decisions(decisions.collect(), round)
+            }
+            None => ProtocolReport::of_trace(scenario, engine.trace()),
+        };
+        ProtocolReport {
+            limit: Limit::of(scenario, engine),
+            error: output.error.clone(),
+            part: Part::new(ProgramPart { output }),
+            ..report
+        }
+    }
+}

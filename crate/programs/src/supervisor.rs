@@ -1,0 +1,241 @@
+//! What goes on around the nodes of a program. After each handler the monitor is shown the new
+//! state, the client makes its next request, and the end of the run is set.
+//!
+//! Only a setting ends a run, never a violation. Neither reads the fault model.
+
+use crate::log::Client;
+use crate::params::{ProgramConfig, Stop};
+use crate::properties::{State, properties};
+use crate::run::Shared;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Judgement, Kind, Monitor, Verdict};
+use bivouac_protocol::properties::Role;
+use bivouac_protocol::violation::End;
+use bivouac_scenario::model::ProblemKind;
+use bivouac_sim::engine::{Engine, Supervisor};
+use bivouac_sim::{NodeId, Round, Tick};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The time that a program has if nothing else is known, in delays of a message.
+pub const USUAL_DELAYS: Tick = 2_000;
+/// The same in its longest timers.
+const USUAL_TIMERS: Tick = 100;
+/// With a deadline, a run goes on for so many rounds after termination.
+pub const GRACE_ROUNDS: Round = 2;
+
+/// The same in ticks.
+pub fn grace(deadline: Tick) -> Tick {
+    deadline.div_ceil(100)
+}
+
+/// The monitor of a run, with the state that it has seen last.
+#[derive(Debug)]
+pub(crate) struct Judge {
+    config: Rc<ProgramConfig>,
+    monitor: Monitor<State>,
+    state: State,
+    /// The roles before the start.
+    first_roles: Vec<Role>,
+    client: Option<Client>,
+    /// The `timeout` that the scenario gives itself, and its `delay`.
+    timeout: Option<Tick>,
+    delay: Tick,
+    /// Whether the run gets a limit of time although the scenario has none.
+    may_be_endless: bool,
+    /// When a node has decided first.
+    first_decision: Option<Tick>,
+    /// Since when all has happened that must happen eventually, if anything must.
+    pub(crate) terminated: Option<Tick>,
+    has_begun: bool,
+}
+
+/// The engine's handle on it.
+#[derive(Debug)]
+pub(crate) struct Handle(pub(crate) Rc<RefCell<Judge>>);
+
+impl Supervisor for Handle {
+    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
+        let mut judge = self.0.borrow_mut();
+        judge.state.shared.borrow_mut().recorder.close(engine.trace());
+        if judge.state.shared.borrow().has_failed() {
+            return;
+        }
+        if judge.update(engine, node) {
+            judge.show(engine, None);
+        }
+        if engine.is_open() {
+            judge.request(engine);
+            judge.set_end(engine);
+        }
+    }
+}
+
+impl Judge {
+    pub(crate) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Self {
+        let (config, state) = (shared.borrow().config.clone(), State::new(scenario, shared));
+        let has_timers = config.program.defines("wake") && !config.has_rounds();
+        Self {
+            monitor: Monitor::new(properties(scenario)),
+            first_roles: state.decisions.roles.clone(),
+            state,
+            client: config.has_client.then(|| Client::new(scenario)),
+            timeout: scenario.until.filter(|_| scenario.settings.has("until")),
+            delay: scenario.network.delay,
+            may_be_endless: scenario.until.is_none() && (has_timers || config.has_client),
+            first_decision: None,
+            terminated: None,
+            has_begun: false,
+            config,
+        }
+    }
+
+    /// Whether safety is violated, or there is an error.
+    pub(crate) fn has_failed(&self) -> bool {
+        self.monitor.judgement.error.is_some()
+            || self.state.shared.borrow().has_failed()
+            || self.monitor.verdicts(Kind::Always).any(|it| it == Verdict::Violated)
+    }
+
+    pub(crate) fn judgement(&self) -> Judgement {
+        let mut judgement = self.monitor.judgement.clone();
+        if let Some(error) = self.state.shared.borrow().error() {
+            judgement.abandon(error.clone().into());
+        }
+        judgement
+    }
+
+    /// Reads what a step has changed in this node, or in any. Says whether there is something.
+    fn update(&mut self, engine: &Engine, node: Option<NodeId>) -> bool {
+        let mut has_changed = std::mem::take(&mut self.state.shared.borrow_mut().has_changed);
+        let ids = match node.filter(|_| std::mem::replace(&mut self.has_begun, true)) {
+            Some(node) => node..node + 1,
+            None => 0..self.first_roles.len() as NodeId,
+        };
+        for id in ids {
+            has_changed |= self.update_node(engine, id);
+        }
+        let State { log, shared, decisions, crashed, .. } = &mut self.state;
+        // It is unknown whether a node committed before it crashed in this handler.
+        if let Some(id) = node.filter(|_| self.config.has_log).map(|node| node as usize)
+            && decisions.roles[id] != Role::Byzantine
+            && !crashed[id]
+        {
+            log.update(id as NodeId, &shared.borrow().states[id].committed, engine);
+        }
+        has_changed
+    }
+
+    fn update_node(&mut self, engine: &Engine, node: NodeId) -> bool {
+        let (State { decisions, crashed, .. }, id) = (&mut self.state, node as usize);
+        let (faults, before) =
+            (engine.faults(), (decisions.roles[id], decisions.values[id], crashed[id]));
+        crashed[id] = faults.crashed(node);
+        decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
+        decisions.roles[id] = match self.first_roles[id] {
+            _ if faults.has_turned(node) => Role::Byzantine,
+            Role::Correct if !faults.is_correct(node) => Role::Crashed,
+            Role::Correct if crashed[id] || before.0 != Role::Correct => Role::Restarted,
+            first => first,
+        };
+        if decisions.values[id].is_some() && decisions.roles[id] != Role::Byzantine {
+            self.first_decision.get_or_insert(engine.now());
+        }
+        before != (decisions.roles[id], decisions.values[id], crashed[id])
+    }
+
+    fn show(&mut self, engine: &Engine, end: Option<End>) {
+        self.state.is_disturbed =
+            engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
+        self.monitor.observe(engine.now(), &self.state, end);
+        if self.monitor.judgement.error.is_none()
+            && let Some(mut error) = self.state.property_error()
+        {
+            error.tick = engine.now();
+            self.monitor.judgement.error = Some(error);
+            self.state.shared.borrow_mut().copies_fields = false;
+            // The properties before the failed one are not known any more, either.
+            self.monitor.observe(engine.now(), &self.state, end);
+        }
+    }
+
+    fn request(&mut self, engine: &mut Engine) {
+        if let Some(client) = self.client.as_mut().filter(|_| !engine.faults().awaits_request()) {
+            let is_open = |command: &str| self.state.lacking(&[command]).next().is_some();
+            if let Some(entry) = client.request(engine.now(), is_open) {
+                engine.schedule(entry);
+            }
+        }
+    }
+
+    /// When this much time has passed after the network has stabilised. Time-outs that doubled
+    /// until then need time in proportion.
+    fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
+        // A faulty sender may begin its broadcast at any time.
+        let is_free =
+            self.config.problem == ProblemKind::ReliableBroadcast && self.state.has_faulty_sender();
+        4 * engine.faults().stable().max(self.first_decision.filter(|_| is_free).unwrap_or(0))
+            + ticks
+    }
+
+    fn set_end(&mut self, engine: &mut Engine) {
+        let is_done = self.monitor.judgement.terminated
+            && self.monitor.verdicts(Kind::Eventually).next().is_some()
+            && !engine.faults().awaits_recovery();
+        self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
+        // A function `eventually_` must still hold when all faults are over.
+        let done = self.terminated.filter(|_| !self.config.has_eventually());
+        let end = match (self.config.deadline, done) {
+            (Some(deadline), Some(tick)) => {
+                engine.limit_rounds(GRACE_ROUNDS);
+                tick + grace(deadline)
+            }
+            (Some(deadline), None) => self.after(deadline, engine),
+            (None, Some(_))
+                if self.config.problem == ProblemKind::Log && self.config.stop == Stop::Decided =>
+            {
+                return engine.halt();
+            }
+            (None, _) if self.may_be_endless => {
+                let usual = (USUAL_DELAYS * self.delay).max(USUAL_TIMERS * engine.longest_timer());
+                self.after(usual, engine)
+            }
+            (None, _) => return,
+        };
+        engine.end_before(end.min(self.timeout.unwrap_or(end)));
+    }
+
+    /// Judges the last state of the run.
+    pub(crate) fn finish(&mut self, engine: &Engine) {
+        if self.state.shared.borrow().has_failed() {
+            return;
+        }
+        self.update(engine, None);
+        // Once an observer sees all hold one value, that counts as their decision.
+        if engine.observation().is_some_and(|seen| seen.reached.is_some()) {
+            let values = self.state.decisions.values.iter_mut().zip(engine.held());
+            values.for_each(|(decision, held)| *decision = decision.or(held));
+        }
+        self.show(engine, self.end(engine));
+    }
+
+    /// `None` if a mere limit has stopped the run.
+    fn end(&self, engine: &Engine) -> Option<End> {
+        let (faults, chance) = (engine.faults(), self.state.shared.borrow().uses_chance);
+        let last_round = End::Rounds { rounds: self.config.rounds, chance };
+        if let Some(seen) = engine.observation() {
+            let is_last = seen.rounds >= self.config.rounds;
+            return seen.reached.map(|_| End::Stop).or(is_last.then_some(last_round));
+        }
+        let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
+        let due = due.filter(|&due| self.timeout.is_none_or(|timeout| due <= timeout));
+        if engine.is_open() && !faults.awaits_request() && !faults.awaits_recovery() {
+            Some(if engine.announces_rounds() { last_round } else { End::Rest })
+        } else if due.is_some_and(|due| engine.is_open() || due <= engine.now()) {
+            Some(End::Deadline { chance })
+        } else {
+            let has_goal = self.monitor.verdicts(Kind::Eventually).next().is_some();
+            (has_goal && self.monitor.judgement.terminated).then_some(End::Stop)
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The conditions under which a theorem guarantees the properties of an algorithm.
+
+use crate::Scenario;
+use serde::Serialize;
+
+/// One condition of a theorem: `left` must be at least `right`
+/// (Lamport 1982, Theorem 1; Ben-Or 1983; Nakamoto 2008, section 11).
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Condition {
+    /// `n>=3m+1`, `m>=traitors`, `n>=3f+1`, `n>=5f+1`, `n>=2f+1` or `f>=faulty`;
+    /// `honest_power>faulty_power`; `block_gap>=10*delay`, in ticks.
+    pub name: &'static str,
+    /// The greater side.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub left: u64,
+    /// The lesser side.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub right: u64,
+    /// Whether it holds.
+    pub holds: bool,
+}
+
+impl Condition {
+    /// The condition that `left` is at least `right`.
+    pub fn at_least(name: &'static str, left: u64, right: u64) -> Self {
+        Self { name, left, right, holds: left >= right }
+    }
+}
+
+/// The conditions of a scenario's protocol. Nodes that the schedule
+/// makes faulty count as faulty.
+pub fn conditions(scenario: &Scenario) -> Vec<Condition> {
+    let scenario = &scenario.with_faulty(&scenario.made_faulty());
+    scenario.protocol.conditions(scenario)
+}

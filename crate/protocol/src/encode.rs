@@ -1,0 +1,417 @@
+//! The trace as one buffer: a JSON header that names the columns, then the columns.
+//!
+//! The buffer begins with the eight bytes `BIVOUAC1`, the length of the header as a little-endian
+//! u32, and the header. The columns start at the next multiple of eight. Their offsets count from
+//! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
+//! are u32, or f64 (exact up to 2^53) if the run is too long for that.
+
+use crate::monitor::{PropertyInfo, VerdictEvent};
+use crate::run::Run;
+use crate::{Family, Part, Scenario};
+use bivouac_scenario::ValueName;
+use bivouac_sim::fields::MessageKind;
+use bivouac_sim::network::topology::Graph;
+use bivouac_sim::trace::{
+    CHANGE_NAMES, Changes, EventKind, NONE, OUTCOME_NAMES, RoundSpan, Texts, Ticks, Trace,
+};
+use bivouac_sim::{NodeId, Tick};
+use serde::Serialize;
+use std::borrow::Cow::{self, Borrowed};
+use std::collections::BTreeMap;
+
+/// The version of this format.
+pub const VERSION: u32 = 2;
+const MAGIC: &[u8; 8] = b"BIVOUAC1";
+
+/// The header of the buffer.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedHeader"))]
+pub struct Header {
+    /// The version of the format.
+    pub version: u32,
+    /// The canonical text of the scenario.
+    pub scenario: String,
+    /// The value of every key that has one, as in the text, with the defaults filled in.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub settings: BTreeMap<&'static str, String>,
+    /// The names that the scenario gives to the first nodes.
+    pub names: Vec<String>,
+    /// The digest of the run, sixteen hexadecimal digits.
+    pub digest: String,
+    /// How many nodes.
+    pub n: u32,
+    /// The algorithm's name.
+    pub algorithm: &'static str,
+    /// The algorithm's family.
+    pub family: Family,
+    /// Whether everybody can reach everybody.
+    pub complete: bool,
+    /// Whether the messages are recorded. A large vote among neighbours has only its values.
+    pub has_messages: bool,
+    /// How many of the nodes are clients. They have the last ids.
+    pub clients: u32,
+    /// The ids of the nodes that count as faulty, ascending: those that are Byzantine at any time,
+    /// and those that are crashed at the end.
+    pub faulty: Vec<NodeId>,
+    /// The Byzantine nodes at the start.
+    pub byzantine: Vec<NodeId>,
+    /// Details of the events of the fault schedule.
+    pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
+    /// What each node holds at the start, by number; empty among generals.
+    pub inputs: Vec<u8>,
+    /// The pairs of nodes that can reach each other; empty where all can.
+    pub edges: Vec<(NodeId, NodeId)>,
+    /// The tick of the last event.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub ticks: Tick,
+    /// How many rounds of messages.
+    pub rounds: u32,
+    /// The period of each round; empty if the run has no rounds.
+    pub round_spans: Vec<RoundSpan>,
+    /// The properties of the run.
+    pub properties: Vec<PropertyInfo>,
+    /// Each change of a verdict, by time.
+    pub verdicts: Vec<VerdictEvent>,
+    /// The names of the values, by number: letters, or literals of Python.
+    pub values: Vec<ValueName>,
+    /// How many of them the scenario has. A program computed the others.
+    pub scenario_values: u8,
+    /// The names of the kinds of event, by number.
+    pub kinds: &'static [&'static str],
+    /// The names of the outcomes of a message, by number.
+    pub outcomes: &'static [&'static str],
+    /// The kinds of message, by number.
+    pub message_kinds: Vec<MessageKind>,
+    /// The first message whose fields were not recorded, if the run has too many.
+    pub fields_truncated: Option<u32>,
+    /// The names of the kinds of change, by number.
+    pub change_kinds: &'static [&'static str],
+    /// The tick from which states and timers were not recorded, if the run has too many.
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub changes_truncated: Option<Tick>,
+    /// The names of the regions; empty if all nodes are equally far apart.
+    pub regions: Vec<String>,
+    /// The region of each node; empty if there are none.
+    pub region_of: Vec<u8>,
+    /// What the protocol adds.
+    #[serde(flatten)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub part: Part,
+    /// The tables by name, such as `events` and `messages`.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, Table>"))]
+    pub tables: BTreeMap<&'static str, Table>,
+}
+
+/// One table of the buffer.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Table {
+    /// How many entries each column has.
+    pub length: usize,
+    /// The columns by name.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, Column>"))]
+    pub columns: BTreeMap<&'static str, Column>,
+}
+
+/// One column of a table.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Column {
+    /// The width of its numbers: `u8`, `u16`, `u32` or `f64`.
+    #[serde(rename = "type")]
+    pub width: &'static str,
+    /// Where it starts, in bytes from the start of the data.
+    pub offset: usize,
+}
+
+/// Writes a run to a sink, piece by piece. The page does not have enough memory for a long trace
+/// and its whole buffer.
+///
+/// # Panics
+/// Never: a header is plain data.
+pub fn encode(run: &Run, out: &mut impl Sink) {
+    let scenario = run.scenario();
+    let mut columns = shared_columns(run.trace());
+    columns.extend(scenario.protocol.columns(scenario, run.trace()));
+    let (tables, size) = layout(&columns);
+    let header = serde_json::to_vec(&header(run, tables));
+    join(&header.expect("a header is plain data"), &columns, size, out);
+}
+
+/// The columns that the engine has written.
+fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
+    let events = trace.events();
+    let messages = trace.messages();
+    let ticks = |ticks| Cells::ticks(Borrowed(ticks), trace);
+    let mut columns = vec![
+        ("events", "time", ticks(&events.time)),
+        ("events", "kind", Cells::Bytes(Borrowed(&events.kind))),
+        ("events", "node", Cells::Nodes(Borrowed(&events.node))),
+        ("events", "peer", Cells::Nodes(Borrowed(&events.peer))),
+        ("events", "message", Cells::Numbers(Borrowed(&events.message))),
+        ("events", "cause", Cells::Numbers(Borrowed(&events.cause))),
+        ("events", "value", Cells::Bytes(Borrowed(&events.value))),
+        ("events", "round", Cells::Shorts(Borrowed(&events.round))),
+        ("messages", "from", Cells::Nodes(Borrowed(&messages.from))),
+        ("messages", "to", Cells::Nodes(Borrowed(&messages.to))),
+        ("messages", "value", Cells::Bytes(Borrowed(&messages.value))),
+        ("messages", "held", Cells::Bytes(Borrowed(&messages.held))),
+        ("messages", "round", Cells::Shorts(Borrowed(&messages.round))),
+        ("messages", "phase", Cells::Bytes(Borrowed(&messages.phase))),
+        ("messages", "queued", ticks(&messages.queued)),
+        ("messages", "departed", ticks(&messages.departed)),
+        ("messages", "arrived", ticks(&messages.arrived)),
+        ("messages", "outcome", Cells::Bytes(Borrowed(&messages.outcome))),
+        ("messages", "cause", Cells::Numbers(Borrowed(&messages.cause))),
+        ("messages", "path", Cells::Numbers(Borrowed(&messages.path))),
+        ("messages", "kind", Cells::Bytes(Borrowed(&trace.descriptions().kind))),
+        ("hops", "node", Cells::Shorts(Borrowed(trace.hops()))),
+    ];
+    columns.extend(texts("fields", "fields_utf8", &trace.descriptions().fields));
+    columns.extend(changes(trace.changes()));
+    if trace.has_network_columns() {
+        let details = &messages.details;
+        columns.extend([
+            ("events", "about", Cells::Numbers(Borrowed(&events.subject_id))),
+            ("messages", "about", Cells::Numbers(Borrowed(&details.subject_id))),
+            ("messages", "bytes", Cells::Numbers(Borrowed(&details.bytes))),
+            ("messages", "handled", ticks(&details.handled)),
+            ("messages", "contents", Cells::Numbers(Borrowed(&details.contents))),
+            ("messages", "count", Cells::Shorts(Borrowed(&details.count))),
+        ]);
+    }
+    let (signed, signers) = trace.signatures();
+    if !signed.is_empty() {
+        columns.push(("signatures", "message", Cells::Numbers(Borrowed(signed))));
+        columns.push(("signatures", "node", Cells::Nodes(Borrowed(signers))));
+    }
+    columns
+}
+
+/// The columns of the changes. Their ticks are always wide: timers may fire after the last event.
+fn changes(changes: &Changes) -> Vec<NamedColumn<'_>> {
+    let mut columns = vec![
+        ("changes", "time", Cells::WideTicks(Borrowed(&changes.time))),
+        ("changes", "node", Cells::Nodes(Borrowed(&changes.node))),
+        ("changes", "kind", Cells::Bytes(Borrowed(&changes.kind))),
+    ];
+    columns.extend(texts("change_names", "change_names_utf8", &changes.name));
+    columns.extend(texts("change_values", "change_values_utf8", &changes.value));
+    columns
+}
+
+fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
+    let (scenario, trace) = (run.scenario(), run.trace());
+    let regions = scenario.network.regions.as_ref();
+    Header {
+        version: VERSION,
+        scenario: scenario.text(),
+        settings: scenario.values_by_key(),
+        names: scenario.names.clone(),
+        digest: trace.digest(),
+        n: scenario.nodes(),
+        algorithm: scenario.algorithm_name(),
+        clients: scenario.clients(),
+        complete: scenario.graph == Graph::Complete,
+        has_messages: trace.has_messages(),
+        family: scenario.family(),
+        faulty: faulty(scenario, trace),
+        byzantine: scenario.faulty.clone(),
+        schedule: trace.details().to_vec(),
+        inputs: scenario.inputs.iter().map(|value| value.0).collect(),
+        edges: edges(scenario),
+        ticks: trace.ticks(),
+        rounds: trace.tally().rounds.into(),
+        round_spans: run.rounds(),
+        properties: scenario.properties(),
+        verdicts: run.judgement().events,
+        values: run.value_names(),
+        scenario_values: scenario.values,
+        kinds: &scenario.registry.event_names,
+        outcomes: &OUTCOME_NAMES,
+        message_kinds: trace.descriptions().kinds.clone(),
+        fields_truncated: trace.descriptions().truncated,
+        change_kinds: &CHANGE_NAMES,
+        changes_truncated: trace.changes().truncated,
+        regions: regions.map(|it| it.names.clone()).unwrap_or_default(),
+        region_of: regions.map(|it| it.of.clone()).unwrap_or_default(),
+        part: scenario.protocol.header_part(scenario),
+        tables,
+    }
+}
+
+/// The nodes that count as faulty: those at the start, and those that the schedule made
+/// faulty.
+fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
+    if scenario.schedule.is_empty() {
+        return scenario.faulty.clone();
+    }
+    let mut more = Vec::new();
+    for (&kind, &node) in trace.events().kind.iter().zip(&trace.events().node) {
+        if [EventKind::CORRUPT, EventKind::RESTORE, EventKind::CRASH].iter().any(|&it| it.0 == kind)
+        {
+            more.push(node);
+        } else if kind == EventKind::RESTART.0 {
+            more.remove(more.iter().rposition(|&id| id == node).expect("it has crashed"));
+        }
+    }
+    scenario.with_faulty(&more).faulty
+}
+
+/// The edges of a graph in which not everybody reaches everybody.
+fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
+    if scenario.graph == Graph::Complete {
+        return Vec::new();
+    }
+    let neighbours = scenario.neighbours().into_iter().enumerate();
+    let upward = |(one, list): (usize, Vec<NodeId>)| {
+        let one = one as NodeId;
+        list.into_iter().filter(move |&two| two > one).map(move |two| (one, two))
+    };
+    neighbours.flat_map(upward).collect()
+}
+
+/// The most bytes that are written at a time.
+const PIECE: usize = 1 << 16;
+
+/// Receives a buffer piece by piece.
+pub trait Sink {
+    /// Reserves memory for all bytes that will come.
+    fn reserve(&mut self, bytes: usize);
+    /// Writes the next bytes.
+    fn write(&mut self, bytes: &[u8]);
+}
+
+impl Sink for Vec<u8> {
+    fn reserve(&mut self, bytes: usize) {
+        self.reserve_exact(bytes);
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        self.extend_from_slice(bytes);
+    }
+}
+
+/// A column's numbers, and how wide each is written.
+pub enum Cells<'a> {
+    /// Written as u8.
+    Bytes(Cow<'a, [u8]>),
+    /// Written as u16.
+    Shorts(Cow<'a, [u16]>),
+    /// Ids of nodes, written as u16. No scenario has more nodes.
+    Nodes(Cow<'a, [NodeId]>),
+    /// Written as u32.
+    Numbers(Cow<'a, [u32]>),
+    /// Written as i32.
+    Signed(Cow<'a, [i32]>),
+    /// Ticks, written as u32.
+    Ticks(Cow<'a, Ticks>),
+    /// Ticks, written as f64.
+    WideTicks(Cow<'a, Ticks>),
+}
+
+impl<'a> Cells<'a> {
+    /// Ticks within a run: in 32 bits, unless `trace` is too long for them.
+    pub fn ticks(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
+        if trace.ticks() < Tick::from(NONE) { Self::Ticks(ticks) } else { Self::WideTicks(ticks) }
+    }
+
+    fn length(&self) -> usize {
+        match self {
+            Self::Bytes(values) => values.len(),
+            Self::Shorts(values) => values.len(),
+            Self::Nodes(values) | Self::Numbers(values) => values.len(),
+            Self::Signed(values) => values.len(),
+            Self::Ticks(values) | Self::WideTicks(values) => values.len(),
+        }
+    }
+
+    /// The name of the width, and how many bytes that is.
+    fn width(&self) -> (&'static str, usize) {
+        match self {
+            Self::Bytes(_) => ("u8", 1),
+            Self::Shorts(_) | Self::Nodes(_) => ("u16", 2),
+            Self::Numbers(_) | Self::Ticks(_) => ("u32", 4),
+            Self::Signed(_) => ("i32", 4),
+            Self::WideTicks(_) => ("f64", 8),
+        }
+    }
+
+    fn write(&self, out: &mut impl Sink) {
+        match self {
+            Self::Bytes(values) => out.write(values),
+            Self::Shorts(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::Nodes(values) => {
+                numbers(out, values.iter(), |&value| (value as u16).to_le_bytes());
+            }
+            Self::Numbers(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::Signed(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::Ticks(values) => {
+                numbers(out, values.iter(), |value| (value as u32).to_le_bytes());
+            }
+            Self::WideTicks(values) => {
+                numbers(out, values.iter(), |value| (value as f64).to_le_bytes());
+            }
+        }
+    }
+}
+
+/// Writes numbers in pieces, so that no column is in memory twice.
+fn numbers<T, const N: usize>(
+    out: &mut impl Sink,
+    values: impl Iterator<Item = T>,
+    bytes: impl Fn(T) -> [u8; N],
+) {
+    let mut piece = Vec::with_capacity(PIECE);
+    for value in values {
+        piece.extend(bytes(value));
+        if piece.len() + N > PIECE {
+            out.write(&piece);
+            piece.clear();
+        }
+    }
+    out.write(&piece);
+}
+
+/// A column: the name of its table, its own name, and its cells.
+pub type NamedColumn<'a> = (&'static str, &'static str, Cells<'a>);
+
+/// A column of texts as two tables: where each text starts and ends, and the bytes of all.
+fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [NamedColumn<'a>; 3] {
+    [
+        (table, "start", Cells::Numbers(Borrowed(&of.start))),
+        (table, "end", Cells::Numbers(Borrowed(&of.end))),
+        (utf8, "byte", Cells::Bytes(Borrowed(of.joined.as_bytes()))),
+    ]
+}
+
+/// The place of each column, and the size of all columns in bytes.
+fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
+    let mut tables: BTreeMap<&'static str, Table> = BTreeMap::new();
+    let mut offset = 0_usize;
+    for (table, name, cells) in columns {
+        offset = offset.next_multiple_of(8);
+        let (width, bytes) = cells.width();
+        let table = tables.entry(*table).or_default();
+        table.length = cells.length();
+        table.columns.insert(name, Column { width, offset });
+        offset += cells.length() * bytes;
+    }
+    (tables, offset)
+}
+
+fn join(header: &[u8], columns: &[NamedColumn], size: usize, out: &mut impl Sink) {
+    let head = MAGIC.len() + 4 + header.len();
+    let start = head.next_multiple_of(8);
+    out.reserve(start + size);
+    out.write(MAGIC);
+    out.write(&(header.len() as u32).to_le_bytes());
+    out.write(header);
+    let mut written = head;
+    for (_, _, cells) in columns {
+        let padding = written.next_multiple_of(8) - written;
+        out.write(&[0; 8][..padding]);
+        cells.write(out);
+        written += padding + cells.length() * cells.width().1;
+    }
+}

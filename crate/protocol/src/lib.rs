@@ -1,0 +1,211 @@
+//! What all algorithms share: the trait [`Protocol`], the [`Scenario`], properties and their
+//! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
+//! [`Registry`], and each protocol adds its own [`Part`] to a report.
+
+mod algorithm;
+pub mod conditions;
+pub mod cost;
+pub mod encode;
+pub mod limit;
+pub mod monitor;
+mod part;
+pub mod preview;
+pub mod properties;
+mod registry;
+pub mod report;
+pub mod rounding;
+pub mod run;
+pub mod run_result;
+pub mod scenario;
+pub mod violation;
+
+pub use algorithm::{Algorithm, AlgorithmStep, Family, OF_A_MESSAGE, STEP, Speed};
+pub use part::Part;
+pub use registry::Registry;
+pub use report::ProtocolReport;
+pub use run::{EngineRun, ProtocolRun, TracedRun};
+pub use scenario::Scenario;
+
+use crate::conditions::Condition;
+use crate::cost::{Cost, MESSAGES_MAX};
+use crate::encode::NamedColumn;
+use crate::monitor::PropertyInfo;
+use crate::run_result::RunResult;
+use bivouac_scenario::params::Param;
+use bivouac_scenario::{Allowed, ParamReader};
+use bivouac_sim::NodeId;
+use bivouac_sim::message_key::MessageKey;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use std::any::Any;
+use std::fmt;
+use std::sync::Arc;
+
+/// The major version of Bivouac. From 1.0 on, results change only together with it.
+pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION_MAJOR"), 10) {
+    Ok(version) => version,
+    Err(_) => panic!("Cargo's versions are numbers"),
+};
+
+/// A protocol. Every scenario that it is asked about is one of its own.
+pub trait Protocol: Sync {
+    /// Its name and all else that is the same for every scenario.
+    fn algorithm(&self) -> &'static Algorithm;
+
+    /// Its parameters, beside those that every scenario has. `n` and `until` must be among
+    /// them. Nodes have inputs only with `groups::INPUTS`, and lie only with `groups::strategy`.
+    fn params(&self) -> Vec<Param>;
+
+    /// Reads its parameters. A value that the table allows, but the nodes do not, is
+    /// refused.
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
+
+    /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
+
+    /// How many messages a run sends.
+    fn cost(&self, scenario: &Scenario) -> Cost;
+
+    /// Sets up a run, its first messages in the queue.
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
+
+    // The other methods have defaults.
+
+    /// Brings the settings into their canonical form, before they are read. That form may name
+    /// another algorithm.
+    fn normalize(&self, _reader: &mut ParamReader) {}
+
+    /// To how many nodes its client is linked at most; 0 if it has no client.
+    fn client_links(&self, _config: &Config) -> u32 {
+        0
+    }
+
+    /// Sets what its parameters imply for the rest of a scenario that has just been read, such as a
+    /// default time limit. That must not depend on the seed.
+    fn adjust(&self, _scenario: &mut Scenario) {}
+
+    /// The most messages that a run sends. After that no node sends any more.
+    fn message_limit(&self) -> u128 {
+        MESSAGES_MAX
+    }
+
+    /// The conditions under which a theorem guarantees its properties.
+    fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
+        Vec::new()
+    }
+
+    /// The value of a key that was not given and follows from others.
+    fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
+        None
+    }
+
+    /// What would be allowed in place of a message to a node that the protocol does not have.
+    fn message_error(&self, key: &MessageKey, _to: NodeId, _n: u32, _: &Config) -> Option<Allowed> {
+        matches!(key, MessageKey::Path(_))
+            .then(|| Allowed::OnlyWith { needs: vec!["alg=om".into()] })
+    }
+
+    /// The period of each round of a recorded run.
+    fn rounds(&self, _scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        trace.rounds_of_nodes(true)
+    }
+
+    /// Sets up a run without an engine, if the scenario is too large to record each message. Its
+    /// trace has only what the nodes do with their values.
+    fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+        None
+    }
+
+    /// The result of a run, computed without an engine. It is faster and equals the engine's result
+    /// in every bit. `None` where that is not possible.
+    fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
+        None
+    }
+
+    /// The fields that it adds to the preview of a scenario.
+    fn preview_part(&self, _scenario: &Scenario) -> Part {
+        Part::default()
+    }
+
+    /// The fields that it adds to the header of an encoded trace.
+    fn header_part(&self, _scenario: &Scenario) -> Part {
+        Part::default()
+    }
+
+    /// The columns that it adds to an encoded trace.
+    fn columns(&self, _scenario: &Scenario, _trace: &Trace) -> Vec<NamedColumn<'static>> {
+        Vec::new()
+    }
+}
+
+impl dyn Protocol {
+    /// Its name in a scenario's text.
+    pub fn name(&self) -> &'static str {
+        self.algorithm().name
+    }
+}
+
+/// The nodes of a scenario, as far as a protocol's parameters depend on them.
+#[derive(Clone, Copy, Debug)]
+pub struct Members<'a> {
+    /// How many, without clients.
+    pub n: u32,
+    /// The ids of the faulty, ascending.
+    pub faulty: &'a [NodeId],
+    /// The scenario's seed.
+    pub seed: u64,
+}
+
+impl fmt::Debug for dyn Protocol {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl PartialEq for dyn Protocol {
+    fn eq(&self, other: &Self) -> bool {
+        self.name() == other.name()
+    }
+}
+
+impl Eq for dyn Protocol {}
+
+/// The parameters of one protocol.
+#[derive(Clone)]
+pub struct Config(Arc<dyn AnyConfig>);
+
+trait AnyConfig: Any + Send + Sync {
+    fn equals(&self, other: &dyn AnyConfig) -> bool;
+}
+
+impl<T: Any + Send + Sync + PartialEq> AnyConfig for T {
+    fn equals(&self, other: &dyn AnyConfig) -> bool {
+        (other as &dyn Any).downcast_ref::<T>() == Some(self)
+    }
+}
+
+impl Config {
+    /// Hides the type of some parameters.
+    pub fn new<T: Any + Send + Sync + PartialEq>(parameters: T) -> Self {
+        Self(Arc::new(parameters))
+    }
+
+    /// The parameters, if they are of this type.
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        (&*self.0 as &dyn Any).downcast_ref()
+    }
+}
+
+/// Without the parameters: with them the page would load the names of all types within.
+impl fmt::Debug for Config {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str("Config")
+    }
+}
+
+impl PartialEq for Config {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.equals(&*other.0)
+    }
+}
+
+impl Eq for Config {}

@@ -1,0 +1,291 @@
+//! What the properties of all algorithms share: which nodes count, the predicates on their values,
+//! and the replay that shows a monitor each state of a finished run.
+
+use crate::Scenario;
+use crate::monitor::{Judgement, Monitor, Outcome, Property};
+use crate::scenario::Strategy;
+use crate::violation::{End, Reason, Violation};
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Value};
+
+/// How a node has failed so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// Not at all.
+    Correct,
+    /// It has crashed, and runs again. It has to terminate.
+    Restarted,
+    /// It has crashed, or is faulty and will only crash. Its input and its decision count.
+    Crashed,
+    /// It may lie, so nothing of it counts.
+    Byzantine,
+}
+
+/// The nodes at one moment, without clients, each with the value that a property is about.
+#[derive(Clone, Debug)]
+pub struct Nodes<T> {
+    /// The role of each node, by id.
+    pub roles: Vec<Role>,
+    /// The value of each node, by id; `None` while it has none.
+    pub values: Vec<Option<T>>,
+    /// Whether node 0 is a commander, who decides nothing.
+    pub has_commander: bool,
+}
+
+/// Gives a value its name, for a violation.
+pub type Names<'a> = &'a dyn Fn(Value) -> String;
+
+impl<T: Copy + PartialEq> Nodes<T> {
+    /// The nodes before the start. None has a value.
+    pub fn of(scenario: &Scenario) -> Self {
+        let only_crash = scenario.strategy == Strategy::Crash;
+        let mut roles = vec![Role::Correct; scenario.n as usize];
+        for &node in &scenario.faulty {
+            roles[node as usize] = if only_crash { Role::Crashed } else { Role::Byzantine };
+        }
+        Self { values: vec![None; roles.len()], roles, has_commander: false }
+    }
+
+    /// The same nodes with these values. Those of clients are left out.
+    #[must_use]
+    pub fn with(mut self, values: impl IntoIterator<Item = Option<T>>) -> Self {
+        self.values.iter_mut().zip(values).for_each(|(own, value)| *own = value);
+        self
+    }
+
+    fn those(&self, counts: impl Fn(Role) -> bool) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        let all = (0..).zip(self.roles.iter().zip(&self.values)).skip(self.has_commander.into());
+        all.filter(move |(_, (role, _))| counts(**role)).map(|(node, (_, value))| (node, *value))
+    }
+
+    /// The nodes that are not Byzantine.
+    pub fn honest(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        self.those(|role| role != Role::Byzantine)
+    }
+
+    /// The nodes that have to terminate.
+    pub fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+        self.those(|role| matches!(role, Role::Correct | Role::Restarted))
+    }
+
+    /// The different values of the correct nodes, each with the first node that has it.
+    pub fn distinct(&self) -> Vec<(NodeId, Option<T>)> {
+        let mut found: Vec<(NodeId, Option<T>)> = Vec::new();
+        for (node, value) in self.correct() {
+            if found.iter().all(|(_, other)| *other != value) {
+                found.push((node, value));
+            }
+        }
+        found
+    }
+
+    /// Every correct node has a value; for decisions, that is termination.
+    pub fn all_have_one(&self, otherwise: Reason) -> Outcome {
+        let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
+        match waiting.collect::<Vec<_>>() {
+            waiting if !waiting.is_empty() => Violation::new(otherwise, waiting, Vec::new()).into(),
+            _ if self.correct().next().is_none() => Outcome::Vacuous,
+            _ => Outcome::Held,
+        }
+    }
+
+    /// The outcome if no value so far is wrong. It is open while more can come.
+    fn so_far(&self, is_over: bool) -> Outcome {
+        if !is_over && self.correct().any(|(_, value)| value.is_none()) {
+            Outcome::Open
+        } else if self.honest().any(|(_, value)| value.is_some()) {
+            Outcome::Held
+        } else {
+            Outcome::Vacuous
+        }
+    }
+}
+
+/// The first two of these nodes that have different values.
+fn differing(
+    nodes: impl Iterator<Item = (NodeId, Option<Value>)>,
+    reason: Reason,
+    name: Names,
+) -> Option<Outcome> {
+    let mut values = nodes.filter_map(|(node, value)| Some((node, value?)));
+    let (first, one) = values.next()?;
+    let (last, other) = values.find(|&(_, other)| other != one)?;
+    Some(Violation::new(reason, vec![first, last], vec![name(one), name(other)]).into())
+}
+
+impl Nodes<Value> {
+    /// No two nodes that are not Byzantine decide differently, also if one crashes later: uniform
+    /// agreement, and Lamport's IC1.
+    pub fn agreement(&self, is_over: bool, name: Names) -> Outcome {
+        differing(self.honest(), Reason::Disagreement, name).unwrap_or_else(|| self.so_far(is_over))
+    }
+
+    /// The same for the nodes that never crash. Only the end of the run shows which these are.
+    pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Outcome {
+        match differing(self.those(|role| role == Role::Correct), Reason::Disagreement, name) {
+            Some(_) if !is_over => Outcome::Open,
+            found => found.unwrap_or_else(|| self.so_far(is_over)),
+        }
+    }
+
+    /// The correct nodes that hold a value hold the same one.
+    pub fn convergence(&self, is_over: bool, name: Names) -> Outcome {
+        differing(self.correct(), Reason::Different, name).unwrap_or_else(|| self.so_far(is_over))
+    }
+
+    /// `objection` finds nothing wrong with the decision of any node that is not Byzantine.
+    pub fn validity(
+        &self,
+        is_over: bool,
+        objection: impl Fn(NodeId, Value) -> Option<Violation>,
+    ) -> Outcome {
+        let found = self.honest().find_map(|(node, value)| objection(node, value?));
+        found.map_or_else(|| self.so_far(is_over), Outcome::from)
+    }
+
+    /// If node 0 has not failed, its order is decided: Lamport's IC2.
+    pub fn obeys(&self, order: Value, is_over: bool, name: Names) -> Outcome {
+        if self.roles[0] != Role::Correct {
+            return Outcome::Vacuous;
+        }
+        self.decides_only(order, Reason::NotOrder, is_over, name)
+    }
+
+    /// If all these inputs are the same value, that is decided.
+    pub fn keeps_unanimous(
+        &self,
+        mut inputs: impl Iterator<Item = Value>,
+        is_over: bool,
+        name: Names,
+    ) -> Outcome {
+        match inputs.next() {
+            Some(first) if inputs.all(|other| other == first) => {
+                self.decides_only(first, Reason::NotUnanimous, is_over, name)
+            }
+            _ => Outcome::Vacuous,
+        }
+    }
+
+    fn decides_only(&self, wanted: Value, reason: Reason, is_over: bool, name: Names) -> Outcome {
+        self.validity(is_over, |node, value| {
+            let values = || vec![name(value), name(wanted)];
+            (value != wanted).then(|| Violation::new(reason, vec![node], values()))
+        })
+    }
+}
+
+/// The judgement on one state that is the last of its run, as an evaluator computes it.
+pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<End>) -> Judgement {
+    let mut monitor = Monitor::new(properties);
+    monitor.observe(0, state, end);
+    monitor.judgement
+}
+
+/// From this event of the trace on, this node has this value.
+pub type Change<T> = (usize, NodeId, Option<T>);
+
+/// The changes that the events of one kind make, such as the decisions.
+pub fn changes(trace: &Trace, kind: EventKind) -> Vec<Change<Value>> {
+    let events = trace.events();
+    let change =
+        |(_, event): (_, usize)| (event, events.node[event], Some(Value(events.value[event])));
+    trace.events_of(&[kind]).map(change).collect()
+}
+
+/// A finished run of a built-in algorithm, whose states can be shown to a monitor.
+pub struct Replay<'a> {
+    trace: &'a Trace,
+    /// From this event on, this node has this role.
+    faults: Vec<(usize, NodeId, Role)>,
+    end: Option<End>,
+}
+
+impl<'a> Replay<'a> {
+    /// The replay of `trace`. `end` is `None` if a limit has stopped the run before its end.
+    pub fn new(scenario: &Scenario, trace: &'a Trace, end: Option<End>) -> Self {
+        let kinds = [EventKind::CRASH, EventKind::RESTART, EventKind::CORRUPT, EventKind::RESTORE];
+        let fault = |(kind, event): (EventKind, usize)| {
+            let node = trace.events().node[event];
+            let role = match kind {
+                EventKind::CRASH => Role::Crashed,
+                EventKind::RESTART if scenario.is_honest(node) => Role::Restarted,
+                EventKind::RESTART => return None,
+                _ => Role::Byzantine,
+            };
+            (node < scenario.n).then_some((event, node, role))
+        };
+        let faults = trace.events_of(&kinds).filter_map(fault).collect();
+        Self { trace, faults, end }
+    }
+
+    /// Judges the run in which the values of `nodes` change like this, in the order of the events.
+    pub fn judge<T: Copy + PartialEq>(
+        &self,
+        properties: Vec<Property<Nodes<T>>>,
+        mut nodes: Nodes<T>,
+        changes: Vec<Change<T>>,
+    ) -> Judgement {
+        let mut monitor = Monitor::new(properties);
+        let tick = |event: usize| self.trace.events().time.at(event);
+        let mut faults = self.faults.iter().peekable();
+        let mut changes = changes.into_iter();
+        monitor.observe(0, &nodes, None);
+        let mut counts = Counts::of(&nodes);
+        loop {
+            let change = changes.next();
+            let is_earlier = |fault: &&(usize, _, _)| change.is_none_or(|it| fault.0 < it.0);
+            while let Some(&(event, node, role)) = faults.next_if(is_earlier) {
+                if nodes.roles[node as usize] != Role::Byzantine {
+                    nodes.roles[node as usize] = role;
+                    counts = Counts::of(&nodes);
+                    monitor.observe(tick(event), &nodes, None);
+                }
+            }
+            let Some((event, node, value)) = change else { break };
+            let Some(own) = nodes.values.get_mut(node as usize) else { continue };
+            let before = std::mem::replace(own, value);
+            let matters = match nodes.roles[node as usize] {
+                _ if nodes.has_commander && node == 0 => false,
+                Role::Correct | Role::Restarted => counts.replace(before, value),
+                role => role == Role::Crashed,
+            };
+            if matters {
+                monitor.observe(tick(event), &nodes, None);
+            }
+        }
+        monitor.observe(self.trace.ticks(), &nodes, self.end);
+        monitor.judgement
+    }
+}
+
+/// How many correct nodes have each value. No predicate depends on more than which values there
+/// are, so a replay need not look at all nodes after each change.
+struct Counts<T>(Vec<(Option<T>, usize)>);
+
+impl<T: Copy + PartialEq> Counts<T> {
+    fn of(nodes: &Nodes<T>) -> Self {
+        let mut counts = Self(Vec::new());
+        nodes.correct().for_each(|(_, value)| _ = counts.add(value));
+        counts
+    }
+
+    /// Says whether the value is new.
+    fn add(&mut self, value: Option<T>) -> bool {
+        let Some((_, count)) = self.0.iter_mut().find(|entry| entry.0 == value) else {
+            self.0.push((value, 1));
+            return true;
+        };
+        *count += 1;
+        false
+    }
+
+    /// Says whether the set of values has changed.
+    fn replace(&mut self, before: Option<T>, value: Option<T>) -> bool {
+        let (is_new, length) = (self.add(value), self.0.len());
+        self.0.retain_mut(|(other, count)| {
+            *count -= usize::from(*other == before);
+            *count > 0
+        });
+        is_new || self.0.len() < length
+    }
+}

@@ -1,0 +1,108 @@
+//! The protocols that a scenario may name, and the tables that follow from them.
+
+use crate::Protocol;
+use crate::report::{MISSED_ENTRIES, Measure};
+use bivouac_scenario::params::{Param, ParamTable};
+use bivouac_sim::trace::EventKind;
+use std::fmt;
+
+/// A list of protocols. Parsing takes it, and each [`Scenario`](crate::Scenario) keeps a reference to it.
+///
+/// It leaks its lists of names, so make it once and keep it in a `static`.
+pub struct Registry {
+    /// Every protocol, in the order in which people choose between them.
+    pub protocols: Vec<&'static dyn Protocol>,
+    /// The parameters of all protocols.
+    pub params: ParamTable,
+    /// The names of all kinds of event, by number: those of the engine and of the protocols.
+    pub event_names: Vec<&'static str>,
+    /// Every measure that a report may have.
+    pub measures: Vec<Measure>,
+}
+
+impl Registry {
+    /// The registry of `main` and then `library`. An error about `alg` suggests only those of `main`.
+    ///
+    /// # Panics
+    /// If two kinds of event have the same number, if a step names an unknown kind of event, or if
+    /// a default is no value of its parameter's type.
+    pub fn new(main: &[&'static dyn Protocol], library: &[&'static dyn Protocol]) -> Self {
+        let protocols = [main, library].concat();
+        let event_names = event_names(&protocols);
+        for step in protocols.iter().flat_map(|protocol| protocol.algorithm().steps) {
+            for kind in step.kinds {
+                assert!(event_names.contains(kind), "the step {} has no event {kind}", step.name);
+            }
+        }
+        Self {
+            params: ParamTable::new(params(&protocols), names(&protocols).leak(), names(main)),
+            event_names,
+            measures: measures(&protocols),
+            protocols,
+        }
+    }
+
+    /// The protocol with a name that the table of parameters has accepted.
+    pub(crate) fn named(&self, name: &str) -> &'static dyn Protocol {
+        *self.protocols.iter().find(|protocol| protocol.name() == name).expect("a known name")
+    }
+}
+
+impl fmt::Debug for Registry {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.debug_list().entries(&self.protocols).finish()
+    }
+}
+
+/// A registry equals only itself.
+impl PartialEq for Registry {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Eq for Registry {}
+
+fn names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
+    protocols.iter().map(|protocol| protocol.name()).collect()
+}
+
+fn params(protocols: &[&'static dyn Protocol]) -> Vec<Param> {
+    let all = declared(protocols, Protocol::params);
+    all.into_iter().map(|(param, algorithms)| Param { algorithms, ..param }).collect()
+}
+
+fn measures(protocols: &[&'static dyn Protocol]) -> Vec<Measure> {
+    let mut all = declared(protocols, |protocol| protocol.algorithm().measures.concat());
+    all.extend(declared(protocols, |_| vec![MISSED_ENTRIES]));
+    all.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
+}
+
+fn event_names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
+    let own = declared(protocols, |protocol| protocol.algorithm().event_kinds.to_vec());
+    let mut names = Vec::new();
+    for &(kind, name) in own.iter().map(|(kind, _)| kind).chain(EventKind::EVENT_KINDS) {
+        let number = usize::from(kind.0);
+        names.resize(names.len().max(number + 1), "");
+        assert!(names[number].is_empty(), "{name} has the number of {}", names[number]);
+        names[number] = name;
+    }
+    names
+}
+
+/// The items that the protocols declare, each once, with the names of the protocols that declare it.
+fn declared<T: PartialEq>(
+    protocols: &[&'static dyn Protocol],
+    items_of: impl Fn(&'static dyn Protocol) -> Vec<T>,
+) -> Vec<(T, &'static [&'static str])> {
+    let mut items: Vec<(T, Vec<&'static str>)> = Vec::new();
+    for &protocol in protocols {
+        for item in items_of(protocol) {
+            match items.iter_mut().find(|(other, _)| *other == item) {
+                Some((_, names)) => names.push(protocol.name()),
+                None => items.push((item, vec![protocol.name()])),
+            }
+        }
+    }
+    items.into_iter().map(|(item, names)| (item, &*names.leak())).collect()
+}

@@ -1,0 +1,323 @@
+//! The report on a finished run, as the command prints it and the page reads it.
+
+use crate::limit::Limit;
+use crate::monitor::Verdicts;
+use crate::violation::{Reason, Violation};
+use crate::{Part, Scenario, TracedRun};
+use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
+use bivouac_sim::engine::Faults;
+use bivouac_sim::trace::{Missed, Tally, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
+use serde::{Serialize, Serializer};
+use std::collections::BTreeMap;
+
+/// The name of a value, or `None`.
+pub type Named = Option<&'static str>;
+
+/// The report on a finished run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedReport"))]
+pub struct Report {
+    /// The canonical text of the scenario.
+    pub scenario: String,
+    /// The major version of Bivouac.
+    pub engine: u32,
+    /// The digest of the whole run, sixteen hexadecimal digits.
+    pub digest: String,
+    /// How many messages there were.
+    pub messages: Counts,
+    /// How many rounds it took. Among generals these are rounds of messages; else they count until
+    /// the correct nodes agreed or decided, or until the run was given up.
+    pub rounds: Round,
+    /// The time of the last event. Like all times of a report, it is written in milliseconds.
+    #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub duration: Tick,
+    /// The limit at which the run has ended; `None` if it came to its own end.
+    pub limit: Option<Limit>,
+    /// The verdict on each property, by name.
+    #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, crate::monitor::Verdict>"))]
+    pub verdict: Verdicts,
+    /// Whether all has happened that must happen eventually.
+    #[serde(skip)]
+    pub terminated: bool,
+    /// How properties are violated, the earliest first.
+    pub violations: Vec<Violation>,
+    /// The error in a property in Python, if there is one. The run goes on without them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub property_error: Option<Violation>,
+    /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
+    /// what each node held when all correct ones held the same.
+    pub decisions: Vec<Option<ValueName>>,
+    /// One entry for each node.
+    pub nodes: Vec<NodeReport>,
+    /// Further measures by name.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
+    pub measures: BTreeMap<&'static str, u64>,
+    /// The effect of each entry of the schedule, in their order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<FaultReport>>"))]
+    pub schedule: Vec<FaultReport>,
+    /// The error with which a program failed, if one did.
+    #[serde(skip)]
+    pub error: Option<RunError>,
+    /// What the protocol adds.
+    #[serde(flatten)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub part: Part,
+}
+
+/// An error of a program that ended a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RunError {
+    /// The node whose program it was.
+    pub node: NodeId,
+    /// The moment.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub tick: Tick,
+    /// What is wrong, and in which line.
+    pub error: InputError,
+}
+
+/// Numbers of messages.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Counts {
+    /// How many were sent. Silence is not a message.
+    pub sent: u32,
+    /// How many arrived; `None` if the trace has no messages.
+    pub delivered: Option<u32>,
+    /// How many were lost or cut off; `None` if the trace has no messages.
+    pub dropped: Option<u32>,
+}
+
+/// One node of a run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct NodeReport {
+    /// Its id.
+    pub id: NodeId,
+    /// Whether it was never Byzantine, and is not crashed at the end.
+    pub correct: bool,
+    /// What it decided.
+    pub decision: Option<ValueName>,
+    /// What it holds at the end, if its protocol reports that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub holds: Option<ValueName>,
+    /// How many messages with each value reached it; empty if the trace has no messages.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
+    pub heard: BTreeMap<ValueName, u32>,
+}
+
+/// Reports on a finished run. A node that was Byzantine at any time, or crashed for good, counts as
+/// faulty.
+pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
+    let trace = run.trace();
+    let faults = run.faults();
+    let mut judgement = run.judge(scenario);
+    let scenario = &scenario.with_faulty(&faults.made_faulty());
+    let ProtocolReport { decisions, held, rounds, limit, mut measures, error, part } =
+        run.report(scenario, &judgement);
+    if !scenario.schedule.is_empty() {
+        let missed = faults.outcomes().filter(|(_, outcome)| outcome.is_err());
+        measures.insert(MISSED_ENTRIES.name, missed.count() as u64);
+    }
+    // What was measured before a program failed says nothing about the algorithm.
+    if judgement.error.take_if(|error| error.reason == Reason::Error).is_some() {
+        measures.clear();
+    }
+    let nodes = nodes(scenario, trace, &decisions, &held, &run.value_names(scenario));
+    Report {
+        scenario: scenario.text(),
+        engine: crate::MAJOR_VERSION,
+        digest: trace.digest(),
+        messages: counts(trace),
+        rounds,
+        duration: trace.ticks(),
+        limit: limit.or(judgement.limit),
+        violations: judgement.violations().cloned().collect(),
+        verdict: judgement.verdicts,
+        terminated: judgement.terminated,
+        property_error: judgement.error,
+        measures,
+        schedule: fault_reports(scenario, faults),
+        decisions: nodes.iter().map(|node| node.decision.clone()).collect(),
+        nodes,
+        error,
+        part,
+    }
+}
+
+/// Writes ticks as milliseconds.
+///
+/// # Errors
+/// Those of the serializer.
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature is serde's")]
+pub fn as_milliseconds<S: Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::Error> {
+    out.serialize_f64(milliseconds(*ticks))
+}
+
+/// The same for a time that may be missing.
+///
+/// # Errors
+/// Those of the serializer.
+#[allow(clippy::ref_option, reason = "the signature is serde's")]
+pub fn as_optional_milliseconds<S: Serializer>(
+    ticks: &Option<Tick>,
+    out: S,
+) -> Result<S::Ok, S::Error> {
+    ticks.map(milliseconds).serialize(out)
+}
+
+/// The names of some values.
+pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
+    values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
+}
+
+fn counts(trace: &Trace) -> Counts {
+    let Tally { sent, delivered, dropped, .. } = *trace.tally();
+    let known = |count| trace.has_messages().then_some(count);
+    Counts { sent, delivered: known(delivered), dropped: known(dropped) }
+}
+
+fn nodes(
+    scenario: &Scenario,
+    trace: &Trace,
+    decisions: &[Option<Value>],
+    held: &[Option<Value>],
+    names: &[ValueName],
+) -> Vec<NodeReport> {
+    let entry =
+        |(value, count): (Value, u32)| Some((names.get(usize::from(value.0))?.clone(), count));
+    let heard = |id: usize| {
+        let counts = trace.tally().heard_by(id as NodeId).filter(|_| trace.has_messages());
+        counts.filter_map(entry).collect()
+    };
+    let node = |id: usize| NodeReport {
+        id: id as NodeId,
+        correct: scenario.is_honest(id as NodeId),
+        decision: decisions[id].map(|value| scenario.value_name(names, value)),
+        holds: held.get(id).copied().flatten().map(|value| scenario.value_name(names, value)),
+        heard: heard(id),
+    };
+    (0..decisions.len()).map(node).collect()
+}
+
+/// The effect of one entry of the schedule.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct FaultReport {
+    /// The entry as the scenario writes it.
+    pub text: String,
+    /// Its event in the trace; `None` if it had no effect.
+    pub event: Option<u32>,
+    /// The time of that event.
+    #[serde(rename = "ms", serialize_with = "as_optional_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub tick: Option<Tick>,
+    /// Why it had no effect, if it had none.
+    pub missed: Option<Missed>,
+}
+
+/// One entry for each, in their order.
+fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
+    let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
+        text: entry_text(one, scenario.alphabet()),
+        event: outcome.ok().map(|(event, _)| event),
+        tick: outcome.ok().map(|(_, tick)| tick),
+        missed: outcome.err(),
+    };
+    faults.outcomes().map(report).collect()
+}
+
+/// What a protocol reports on a finished run. [`report`] makes the whole [`Report`] of it.
+#[derive(Clone, Debug)]
+pub struct ProtocolReport {
+    /// What each node decided, by id.
+    pub decisions: Vec<Option<Value>>,
+    /// What each node holds at the end, by id; empty if the report does not show that.
+    pub held: Vec<Option<Value>>,
+    /// How many rounds it took.
+    pub rounds: Round,
+    /// The limit at which it has ended, if there is one.
+    pub limit: Option<Limit>,
+    /// Further measures by name.
+    pub measures: Measures,
+    /// The error with which a program failed, if one did.
+    pub error: Option<RunError>,
+    /// The protocol's own fields of the report.
+    pub part: Part,
+}
+
+impl ProtocolReport {
+    /// The report on some decisions after this many rounds.
+    pub fn of_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
+        Self {
+            decisions,
+            held: Vec::new(),
+            rounds,
+            limit: None,
+            measures: Measures::new(),
+            error: None,
+            part: Part::default(),
+        }
+    }
+
+    /// The report on a run whose nodes decide by themselves.
+    pub fn of_trace(scenario: &Scenario, trace: &Trace) -> Self {
+        let tally = trace.tally();
+        let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
+        let rounds = rounds_until_decided(scenario, &tally.decided).unwrap_or(tally.rounds);
+        Self::of_decisions(decisions.collect(), rounds)
+    }
+}
+
+/// The round in which the last correct node decided. `None` if there are no rounds, or if a correct
+/// node has not decided. A commander never does.
+fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
+    let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
+    let rounds: Option<Vec<Round>> = scenario.correct_nodes().map(round).collect();
+    rounds?.into_iter().max().filter(|&last| last > 0)
+}
+
+/// Measures by name. All are whole numbers: counts, milliseconds, or shares per mille.
+pub type Measures = BTreeMap<&'static str, u64>;
+
+/// A measure: a whole number that a report may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Measure {
+    /// Its name in a report.
+    pub name: &'static str,
+    /// What it counts, such as `per_mille`.
+    pub unit: &'static str,
+    /// The algorithms whose runs may have it.
+    pub algorithms: &'static [&'static str],
+}
+
+/// The unit of a measure that is a value, by number: 0 is `a`. Tables write its letter.
+pub const VALUE: &str = "value";
+
+impl Measure {
+    /// Whether it is a value, and no quantity.
+    pub fn is_value(&self) -> bool {
+        self.unit == VALUE
+    }
+
+    /// The letter that `number` stands for, if this measure is a value.
+    pub fn letter(&self, number: u64) -> Option<&'static str> {
+        self.is_value().then(|| Alphabet::Letters.name(Value(number as u8)))
+    }
+}
+
+/// The measure that every algorithm has: the entries of the schedule that had no effect.
+pub(crate) const MISSED_ENTRIES: Measure = measure("missed_entries", "entries");
+
+/// Declares a measure. The registry fills in its algorithms.
+pub const fn measure(name: &'static str, unit: &'static str) -> Measure {
+    Measure { name, unit, algorithms: &[] }
+}

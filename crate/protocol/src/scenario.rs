@@ -1,0 +1,505 @@
+//! The scenario: everything that determines a run, read from one line of text.
+//!
+//! Each value is checked by the table of parameters, then all of them together. A [`Scenario`] that
+//! was read without an error is valid.
+
+use crate::cost::Cost;
+use crate::monitor::PropertyInfo;
+use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
+use bivouac_scenario::schedule::Limits;
+use bivouac_scenario::{
+    ATTACK, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings, Source,
+    TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
+};
+use bivouac_sim::adversary::{Adversary, Behaviour};
+use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
+use bivouac_sim::message_key::MessageKey;
+use bivouac_sim::network::topology::{self, Graph};
+use bivouac_sim::network::{Network, NetworkConfig};
+use bivouac_sim::omissions::Omissions;
+use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::trace::{Record, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+/// A valid scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scenario {
+    /// How many nodes there are, without a client. The commander of generals is node 0.
+    pub n: u32,
+    /// The ids of the faulty, ascending.
+    pub faulty: Vec<NodeId>,
+    /// What the faulty send.
+    pub strategy: Strategy,
+    /// The registry with which it was read.
+    pub registry: &'static Registry,
+    /// Its protocol.
+    pub protocol: &'static dyn Protocol,
+    /// The parameters of the protocol.
+    pub config: Config,
+    /// How many values there are to agree about.
+    pub values: u8,
+    /// What they are, unless they are letters or orders.
+    pub domain: Option<Arc<ValueTable>>,
+    /// What each node holds at the start; empty where the protocol has no inputs.
+    pub inputs: Vec<Value>,
+    /// How messages travel.
+    pub network: NetworkConfig,
+    /// The tick before which the run ends, if there is one.
+    pub until: Option<Tick>,
+    /// Who can reach whom.
+    pub graph: Graph,
+    /// To how many nodes the client is linked at most; 0 if there is no client. Its id is `n`.
+    pub client_links: u32,
+    /// The seed of a random graph.
+    pub graph_seed: u64,
+    /// The seed of all other randomness.
+    pub seed: u64,
+    /// The fault schedule, sorted.
+    pub schedule: Vec<ScheduleEntry>,
+    /// What adds entries to the schedule during the run. No text has one: a checker sets it.
+    pub fault_source: Option<SourceFactory>,
+    /// The moment at which the page opens the run.
+    pub at: Option<Tick>,
+    /// The title of the run.
+    pub title: Option<String>,
+    /// The names of the nodes.
+    pub names: Vec<String>,
+    /// The digest that the run is expected to have, or its beginning.
+    pub expected_digest: Option<String>,
+    /// The values that its text gives.
+    pub settings: Settings,
+}
+
+/// Makes the source of faults for a run.
+#[derive(Clone)]
+pub struct SourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
+
+impl fmt::Debug for SourceFactory {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str("SourceFactory")
+    }
+}
+
+impl PartialEq for SourceFactory {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Eq for SourceFactory {}
+
+/// The result of reading a text. If there are errors, the wrong keys of the scenario have their
+/// defaults.
+#[derive(Clone, Debug)]
+pub struct Reading {
+    /// The scenario of the valid part; `None` if not even the algorithm is known.
+    pub scenario: Option<Scenario>,
+    /// What is wrong.
+    pub errors: Vec<InputError>,
+    /// Notices about the scenario.
+    pub notices: Vec<Notice>,
+}
+
+impl Reading {
+    /// How many errors there are. A wrong checksum counts as one.
+    fn error_count(&self) -> usize {
+        self.errors.len() + self.notices.iter().filter(|notice| **notice == Notice::Cut).count()
+    }
+}
+
+impl Scenario {
+    /// Reads a text. Never panics and never allocates more than a small multiple of its length. If
+    /// a chat program has damaged the end of a link, it is repaired, with a notice.
+    pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
+        let text = text.trim_ascii();
+        let reading = Self::read_as_it_is(registry, text, source);
+        if reading.error_count() == 0 || text.len() > TEXT_MAX {
+            return reading;
+        }
+        let Some(repaired) = repaired(text) else { return reading };
+        let mut again = Self::read_as_it_is(registry, &repaired, source);
+        if again.error_count() >= reading.error_count() {
+            return reading;
+        }
+        again.notices.insert(0, Notice::Repaired);
+        again
+    }
+
+    fn read_as_it_is(registry: &'static Registry, text: &str, source: Source) -> Reading {
+        let (mut errors, mut notices) = (Vec::new(), Vec::new());
+        let settings = Settings::parse(&registry.params, text, source, &mut errors, &mut notices);
+        let scenario = settings.map(|mut settings| {
+            let errors = &mut errors;
+            let protocol = registry.named(settings.algorithm());
+            protocol.normalize(&mut ParamReader { settings: &mut settings, errors });
+            scenario(registry, settings, errors)
+        });
+        Reading { scenario, errors, notices }
+    }
+
+    /// The valid scenario in a text, or all that is wrong with it.
+    ///
+    /// # Errors
+    /// Every error of the text.
+    pub fn parse(registry: &'static Registry, text: &str) -> Result<Self, Vec<InputError>> {
+        let reading = Self::read(registry, text, Source::File);
+        match reading.scenario {
+            Some(scenario) if reading.errors.is_empty() => Ok(scenario),
+            _ => Err(reading.errors),
+        }
+    }
+
+    /// The valid scenario of some settings.
+    ///
+    /// # Errors
+    /// All that is wrong with them.
+    pub fn of(registry: &'static Registry, settings: Settings) -> Result<Self, Vec<InputError>> {
+        let mut errors = Vec::new();
+        let scenario = scenario(registry, settings, &mut errors);
+        if errors.is_empty() { Ok(scenario) } else { Err(errors) }
+    }
+
+    /// The scenario of the same text with another seed; `None` if that is not valid.
+    pub fn with_seed(&self, seed: u64) -> Option<Self> {
+        let mut settings = self.settings.clone();
+        settings.put("seed", ParamValue::Int(seed));
+        if depends_little_on_seed(self, &settings) {
+            return Some(reseeded(self, settings, seed));
+        }
+        Self::of(self.registry, settings).ok()
+    }
+
+    /// The same scenario with another number; `None` if that is not valid.
+    pub fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
+        let param = self.registry.params.find(key, self.settings.algorithm())?;
+        let mut settings = self.settings.clone();
+        settings.put(key, param.kind.read(key, &number.to_string()).ok()?);
+        Self::of(self.registry, settings).ok()
+    }
+
+    /// The canonical text: the table's order, defaults omitted.
+    pub fn text(&self) -> String {
+        self.settings.canonical()
+    }
+
+    /// All keys that have a value, with the value as text: given, by default, or derived from
+    /// others.
+    pub fn values_by_key(&self) -> BTreeMap<&'static str, String> {
+        let value = |key: &'static str| {
+            let given = self.settings.get(key).map(|setting| setting.text());
+            Some((key, given.or_else(|| self.derived(key))?))
+        };
+        self.settings.params().filter_map(|param| value(param.key)).collect()
+    }
+
+    /// The value of a key as it follows from others. Built-in algorithms have a usual fault model,
+    /// but that of a program is never guessed.
+    pub fn derived(&self, key: &str) -> Option<String> {
+        let is_program = self.has_program();
+        self.protocol.derived(self, key).or_else(|| match key {
+            "graph_seed" => Some(self.graph_seed.to_string()),
+            "degree" => match self.graph {
+                Graph::Regular { degree } => Some(degree.to_string()),
+                _ => None,
+            },
+            "faults" if !is_program => Some("byzantine".into()),
+            "timing" if !is_program => Some("sync".into()),
+            _ => None,
+        })
+    }
+
+    /// The properties of its run.
+    pub fn properties(&self) -> Vec<PropertyInfo> {
+        self.protocol.properties(self)
+    }
+
+    /// Whether only the faulty nodes keep a message from arriving as it was sent.
+    pub fn is_reliable(&self) -> bool {
+        let NetworkConfig { loss, miss, churn, .. } = self.network;
+        loss == 0 && miss == 0 && churn.is_none() && self.schedule.is_empty()
+    }
+
+    /// The algorithm's name in the text.
+    pub fn algorithm_name(&self) -> &'static str {
+        self.settings.algorithm()
+    }
+
+    /// The names of its values in reports, by number.
+    pub fn value_names(&self) -> Vec<ValueName> {
+        match &self.domain {
+            Some(domain) => domain.names(),
+            None => {
+                (0..self.values).map(|index| self.alphabet().name(Value(index)).into()).collect()
+            }
+        }
+    }
+
+    /// The name of a value, given the names of a run's values.
+    pub fn value_name(&self, names: &[ValueName], value: Value) -> ValueName {
+        let name = names.get(usize::from(value.0)).cloned();
+        name.unwrap_or_else(|| self.alphabet().name(value).into())
+    }
+
+    /// How its text calls values.
+    pub fn alphabet(&self) -> Alphabet {
+        self.protocol.algorithm().alphabet
+    }
+
+    /// The family of its algorithm.
+    pub fn family(&self) -> Family {
+        self.protocol.algorithm().family
+    }
+
+    /// Whether its nodes run a program in Python.
+    pub fn has_program(&self) -> bool {
+        self.protocol.algorithm().has_program
+    }
+
+    /// The parameters of its protocol, by their type.
+    ///
+    /// # Panics
+    /// If the protocol has parameters of another type.
+    pub fn config<T: 'static>(&self) -> &T {
+        self.config.get().expect("a protocol is asked only about its own scenarios")
+    }
+
+    /// How many clients there are: none or one.
+    pub fn clients(&self) -> u32 {
+        u32::from(self.client_links > 0)
+    }
+
+    /// How many nodes there are, with the client.
+    pub fn nodes(&self) -> u32 {
+        self.n + self.clients()
+    }
+
+    /// Whether a node is honest, at the start.
+    pub fn is_honest(&self, node: NodeId) -> bool {
+        self.faulty.binary_search(&node).is_err()
+    }
+
+    /// The nodes that are not faulty.
+    pub fn correct_nodes(&self) -> impl Iterator<Item = NodeId> {
+        (0..self.n).filter(|&node| self.is_honest(node))
+    }
+
+    /// The same scenario with more faulty nodes.
+    #[must_use]
+    pub fn with_faulty(&self, more: &[NodeId]) -> Self {
+        let mut scenario = self.clone();
+        scenario.faulty.extend(more.iter().filter(|&&node| node < self.n));
+        scenario.faulty.sort_unstable();
+        scenario.faulty.dedup();
+        scenario
+    }
+
+    /// The nodes that its schedule would make faulty.
+    pub fn made_faulty(&self) -> Vec<NodeId> {
+        let made_faulty = self.schedule.iter().filter_map(ScheduleEntry::makes_faulty);
+        made_faulty.filter(|&node| node < self.n).collect()
+    }
+}
+
+/// A graph that takes more random draws than this is not examined: it would take longer than the
+/// whole rest of a preview.
+const DRAWS_MAX: u64 = 10_000;
+
+choice! {
+    /// What faulty nodes send. All of them follow one strategy.
+    Strategy {
+        /// What the protocol says, as an honest node would.
+        Honest = "honest",
+        /// Always RETREAT.
+        Retreat = "retreat",
+        /// Always ATTACK.
+        Attack = "attack",
+        /// The next value after the true one; of two values, the other.
+        Flip = "flip",
+        /// The truth to receivers with an even id, the next value to the others.
+        Alternate = "alternate",
+        /// ATTACK or `a` to receivers with an even id, RETREAT or `b` to the others.
+        Split = "split",
+        /// A random value for each broadcast, the same to all receivers.
+        Random = "random",
+        /// A random value for each message.
+        Equivocate = "equivocate",
+        /// One random value for the whole run, the same to all.
+        Same = "same",
+        /// One random value for the whole run in phase 1, one for each round in phase 2.
+        Course = "course",
+        /// The truth, until the node crashes while it sends.
+        Crash = "crash",
+        /// Nothing.
+        Silent = "silent",
+        /// Payments that it passes on: half of the copies as they are, half with a changed content.
+        Tamper = "tamper",
+        /// The truth, but it sends nobody the blocks that it makes.
+        Withhold = "withhold",
+        /// A secret chain, which it publishes once that is longer than the public one.
+        Private = "private",
+        /// Blocks only once others have found one, too.
+        Selfish = "selfish",
+    }
+}
+
+/// Builds the scenario of some settings. What is wrong with it goes to `errors`.
+pub fn scenario(
+    registry: &'static Registry,
+    mut settings: Settings,
+    errors: &mut Vec<InputError>,
+) -> Scenario {
+    let protocol = registry.named(settings.algorithm());
+    let mut reader = ParamReader { settings: &mut settings, errors };
+    let n = reader.node_count();
+    let seed = reader.int("seed");
+    let faulty = reader.faulty(n, seed);
+    let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
+    let Algorithm { alphabet, has_program, proposals, .. } = *protocol.algorithm();
+    let (domain, inputs) = has_program.then(|| reader.program_values(n, seed)).flatten().unzip();
+    let letters = reader.settings.int("values").unwrap_or(2) as u8;
+    let values = domain.as_ref().map_or(letters, ValueTable::count);
+    let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
+    let client_links = protocol.client_links(&config);
+    let nodes = n + u32::from(client_links > 0);
+    let network = reader.network(n, nodes - n, seed);
+    let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
+    let schedule =
+        reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
+    let until = reader.settings.time("until");
+    let strategy = reader.settings.word("strategy").map_or(Strategy::Honest, Strategy::named);
+    let graph = reader.graph(n);
+    reader.check_model(n);
+    let names = reader.names(nodes);
+    let mut scenario = Scenario {
+        n,
+        faulty,
+        strategy,
+        registry,
+        protocol,
+        config,
+        values,
+        domain: domain.map(Arc::new),
+        inputs,
+        network,
+        until,
+        client_links,
+        graph,
+        graph_seed: settings.int("graph_seed").unwrap_or(seed),
+        seed,
+        schedule,
+        fault_source: None,
+        at: settings.time("at"),
+        title: settings.string("title"),
+        names,
+        expected_digest: settings.string("d"),
+        settings,
+    };
+    protocol.adjust(&mut scenario);
+    scenario
+}
+
+/// Whether the seed decides only which nodes are faulty, and what the protocol itself draws. Then
+/// the scenario is valid with every seed.
+fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
+    let counted = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
+    counted && first.inputs.is_empty() && first.network.regions.is_none()
+}
+
+/// The same scenario with another seed, without reading all values again: a sweep does this for
+/// each run.
+fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
+    let mut again = first.clone();
+    if settings.word("faulty").is_some() {
+        again.faulty = random_ids(first.n, first.faulty.len(), seed);
+    }
+    let members = Members { n: first.n, faulty: &again.faulty, seed };
+    let mut reader = ParamReader { settings: &mut settings, errors: &mut Vec::new() };
+    again.config = first.protocol.configure(&mut reader, &members);
+    again.seed = seed;
+    again.graph_seed = settings.int("graph_seed").unwrap_or(seed);
+    again.settings = settings;
+    again
+}
+
+/// The parts of the engine that a scenario describes.
+impl Scenario {
+    /// All that its engine needs beside the nodes, without rounds and without an observer.
+    pub fn setup(&self, record: Record) -> Setup {
+        let cost = Cost::of(self);
+        let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
+        let omissions = Omissions::new(&self.network, self.n, &self.faulty, self.seed);
+        Setup {
+            network: self.network(),
+            trace: Trace::new(record, self.nodes()).with_capacity(capacity),
+            faults: Faults::new(self.schedule.clone(), self.faulty.clone(), omissions),
+            adversary: self.adversary(),
+            seed: self.seed,
+            limit: self.protocol.message_limit() as u32,
+            until: self.until,
+            rounds: 0,
+            observer: None,
+            source: self.fault_source.as_ref().map(|factory| factory.0()),
+            supervisor: None,
+        }
+    }
+
+    /// The network at the start.
+    pub fn network(&self) -> Network {
+        Network::new(&self.network, self.nodes(), self.seed)
+    }
+
+    /// What chooses the messages of its faulty nodes.
+    pub fn adversary(&self) -> Adversary {
+        let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
+        Adversary::new(faulty, self.strategy.behaviour(self.alphabet()), self.values, self.seed)
+    }
+
+    /// The ticks that a node waits for one exchange of messages: the longest delay, and two more.
+    pub fn slot_ticks(&self) -> Tick {
+        2 + 2 * self.network.delay
+    }
+
+    /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
+    pub fn observer(&self, round_ticks: Tick, rounds: Round) -> Observer {
+        Observer::new(self.correct_nodes().collect(), &self.inputs, round_ticks, rounds)
+    }
+
+    /// The neighbours of each node and client.
+    pub fn neighbours(&self) -> topology::Neighbours {
+        topology::neighbours(&self.graph, self.n, self.client_links, self.graph_seed)
+    }
+
+    /// The connected components of the nodes. `None` if the graph is complete or too large.
+    pub fn groups(&self) -> Option<Vec<Vec<NodeId>>> {
+        let is_small = topology::draws(&self.graph, self.n) <= DRAWS_MAX;
+        (self.graph != Graph::Complete && is_small)
+            .then(|| topology::groups(&self.neighbours(), self.n))
+    }
+}
+
+impl Strategy {
+    /// What the strategy does to messages.
+    fn behaviour(self, alphabet: Alphabet) -> Behaviour {
+        let orders = alphabet == Alphabet::Orders;
+        match self {
+            // Miners carry out their strategies themselves.
+            Self::Honest | Self::Withhold | Self::Private | Self::Selfish => Behaviour::Honest,
+            Self::Retreat => Behaviour::Constant(RETREAT),
+            Self::Attack => Behaviour::Constant(ATTACK),
+            Self::Split if orders => Behaviour::Split(ATTACK, RETREAT),
+            Self::Split => Behaviour::Split(Value(0), Value(1)),
+            Self::Random => Behaviour::Random,
+            Self::Equivocate => Behaviour::Equivocate,
+            Self::Flip => Behaviour::Flip,
+            Self::Alternate => Behaviour::Alternate,
+            Self::Same => Behaviour::Same,
+            Self::Course => Behaviour::Course,
+            Self::Crash => Behaviour::Crash,
+            Self::Silent => Behaviour::Silent,
+            Self::Tamper => Behaviour::Tamper,
+        }
+    }
+}
