@@ -4,7 +4,7 @@
 use bivouac::topology::Neighbours;
 use bivouac::trace::EventKind;
 use bivouac::{
-    MessageKey, Network, NodeId, Omissions, Path, REGISTRY, Route, Run, Scenario, Step, Tick,
+    MessageKey, Network, NodeId, Omissions, Path, REGISTRY, Route, Run, Scenario, StepKey, Tick,
 };
 
 fn order() -> MessageKey {
@@ -42,7 +42,7 @@ fn a_receiver_misses_exactly_as_many_messages_of_a_phase_as_asked_for() {
     let scenario = Scenario::parse(&REGISTRY, "alg=ben-or&n=11&miss=3").expect("a scenario");
     let omissions = Omissions::new(&scenario.network, 11, &[], 1);
     for round in 1..50 {
-        let key = |from| MessageKey::Step(Step { round, phase: 2, from });
+        let key = |from| MessageKey::Step(StepKey { round, phase: 2, from });
         let missed = (0..11).filter(|&from| omissions.misses(&key(from), 4)).count();
         assert_eq!(missed, 3);
     }

@@ -1,24 +1,24 @@
 //! Small models that a model checker tries exhaustively, with the code of the protocols' own nodes:
 //! every order of deliveries, every random bit, every crash, every lie and every missing message.
 
-use bivouac::generals::om::{self, General, Report};
+use bivouac::generals::om::{self, General, OralMessage};
 use bivouac::votes::ben_or::{self, BenOrNode};
 use bivouac::votes::neighbours::Vote;
-use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, Step, Value};
+use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, StepKey, Value};
 use stateright::{Checker, Model};
 
 use crate::support::world::{CheckedNode, State, World};
 
 impl CheckedNode for BenOrNode {
     fn unpack(from: NodeId, (round, phase, _, value): &(u16, u8, Vec<u16>, Value)) -> Vote {
-        Vote::new(Step { round: *round, phase: *phase, from }, *value)
+        Vote::new(StepKey { round: *round, phase: *phase, from }, *value)
     }
 }
 
 impl CheckedNode for General {
-    fn unpack(_: NodeId, (_, _, hops, value): &(u16, u8, Vec<u16>, Value)) -> Report {
+    fn unpack(_: NodeId, (_, _, hops, value): &(u16, u8, Vec<u16>, Value)) -> OralMessage {
         let path = hops[1..].iter().fold(Path::from_origin(0), |path, &hop| path.then(hop.into()));
-        Report::new(path, *value)
+        OralMessage::new(path, *value)
     }
 }
 

@@ -14,7 +14,7 @@ use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source, escape};
 use serde::Serialize;
 use std::collections::BTreeMap;
-use table::{Entry, Table};
+use table::{Entry, TomlTable};
 
 macro_rules! sources {
     ($($name:literal)+) => {
@@ -104,7 +104,7 @@ impl Assignment {
             let error = InputError::too_long("assignment", source.len(), SOURCE_MAX);
             return Err(AssignmentError { line: 1, error });
         }
-        let file = Table::parse(&source, KEYS)?;
+        let file = TomlTable::parse(&source, KEYS)?;
         let title = file.get("title").translated(Entry::label)?;
         let task = file.get("task").translated(Entry::string)?;
         let start = file.get("start").string()?;
@@ -119,7 +119,7 @@ impl Assignment {
 
 impl AssignmentCase {
     /// The settings of a case win over those of the file, and its properties come after them.
-    fn read(registry: &'static Registry, file: &Table, case: &Table) -> Result<Self> {
+    fn read(registry: &'static Registry, file: &TomlTable, case: &TomlTable) -> Result<Self> {
         let both = |key| Ok([file.get(key).string_or_empty()?, case.get(key).string_or_empty()?]);
         let number = |key, min, max, default| {
             let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
@@ -201,8 +201,8 @@ fn model_keys(registry: &'static Registry) -> Vec<String> {
 
 /// An error in the properties of the file, which come first, or in those of the case.
 fn locate_in_properties(
-    file: &Table,
-    case: &Table,
+    file: &TomlTable,
+    case: &TomlTable,
     common: &str,
     error: InputError,
 ) -> AssignmentError {

@@ -25,7 +25,7 @@ pub use story::StoryStep;
 use bivouac_interpreter::Data;
 use bivouac_programs::ProgramConfig;
 use bivouac_protocol::scenario::{SourceFactory, scenario};
-use bivouac_protocol::violation::{End, Violation};
+use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
@@ -256,14 +256,14 @@ impl Checker {
 /// Timers that fire early put clocks apart, and the deadline gives nodes no time to make up for that.
 fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
     let is_early = |entry: &_| matches!(entry, &ScheduleEntry::At(_, Action::Timeout(..)));
-    matches!(violation.end, Some(End::Deadline { .. }))
+    matches!(violation.end, Some(RunEnd::Deadline { .. }))
         && engine.faults().outcomes().any(|(entry, _)| is_early(entry))
 }
 
 /// A built-in algorithm has no deadline. Its run may end too soon after the last fault to show that
 /// it does not terminate, so such a run is no counterexample.
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
-    matches!(violation.end, None | Some(End::Cycle { .. }))
+    matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
         || engine.is_open()
         || 2 * engine.faults().stable() <= engine.now()
 }

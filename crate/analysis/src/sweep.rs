@@ -12,7 +12,7 @@ mod table;
 
 pub use bivouac_protocol::run_result::RunResult;
 pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
-pub use grid::{Block, Cell, Grid};
+pub use grid::{Cell, Grid, SeedBlock};
 pub(crate) use sample::{ERROR, fact, sample_by};
 pub use sample::{RunSet, sample};
 pub use sums::Sums;
@@ -35,21 +35,21 @@ pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Me
 /// The result of each run of a block, in the order of its seeds; `None` for a run that is
 /// impossible, because its text is no scenario or it costs too much. Runs that can be evaluated
 /// without an engine are, unless the grid needs their duration.
-pub fn results(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
+pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
     results_by(result, grid, block)
 }
 
 /// The same by the engine alone. Tests compare both.
 #[doc(hidden)]
-pub fn results_by_engine(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
+pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     results_by(RunResult::by_engine, grid, block)
 }
 
 fn results_by(
     result: impl Fn(Scenario) -> Option<RunResult>,
     grid: &Grid,
-    block: &Block,
+    block: &SeedBlock,
 ) -> Vec<Option<RunResult>> {
     let scenarios = grid.scenarios(block.cell, block.seeds.clone());
     let measured = |scenario: Scenario| {

@@ -1,6 +1,6 @@
 //! `bivouac check`: searches for a run that violates a property, on all cores.
 
-use crate::input::{self, Input};
+use crate::input::{self, InputArguments};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
 use crate::sentences::{self, filled, visible};
@@ -37,9 +37,9 @@ const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct CheckArguments {
     #[command(flatten)]
-    input: Input,
+    input: InputArguments,
     /// How many random runs are tried at most.
     #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: u32,
@@ -62,18 +62,18 @@ pub(crate) struct Arguments {
     #[arg(long)]
     verbose: bool,
     /// What to print: sentences for people, or one line of JSON for each file.
-    #[arg(long, value_enum, default_value_t = Format::Text)]
-    format: Format,
+    #[arg(long, value_enum, default_value_t = CheckFormat::Text)]
+    format: CheckFormat,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Format {
+enum CheckFormat {
     Text,
     Json,
 }
 
 /// Checks each program, or the one scenario. Returns the highest exit code.
-pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
     arguments.threads.start()?;
     // A second Ctrl+C ends the process.
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
@@ -98,7 +98,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
             }
         };
         line["file"] = file.into();
-        if let Format::Json = arguments.format {
+        if let CheckFormat::Json = arguments.format {
             writeln!(out, "{line}")?;
         } else if let Some(text) = line["text"].as_str() {
             let (result, rest) = text.split_once('\n').unwrap_or((text, ""));
@@ -115,7 +115,10 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
     Ok(worst)
 }
 
-fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
+fn check_one(
+    input: &InputArguments,
+    arguments: &CheckArguments,
+) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
     let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
     let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
@@ -135,7 +138,7 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
 }
 
 /// The liars of random runs know more lies. So nothing holds before those runs have passed, too.
-fn report(checker: &Checker, arguments: &Arguments) -> Result<CheckReport, Vec<InputError>> {
+fn report(checker: &Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
     let of_all = arguments.exhaustive.then(|| search_all(checker, arguments).conclude(0));
     let of_all = of_all.transpose()?;
     if let Some(report) = of_all.clone().filter(|it| it.result != CheckResult::Holds) {
@@ -147,8 +150,8 @@ fn report(checker: &Checker, arguments: &Arguments) -> Result<CheckReport, Vec<I
     }
 }
 
-fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
-    let Arguments { timers, repeats, memory: megabytes, .. } = *arguments;
+fn search_all(checker: &Checker, arguments: &CheckArguments) -> Exhaustive {
+    let CheckArguments { timers, repeats, memory: megabytes, .. } = *arguments;
     let options = Options { timers, repeats, megabytes, ..Options::DEFAULT };
     let (mut search, bar) = (Exhaustive::new(checker, options), ProgressBar::new_spinner());
     while !search.advance(100) {

@@ -1,6 +1,6 @@
 //! `bivouac describe`: everything that a scenario can contain, and the columns of a sweep's tables.
 
-use crate::runs::{Column, ColumnType, identity_columns, result_columns};
+use crate::runs::{ColumnType, RunColumn, identity_columns, result_columns};
 use crate::{list, sentences};
 use bivouac::REGISTRY;
 use bivouac::sweep::{DISTRIBUTION, SHARE};
@@ -12,13 +12,13 @@ use std::io::{self, Write};
 #[derive(Serialize)]
 struct Tables {
     /// The columns of `--each cell`. A name stands for one column with each of its ends.
-    cell: Vec<Family>,
+    cell: Vec<ColumnGroup>,
     /// The columns of `--each run`.
-    run: Vec<RunColumn>,
+    run: Vec<DescribedColumn>,
 }
 
 #[derive(Serialize)]
-struct Family {
+struct ColumnGroup {
     name: &'static str,
     /// The ends of its columns' names.
     ends: &'static [&'static str],
@@ -27,7 +27,7 @@ struct Family {
 }
 
 #[derive(Serialize)]
-struct RunColumn {
+struct DescribedColumn {
     name: &'static str,
     #[serde(rename = "type")]
     kind: &'static str,
@@ -43,11 +43,11 @@ struct RunColumn {
 const KEY: &str = "A column for each key that varies. It has the name of the key.";
 const ONE: &[&str] = &[""];
 
-const fn counted(name: &'static str, help: &'static str) -> Family {
-    Family { name, ends: &SHARE, unit: "runs", help }
+const fn counted(name: &'static str, help: &'static str) -> ColumnGroup {
+    ColumnGroup { name, ends: &SHARE, unit: "runs", help }
 }
 
-const VERDICTS: [Family; 3] = [
+const VERDICTS: [ColumnGroup; 3] = [
     counted(
         "PROPERTY_held",
         "For each property: the runs in which it holds, of those in which it is not vacuous.",
@@ -83,10 +83,10 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
 const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
 
 fn tables() -> Tables {
-    let single = |name, help| Family { name, ends: ONE, unit: "runs", help };
-    let distribution = |name, unit, help| Family { name, ends: &DISTRIBUTION, unit, help };
+    let single = |name, help| ColumnGroup { name, ends: ONE, unit: "runs", help };
+    let distribution = |name, unit, help| ColumnGroup { name, ends: &DISTRIBUTION, unit, help };
     let mut cell = vec![
-        Family { name: "KEY", ends: ONE, unit: "", help: KEY },
+        ColumnGroup { name: "KEY", ends: ONE, unit: "", help: KEY },
         single("runs", "How many runs there were."),
         single(
             "refused",
@@ -102,21 +102,21 @@ fn tables() -> Tables {
     cell.extend(bivouac::sweep::measures(&REGISTRY).map(|of| {
         let help = sentences::text("measures", of.name);
         if of.is_value() {
-            Family { name: of.name, ends: &LETTERS, unit: "runs", help }
+            ColumnGroup { name: of.name, ends: &LETTERS, unit: "runs", help }
         } else {
             distribution(of.name, sentences::unit(of.unit), help)
         }
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \
                key, after key_ if another column has this name.";
-    let key = run_column(Column::new("KEY", ColumnType::Int, key));
-    let key = RunColumn { kind: "int64 or dictionary of strings", ..key };
+    let key = run_column(RunColumn::new("KEY", ColumnType::Int, key));
+    let key = DescribedColumn { kind: "int64 or dictionary of strings", ..key };
     let [first, second, scenario, seed] = identity_columns().map(run_column);
     let results = result_columns().into_iter().map(|(column, _)| run_column(column));
     Tables { cell, run: [first, second, key, scenario, seed].into_iter().chain(results).collect() }
 }
 
-fn run_column(Column { name, kind, unit, help, algorithms }: Column) -> RunColumn {
+fn run_column(RunColumn { name, kind, unit, help, algorithms }: RunColumn) -> DescribedColumn {
     let words = if let ColumnType::Text(words) = kind { words.to_vec() } else { Vec::new() };
-    RunColumn { name, kind: kind.name(), words, unit, help, algorithms }
+    DescribedColumn { name, kind: kind.name(), words, unit, help, algorithms }
 }

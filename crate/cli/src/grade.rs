@@ -27,7 +27,7 @@ const FILE_MAX: u64 = 1 << 20;
 
 /// What to grade.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct GradeArguments {
     /// A TOML file, or one of floodset, double-spend and raft-election.
     assignment: String,
     /// The programs in Python.
@@ -37,8 +37,8 @@ pub(crate) struct Arguments {
     #[arg(long)]
     case: Option<usize>,
     /// What to print.
-    #[arg(long, value_enum, default_value_t = Format::Table)]
-    format: Format,
+    #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
+    format: GradeFormat,
     /// Write to this file.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -47,7 +47,7 @@ pub(crate) struct Arguments {
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Format {
+enum GradeFormat {
     /// The counterexamples, then a table of points.
     Table,
     /// One row for each submission.
@@ -59,7 +59,7 @@ enum Format {
 }
 
 /// A case with its number, from 1.
-type Case<'a> = (usize, &'a AssignmentCase);
+type NumberedCase<'a> = (usize, &'a AssignmentCase);
 
 /// A submission with its results.
 struct Submission<'a> {
@@ -76,16 +76,17 @@ struct GradedCase<'a> {
 }
 
 /// Grades all submissions. Returns the exit code.
-pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     let assignment = read_assignment(&arguments.assignment)?;
     let all = (1..).zip(&assignment.cases);
-    let cases: Vec<Case> =
+    let cases: Vec<NumberedCase> =
         all.filter(|(number, _)| arguments.case.is_none_or(|it| it == *number)).collect();
     if let (Some(number), []) = (arguments.case, &cases[..]) {
         let count = assignment.cases.len();
         return Err(invalid_input(format!("--case {number}: the cases are 1 to {count}.")));
     }
-    if let (Format::Gradescope, count @ 2..) = (arguments.format, arguments.submissions.len()) {
+    if let (GradeFormat::Gradescope, count @ 2..) = (arguments.format, arguments.submissions.len())
+    {
         let error = format!("--format gradescope takes one submission, not {count}.");
         return Err(invalid_input(error));
     }
@@ -93,10 +94,10 @@ pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
     arguments.threads.start()?;
     let submissions = grade_all(&arguments.submissions, &cases);
     let write = match arguments.format {
-        Format::Table => formats::table,
-        Format::Csv => formats::csv,
-        Format::Json => formats::json,
-        Format::Gradescope => formats::gradescope,
+        GradeFormat::Table => formats::table,
+        GradeFormat::Csv => formats::csv,
+        GradeFormat::Json => formats::json,
+        GradeFormat::Gradescope => formats::gradescope,
     };
     write(&submissions, &mut out)?;
     out.finish()?;
@@ -133,7 +134,7 @@ fn read_submission(path: &Path) -> io::Result<String> {
     fs::read_to_string(path)
 }
 
-fn grade_all<'a>(paths: &[PathBuf], cases: &[Case<'a>]) -> Vec<Submission<'a>> {
+fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
     let count = (paths.len() * cases.len()) as u64;
     let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
     let submission = |path: &PathBuf| {
@@ -147,7 +148,7 @@ fn grade_all<'a>(paths: &[PathBuf], cases: &[Case<'a>]) -> Vec<Submission<'a>> {
 }
 
 /// Even a bug of Bivouac that a submission triggers costs only this case.
-fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
+fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> GradedCase<'a> {
     let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {

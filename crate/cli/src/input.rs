@@ -18,7 +18,7 @@ const DEFAULT_N: &str = "n=4";
 
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
-pub(crate) struct Input {
+pub(crate) struct InputArguments {
     /// Settings such as alg=om n=7 delay=10ms loss=5%. First may come a name of `bivouac
     /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
     ///
@@ -27,7 +27,7 @@ pub(crate) struct Input {
     words: Vec<String>,
 }
 
-impl Input {
+impl InputArguments {
     /// Whether the scenarios are the lines of standard input.
     pub(crate) fn is_list(&self) -> bool {
         self.words[0] == "-"

@@ -42,7 +42,7 @@ With several scenarios, the highest code counts.";
 /// Simulate how distributed systems agree, and why they fail to.
 #[derive(Parser)]
 #[command(name = "bivouac", version, after_help = EXIT_CODES)]
-struct Arguments {
+struct CommandLine {
     #[command(subcommand)]
     command: Command,
 }
@@ -50,20 +50,20 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Command {
     /// Open the page in a browser: its first lesson, or the run of a scenario or a program.
-    Open(open::Arguments),
+    Open(open::OpenArguments),
     /// Print the names of the algorithms, and of the examples.
     List,
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
-    Run(run::Arguments),
+    Run(run::RunArguments),
     /// Search the runs that a fault model allows for one that violates a property.
     #[command(after_help = check::EXIT_CODES)]
-    Check(check::Arguments),
+    Check(check::CheckArguments),
     /// Grade programs by the cases of an assignment.
     #[command(after_help = grade::EXIT_CODES)]
-    Grade(grade::Arguments),
+    Grade(grade::GradeArguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
-    Sweep(sweep::Arguments),
+    Sweep(sweep::SweepArguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
     Describe,
     /// Print a script with which a shell completes this command.
@@ -92,14 +92,14 @@ fn completions(shell: Shell) -> io::Result<u8> {
         "words" => argument.value_hint(ValueHint::FilePath),
         _ => argument,
     };
-    let mut command = Arguments::command().mut_subcommands(|it| it.mut_args(complete));
+    let mut command = CommandLine::command().mut_subcommands(|it| it.mut_args(complete));
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut command, "bivouac", &mut script);
     io::stdout().write_all(&script).map(|()| 0)
 }
 
 fn main() -> ExitCode {
-    let result = words().and_then(|words| match Arguments::parse_from(words).command {
+    let result = words().and_then(|words| match CommandLine::parse_from(words).command {
         Command::Open(arguments) => open::open(&arguments),
         Command::List => list::list(),
         Command::Run(arguments) => run::run(&arguments),

@@ -2,7 +2,7 @@
 //!
 //! The server has only the files of the page. A scenario is in the fragment of the address.
 
-use crate::input::{self, Input};
+use crate::input::{self, InputArguments};
 use crate::output::EXIT_INPUT;
 use crate::sentences;
 use bivouac::{REGISTRY, Source, preview};
@@ -34,9 +34,9 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 /// What to open.
 #[derive(clap::Args)]
 #[command(mut_arg("words", |words| words.required(false)))]
-pub(crate) struct Arguments {
+pub(crate) struct OpenArguments {
     #[command(flatten)]
-    input: Input,
+    input: InputArguments,
     /// The port on 127.0.0.1. Without it, the first free one from 8462 on.
     #[arg(long)]
     port: Option<u16>,
@@ -46,7 +46,7 @@ pub(crate) struct Arguments {
 }
 
 /// Serves the page until the command is stopped.
-pub(crate) fn open(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn open(arguments: &OpenArguments) -> io::Result<u8> {
     let Some(scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
     if SITE.read("index.html").is_none() {
         return Err(io::Error::other("the page is not built. To build it: cargo xtask build"));

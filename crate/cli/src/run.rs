@@ -1,6 +1,6 @@
 //! `bivouac run`: runs scenarios and prints their results.
 
-use crate::input::{self, Input};
+use crate::input::{self, InputArguments};
 use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
 use crate::{report, sentences};
 use bivouac::{InputError, REGISTRY, Report, Run, Source, preview};
@@ -10,13 +10,13 @@ use std::path::PathBuf;
 
 /// What to run and how to print it.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct RunArguments {
     #[command(flatten)]
-    input: Input,
+    input: InputArguments,
     /// What to print: a table for people, a JSON object, the events as CSV, or the changes of
     /// states and timers as CSV.
-    #[arg(long, value_enum, default_value_t = Format::Text)]
-    format: Format,
+    #[arg(long, value_enum, default_value_t = RunFormat::Text)]
+    format: RunFormat,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
     /// that the run can be repeated.
     #[arg(long)]
@@ -27,7 +27,7 @@ pub(crate) struct Arguments {
 }
 
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq)]
-enum Format {
+enum RunFormat {
     Text,
     Json,
     Csv,
@@ -35,7 +35,7 @@ enum Format {
 }
 
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
-pub(crate) fn run(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn run(arguments: &RunArguments) -> io::Result<u8> {
     let mut out = Output::open(arguments.out.as_deref())?;
     let mut worst = 0;
     if arguments.input.is_list() {
@@ -67,7 +67,7 @@ pub(crate) fn run(arguments: &Arguments) -> io::Result<u8> {
 }
 
 /// The scenario with the seed that the arguments ask for.
-fn seeded(text: String, arguments: &Arguments) -> io::Result<String> {
+fn seeded(text: String, arguments: &RunArguments) -> io::Result<String> {
     if !arguments.random_seed {
         return Ok(text);
     }
@@ -84,7 +84,7 @@ fn stdin_error(error: &io::Error) -> io::Error {
 fn run_one(
     text: &str,
     line: Option<usize>,
-    arguments: &Arguments,
+    arguments: &RunArguments,
     out: &mut Output,
 ) -> io::Result<u8> {
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
@@ -107,7 +107,7 @@ fn run_one(
     for error in &preview.errors {
         eprintln!("bivouac: {label}{}", sentences::error(error));
     }
-    if line.is_some() && arguments.format == Format::Json {
+    if line.is_some() && arguments.format == RunFormat::Json {
         let errors = preview.errors.iter().map(sentences::error_json);
         let notices = preview.notices.iter().filter(|notice| input::is_error(notice));
         writeln!(out, "{}", errors_json(errors.chain(notices.map(sentences::notice_json))))?;
@@ -124,11 +124,11 @@ fn run_one(
 fn unreadable(
     error: &InputError,
     number: usize,
-    format: Format,
+    format: RunFormat,
     out: &mut dyn Write,
 ) -> io::Result<u8> {
     eprintln!("bivouac: line {number}: {}", sentences::error(error));
-    if format == Format::Json {
+    if format == RunFormat::Json {
         writeln!(out, "{}", errors_json([sentences::error_json(error)]))?;
     }
     Ok(EXIT_INPUT)
@@ -151,19 +151,19 @@ fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
 fn write_run(
     run: &Run,
     report: &Report,
-    arguments: &Arguments,
+    arguments: &RunArguments,
     out: &mut Output,
 ) -> io::Result<()> {
     match arguments.format {
-        Format::Text => {
+        RunFormat::Text => {
             let heading = arguments.input.display(&report.scenario);
             out.styled(|out| report::text(&heading, report, run, out))
         }
-        Format::Json => {
+        RunFormat::Json => {
             serde_json::to_writer(&mut *out, report)?;
             writeln!(out)
         }
-        Format::States => report::changes_csv(run.trace().changes(), out),
-        Format::Csv => report::events_csv(run, out),
+        RunFormat::States => report::changes_csv(run.trace().changes(), out),
+        RunFormat::Csv => report::events_csv(run, out),
     }
 }

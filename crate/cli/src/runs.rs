@@ -2,14 +2,14 @@
 //! follow from the grid alone, so all shards have the same ones.
 
 use crate::sentences;
-use bivouac::sweep::{Block, DURATION, Grid, RunResult, measures, quoted};
+use bivouac::sweep::{DURATION, Grid, RunResult, SeedBlock, measures, quoted};
 use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
 /// A column of the table. `bivouac describe` lists them.
-pub(crate) struct Column {
+pub(crate) struct RunColumn {
     pub(crate) name: &'static str,
     pub(crate) kind: ColumnType,
     pub(crate) unit: &'static str,
@@ -18,7 +18,7 @@ pub(crate) struct Column {
     pub(crate) algorithms: Vec<&'static str>,
 }
 
-impl Column {
+impl RunColumn {
     pub(crate) fn new(name: &'static str, kind: ColumnType, help: &'static str) -> Self {
         Self { name, kind, unit: "", help, algorithms: Vec::new() }
     }
@@ -77,20 +77,20 @@ impl Field<'_> {
 }
 
 /// The columns that identify a run. The keys that vary come after the second.
-pub(crate) fn identity_columns() -> [Column; 4] {
+pub(crate) fn identity_columns() -> [RunColumn; 4] {
     let cell = "The number of the cell, from 0; the last key varies fastest.";
     let run = "The number of the run within its cell, from 0.";
     let scenario = "The scenario of the cell. To repeat the run, add &seed= and the run's seed.";
     [
-        Column::new("cell", ColumnType::Int, cell),
-        Column::new("run", ColumnType::Int, run),
-        Column::new("scenario", ColumnType::Text(&[]), scenario),
-        Column::new("seed", ColumnType::Seed, "The seed of the run."),
+        RunColumn::new("cell", ColumnType::Int, cell),
+        RunColumn::new("run", ColumnType::Int, run),
+        RunColumn::new("scenario", ColumnType::Text(&[]), scenario),
+        RunColumn::new("seed", ColumnType::Seed, "The seed of the run."),
     ]
 }
 
 /// The columns after them. One stands for those of all properties.
-pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
+pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
     let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
@@ -102,18 +102,22 @@ pub(crate) fn result_columns() -> Vec<(Column, Field<'static>)> {
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
     let programs = REGISTRY.params.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
-    let count = |name, help| Column { unit: name, ..Column::new(name, ColumnType::Int, help) };
+    let count =
+        |name, help| RunColumn { unit: name, ..RunColumn::new(name, ColumnType::Int, help) };
     let mut columns = vec![
-        (Column::new("refused", ColumnType::Bool, refused), Field::Refused),
-        (Column { algorithms, ..Column::new("error", ColumnType::Bool, error) }, Field::Error),
-        (Column::new("PROPERTY", verdict, property), Field::Verdict("")),
+        (RunColumn::new("refused", ColumnType::Bool, refused), Field::Refused),
+        (
+            RunColumn { algorithms, ..RunColumn::new("error", ColumnType::Bool, error) },
+            Field::Error,
+        ),
+        (RunColumn::new("PROPERTY", verdict, property), Field::Verdict("")),
         (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
         (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
-        (Column::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
+        (RunColumn::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
     ];
     columns.extend(measures(&REGISTRY).map(|measure| {
         let column = count(measure.name, sentences::text("measures", measure.name));
-        let column = Column {
+        let column = RunColumn {
             kind: if measure.is_value() { ColumnType::Text(&[]) } else { ColumnType::Int },
             unit: sentences::unit(measure.unit),
             algorithms: measure.algorithms.to_vec(),
@@ -151,7 +155,7 @@ impl<'a> Schema<'a> {
         let mut all = bivouac::describe().algorithms.into_iter();
         let has_duration = all.any(|it| used.contains(it.name) && grid.has_duration(it));
         results.retain(|(column, _)| has_duration || column.name != DURATION.name);
-        results.retain(|(Column { algorithms, .. }, _)| {
+        results.retain(|(RunColumn { algorithms, .. }, _)| {
             algorithms.is_empty() || algorithms.iter().any(|&name| used.contains(name))
         });
         let mut names = identity_columns().map(|column| column.name.to_owned()).to_vec();
@@ -173,7 +177,7 @@ impl<'a> Schema<'a> {
     /// Writes the rows of a block as JSON lines or as CSV. A run that was refused has no result.
     pub(crate) fn write(
         &self,
-        block: &Block,
+        block: &SeedBlock,
         results: &[Option<RunResult>],
         as_json: bool,
         out: &mut impl Write,

@@ -1,12 +1,12 @@
 //! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
 //! its runs. A shard is a part of a table of runs: the shards in their order are the whole table.
 
-use crate::input::{self, Input};
+use crate::input::{self, InputArguments};
 use crate::output::{EXIT_INPUT, invalid_input};
-use crate::table::{Destination, Each, Table};
+use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, sentences};
-use bivouac::sweep::{Block, Cell, Columns, DURATION, Grid, Share, results, results_by_engine};
+use bivouac::sweep::{Cell, Columns, DURATION, Grid, SeedBlock, Share, results, results_by_engine};
 use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
@@ -19,9 +19,9 @@ const BLOCKS_PER_THREAD: usize = 64;
 
 /// What to sweep.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct SweepArguments {
     #[command(flatten)]
-    input: Input,
+    input: InputArguments,
     /// A key and its values: n=4..16, loss=0,0.05 or, for keys that vary together, n-t=9-3,4-2. You
     /// can use it several times. A list has brackets: `faulty=[0,1],[5,6]`.
     #[arg(long)]
@@ -79,7 +79,7 @@ impl Shard {
 }
 
 /// Runs the sweep. Returns the exit code.
-pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn sweep(arguments: &SweepArguments) -> io::Result<u8> {
     let text = arguments.input.text()?;
     let is_duration = |name: &String| name == DURATION.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
@@ -100,7 +100,8 @@ pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
         return Err(invalid_input(sentences::filled("sweep", "unknown_measure", &given)));
     }
     let shard = arguments.shard.unwrap_or(Shard::WHOLE);
-    let mut table = Table::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;
+    let mut table =
+        TableWriter::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;
     compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
     // The runs that are possible may all be in other shards.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
@@ -116,10 +117,10 @@ pub(crate) fn sweep(arguments: &Arguments) -> io::Result<u8> {
 
 /// Computes the blocks with these numbers on all threads, and adds them to the table in order.
 fn compute(
-    arguments: &Arguments,
+    arguments: &SweepArguments,
     grid: &Grid,
     mut numbers: Range<u64>,
-    table: &mut Table,
+    table: &mut TableWriter,
 ) -> io::Result<()> {
     arguments.threads.start()?;
     let results = if arguments.by_engine { results_by_engine } else { results };
@@ -127,7 +128,7 @@ fn compute(
     let format = table.formatter();
     while !numbers.is_empty() {
         let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());
-        let blocks: Vec<Block> = batch.map(|number| grid.block(number)).collect();
+        let blocks: Vec<SeedBlock> = batch.map(|number| grid.block(number)).collect();
         let done = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(grid, it)));
         let done: Vec<_> = done.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
         for (block, (sums, lines)) in blocks.iter().zip(done) {

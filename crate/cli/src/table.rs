@@ -4,7 +4,7 @@ use crate::cells;
 use crate::output::{EXIT_PROGRAM, Output, invalid_input};
 use crate::runs::Schema;
 use crate::sentences::{self, text};
-use bivouac::sweep::{Block, Columns, Grid, RunResult, Sums, csv, rows};
+use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, csv, rows};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
@@ -16,7 +16,7 @@ pub(crate) struct Destination {
     /// The format of the table. Without it, cells in a terminal are a table for people, a
     /// file that ends in .json is json, and everything else is csv.
     #[arg(long, value_enum)]
-    format: Option<Format>,
+    format: Option<TableFormat>,
     /// Write to this file instead of standard output. It appears when it is complete.
     #[arg(long)]
     out: Option<PathBuf>,
@@ -24,7 +24,7 @@ pub(crate) struct Destination {
 
 /// The format of a table.
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
-enum Format {
+enum TableFormat {
     /// The most important columns, for people.
     Table,
     /// A line for each row.
@@ -46,16 +46,16 @@ pub(crate) enum Each {
 pub(crate) type Formatted = (Sums, Vec<u8>);
 
 /// A table that is being written. Runs are written at once, cells at the end.
-pub(crate) struct Table<'a> {
+pub(crate) struct TableWriter<'a> {
     grid: &'a Grid,
     each: Each,
-    format: Format,
+    format: TableFormat,
     /// The sums of each cell.
     cells: Vec<Sums>,
     out: Output,
 }
 
-impl<'a> Table<'a> {
+impl<'a> TableWriter<'a> {
     /// Begins a table. Without `has_header` its rows continue those of another shard.
     pub(crate) fn open(
         grid: &'a Grid,
@@ -67,21 +67,21 @@ impl<'a> Table<'a> {
         let ending = to.out.as_ref().and_then(|path| path.extension()?.to_str());
         let format = match (to.format, ending) {
             (Some(format), _) => format,
-            (None, Some("json" | "jsonl")) => Format::Json,
+            (None, Some("json" | "jsonl")) => TableFormat::Json,
             (None, Some(ending @ ("parquet" | "arrow" | "feather" | "xlsx"))) => {
                 return Err(invalid_input(format!(
                     "--out: got .{ending}; allowed are csv and json"
                 )));
             }
-            _ if for_people => Format::Table,
-            _ => Format::Csv,
+            _ if for_people => TableFormat::Table,
+            _ => TableFormat::Csv,
         };
         let mut out = Output::open(to.out.as_deref())?;
         match (each, format) {
-            (Each::Run, Format::Table) => {
+            (Each::Run, TableFormat::Table) => {
                 return Err(invalid_input(text("sweep", "table_of_runs")));
             }
-            (Each::Run, Format::Csv) if has_header => {
+            (Each::Run, TableFormat::Csv) if has_header => {
                 writeln!(out, "{}", Schema::of(grid).names.join(","))?;
             }
             _ => {}
@@ -93,9 +93,9 @@ impl<'a> Table<'a> {
     /// A function that formats the results of a block. Any thread may call it.
     pub(crate) fn formatter(
         &self,
-    ) -> impl Fn(&Block, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
+    ) -> impl Fn(&SeedBlock, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
         let schema = (self.each == Each::Run).then(|| Schema::of(self.grid));
-        let as_json = self.format == Format::Json;
+        let as_json = self.format == TableFormat::Json;
         move |block, results| {
             let mut lines = Vec::new();
             if let Some(schema) = &schema {
@@ -106,7 +106,7 @@ impl<'a> Table<'a> {
     }
 
     /// Adds the next block.
-    pub(crate) fn push(&mut self, block: &Block, sums: &Sums, lines: &[u8]) -> io::Result<()> {
+    pub(crate) fn push(&mut self, block: &SeedBlock, sums: &Sums, lines: &[u8]) -> io::Result<()> {
         self.cells[block.cell].merge(sums);
         self.out.write_all(lines)
     }
@@ -123,9 +123,11 @@ impl<'a> Table<'a> {
             columns = columns.only(measures);
         }
         match self.format {
-            Format::Table => self.out.styled(|out| cells::write(&columns, &rows, measures, out)),
-            Format::Csv => self.out.write_all(csv(&columns, &rows).as_bytes()),
-            Format::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
+            TableFormat::Table => {
+                self.out.styled(|out| cells::write(&columns, &rows, measures, out))
+            }
+            TableFormat::Csv => self.out.write_all(csv(&columns, &rows).as_bytes()),
+            TableFormat::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
         }
     }
 

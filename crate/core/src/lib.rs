@@ -24,13 +24,11 @@ pub use bivouac_protocol::monitor::Verdict;
 pub use bivouac_protocol::preview::{Preview, preview};
 pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, Report};
 pub use bivouac_protocol::run::Run;
-pub use bivouac_protocol::violation::{
-    End as RunEnd, NodeFields, Reason as ViolationReason, Violation,
-};
+pub use bivouac_protocol::violation::{NodeFields, RunEnd, Violation, ViolationReason};
 pub use bivouac_protocol::{Family, MAJOR_VERSION, Scenario};
 pub use bivouac_scenario::{ATTACK, InputError, Notice, Source, TEXT_MAX};
 pub use bivouac_sim::fields::MessageKind;
-pub use bivouac_sim::message_key::{MessageKey, Path, Step};
+pub use bivouac_sim::message_key::{MessageKey, Path, StepKey};
 pub use bivouac_sim::network::{Network, Route, topology};
 pub use bivouac_sim::node::{Context, Effect, Message, Node, Randomness};
 pub use bivouac_sim::omissions::Omissions;

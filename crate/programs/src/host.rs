@@ -8,7 +8,7 @@ use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::model::ProblemKind;
-use bivouac_sim::message_key::Step;
+use bivouac_sim::message_key::StepKey;
 use bivouac_sim::network::latency::ticks;
 use bivouac_sim::node::{Context, Effect};
 use bivouac_sim::rng::Purpose;
@@ -156,13 +156,13 @@ impl Outbox {
     }
 
     /// The key of the next message to a node. Its phase says how many there were in this round.
-    fn step(&mut self, to: NodeId) -> Step {
+    fn step(&mut self, to: NodeId) -> StepKey {
         if self.sent.0 != self.round {
             self.sent = (self.round, BTreeMap::new());
         }
         let phase = self.sent.1.entry(to).or_default();
         *phase = phase.checked_add(1).unwrap_or(1);
-        Step { round: self.round, phase: *phase, from: self.me }
+        StepKey { round: self.round, phase: *phase, from: self.me }
     }
 
     /// Sends a message, or keeps it for the next round.
@@ -370,7 +370,7 @@ impl NodeHost<'_> {
             } else {
                 budget.allocate(MESSAGE_BYTES)?;
             }
-            let step = Step { round: self.outbox.round, phase: 1, from: self.outbox.me };
+            let step = StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me };
             let (fields, signers) = (fields.clone(), signers.clone());
             let signatures = self.outbox.signatures.clone();
             let message = ProgramMessage {

@@ -2,7 +2,7 @@
 
 use bivouac_interpreter::{Arguments, Data, Machine};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::{Draws, below};
@@ -76,21 +76,23 @@ impl History {
         let length = committed.entries.len();
         let before = std::mem::replace(&mut self.lengths[node as usize], length);
         if committed.is_short && length < before {
-            let removed = violation(Reason::Removed, vec![node], &[&self.entries[length].1]);
+            let removed =
+                violation(ViolationReason::Removed, vec![node], &[&self.entries[length].1]);
             self.conflict.get_or_insert(removed);
         }
         for (index, entry) in committed.entries.iter().enumerate() {
             match self.entries.get(index) {
                 Some((first, known)) if known != entry => {
-                    let differs =
-                        || violation(Reason::LogsDiffer, vec![*first, node], &[known, entry]);
+                    let differs = || {
+                        violation(ViolationReason::LogsDiffer, vec![*first, node], &[known, entry])
+                    };
                     self.conflict.get_or_insert_with(differs);
                 }
                 Some(_) => {}
                 None => {
                     if self.unrequested.is_none() && !is_requested(entry, engine) {
                         self.unrequested =
-                            Some(violation(Reason::Unrequested, vec![node], &[entry]));
+                            Some(violation(ViolationReason::Unrequested, vec![node], &[entry]));
                     }
                     self.entries.push((node, entry.clone()));
                 }

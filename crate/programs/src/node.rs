@@ -7,11 +7,11 @@ use crate::signatures::{Signatures, Signers, signers_of};
 use crate::{ProgramConfig, Stop};
 use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::properties::{Nodes, Role};
+use bivouac_protocol::properties::{FaultStatus, Nodes};
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::fields::{self, MessageKind};
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
 use std::cell::{Cell, RefCell};
@@ -56,7 +56,7 @@ impl Drop for Fields {
 /// A message of a program: a value, and named fields.
 #[derive(Clone, Debug)]
 pub(crate) struct ProgramMessage {
-    pub(crate) step: Step,
+    pub(crate) step: StepKey,
     /// Its index in the table, or else [`ValueTable::within`] of the field [`VALUE`].
     pub(crate) value: Value,
     /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
@@ -222,7 +222,7 @@ pub(crate) fn nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<Pr
         machine: None,
         crashed: false,
         has_started: false,
-        is_byzantine: roles[id as usize] == Role::Byzantine,
+        is_byzantine: roles[id as usize] == FaultStatus::Byzantine,
         seed: scenario.seed,
         role: id,
         disk: shared.borrow().config.disks.get(&id).cloned(),
@@ -383,7 +383,12 @@ impl Node for ProgramNode {
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
         let ProgramMessage {
-            step: Step { round, phase, .. }, value, exact, fields, signers, ..
+            step: StepKey { round, phase, .. },
+            value,
+            exact,
+            fields,
+            signers,
+            ..
         } = message;
         self.outbox.record(round, from);
         let own = [

@@ -8,9 +8,9 @@ use crate::run::Shared;
 use crate::{COMMIT, SENDER};
 use bivouac_interpreter::Data;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::{Outcome, Property};
-use bivouac_protocol::properties::{Nodes, Role};
-use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_protocol::monitor::{Finding, Property};
+use bivouac_protocol::properties::{FaultStatus, Nodes};
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::{NodeId, Value};
 use std::cell::RefCell;
@@ -71,7 +71,7 @@ impl State {
         names.get(usize::from(value.0)).map(ToString::to_string).unwrap_or_default()
     }
 
-    fn wrong(&self, reason: Reason, nodes: &[NodeId], values: &[Value]) -> Violation {
+    fn wrong(&self, reason: ViolationReason, nodes: &[NodeId], values: &[Value]) -> Violation {
         Violation::new(reason, nodes.into(), values.iter().map(|&it| self.name(it)).collect())
     }
 
@@ -89,7 +89,7 @@ impl State {
 
     /// Whether the sender of a broadcast has failed.
     pub(crate) fn has_faulty_sender(&self) -> bool {
-        self.decisions.roles[SENDER as usize] != Role::Correct
+        self.decisions.roles[SENDER as usize] != FaultStatus::Correct
     }
 
     /// The error in a property in Python, if there has been one.
@@ -102,7 +102,7 @@ pub(crate) fn properties(scenario: &Scenario) -> Vec<Property<State>> {
     let config: &ProgramConfig = scenario.config();
     let logs_agree = config.has_log.then(|| {
         Property::always("log_agreement", "log-agreement", |state: &State, _| {
-            state.log.conflict.clone().map_or(Outcome::Held, Outcome::from)
+            state.log.conflict.clone().map_or(Finding::Held, Finding::from)
         })
     });
     let mut all = match config.problem {
@@ -128,7 +128,7 @@ fn of_decisions(problem: ProblemKind, values: u8) -> [Property<State>; 3] {
         Property::eventually("termination", "all-or-none", all_or_none)
     } else {
         Property::eventually("termination", "termination", |state: &State, _| {
-            state.decisions.all_have_one(Reason::Undecided)
+            state.decisions.all_have_one(ViolationReason::Undecided)
         })
     };
     [agreement, validity(problem, values), termination]
@@ -141,7 +141,7 @@ fn validity(problem: ProblemKind, values: u8) -> Property<State> {
             state.decisions.validity(is_over, |node, value| {
                 let is_known =
                     value.0 < values || state.proposed.iter().any(|it| *it == state.data(value));
-                let unknown = || state.wrong(Reason::NotAValue, &[node], &[value]);
+                let unknown = || state.wrong(ViolationReason::NotAValue, &[node], &[value]);
                 if is_known { objection(state, node, value) } else { Some(unknown()) }
             })
         })
@@ -158,7 +158,7 @@ fn validity(problem: ProblemKind, values: u8) -> Property<State> {
         _ => Property::always("validity", "unanimous", |state: &State, is_over| {
             let inputs = || state.honest_inputs().map(|(_, input)| input);
             if state.proposed.iter().any(|it| inputs().all(|input| state.data(input) != *it)) {
-                return Outcome::Vacuous;
+                return Finding::Vacuous;
             }
             state.decisions.keeps_unanimous(inputs(), is_over, &|it| state.name(it))
         }),
@@ -169,10 +169,10 @@ fn validity(problem: ProblemKind, values: u8) -> Property<State> {
 fn against_commit(state: &State, node: NodeId, value: Value) -> Option<Violation> {
     match state.honest_inputs().find(|&(_, input)| input != COMMIT) {
         Some((other, input)) if value == COMMIT => {
-            Some(state.wrong(Reason::Commit, &[node, other], &[value, input]))
+            Some(state.wrong(ViolationReason::Commit, &[node, other], &[value, input]))
         }
         None if value != COMMIT && !state.is_disturbed => {
-            Some(state.wrong(Reason::Abort, &[node], &[value, COMMIT]))
+            Some(state.wrong(ViolationReason::Abort, &[node], &[value, COMMIT]))
         }
         _ => None,
     }
@@ -184,21 +184,21 @@ fn against_leader(state: &State, node: NodeId, value: Value) -> Option<Violation
     let inputs = state.decisions.correct().map(|(node, _)| state.inputs[node as usize]);
     let largest = inputs.max_by(|&one, &two| table.borrow().compare(one, two)).unwrap_or(value);
     let is_valid = state.inputs.contains(&value) && table.borrow().compare(largest, value).is_le();
-    (!is_valid).then(|| state.wrong(Reason::NotLargest, &[node], &[value, largest]))
+    (!is_valid).then(|| state.wrong(ViolationReason::NotLargest, &[node], &[value, largest]))
 }
 
 /// If the sender is faulty, all correct nodes decide or none does (Bracha 1987).
-fn all_or_none(state: &State, is_over: bool) -> Outcome {
+fn all_or_none(state: &State, is_over: bool) -> Finding {
     if state.has_faulty_sender() && state.decisions.honest().all(|(_, value)| value.is_none()) {
-        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+        return if is_over { Finding::Vacuous } else { Finding::Open };
     }
-    state.decisions.all_have_one(Reason::Undecided)
+    state.decisions.all_have_one(ViolationReason::Undecided)
 }
 
 /// Only the commands of the client must be committed. Nobody repeats the other requests.
 fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<State>> {
     let validity = Property::always("validity", "requested", |state: &State, _| {
-        state.log.unrequested.clone().map_or(Outcome::Held, Outcome::from)
+        state.log.unrequested.clone().map_or(Finding::Held, Finding::from)
     });
     let commands = log::commands(scenario);
     let termination =
@@ -206,8 +206,8 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<State>> {
             .lacking(&commands)
             .collect::<Vec<_>>()
         {
-            nodes if nodes.is_empty() => Outcome::Held,
-            nodes => Violation::new(Reason::Uncommitted, nodes, Vec::new()).into(),
+            nodes if nodes.is_empty() => Finding::Held,
+            nodes => Violation::new(ViolationReason::Uncommitted, nodes, Vec::new()).into(),
         });
     let has_client = scenario.config::<ProgramConfig>().has_client;
     std::iter::once(validity).chain(has_client.then_some(termination))
@@ -218,10 +218,10 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<State>> {
 fn in_python(name: &str) -> Property<State> {
     let function = name.to_owned();
     let predicate = move |state: &State, is_over| {
-        let counts = |(_, role): &(usize, &Role)| match role {
-            Role::Byzantine => false,
-            Role::Crashed => !is_eventual(&function),
-            Role::Correct | Role::Restarted => true,
+        let counts = |(_, role): &(usize, &FaultStatus)| match role {
+            FaultStatus::Byzantine => false,
+            FaultStatus::Crashed => !is_eventual(&function),
+            FaultStatus::Correct | FaultStatus::Restarted => true,
         };
         let ids = || state.decisions.roles.iter().enumerate().filter(counts).map(|(id, _)| id);
         let shared = state.shared.borrow();
@@ -231,9 +231,9 @@ fn in_python(name: &str) -> Property<State> {
             Some(python::Node { id, fields, decision, crashed })
         };
         match (&state.python, ids().map(node).collect::<Option<Vec<_>>>()) {
-            _ if ids().next().is_none() => Outcome::Vacuous,
+            _ if ids().next().is_none() => Finding::Vacuous,
             (Some(python), Some(nodes)) => python.borrow_mut().call(&function, &nodes, is_over),
-            _ => Outcome::Open,
+            _ => Finding::Open,
         }
     };
     if is_eventual(name) {

@@ -10,8 +10,8 @@ use bivouac_interpreter::{
     Argument, Budget, Data, Distinctions, Error, Host, Machine, Problem, Program, shortened,
     words_reached,
 };
-use bivouac_protocol::monitor::Outcome;
-use bivouac_protocol::violation::{NodeFields, Reason, Violation};
+use bivouac_protocol::monitor::Finding;
+use bivouac_protocol::violation::{NodeFields, Violation, ViolationReason};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -172,17 +172,17 @@ impl Properties {
 
     /// Calls a property with a list of nodes. Before the run is over, one that must hold eventually
     /// leaves no trace: neither in the global variables, nor as an error.
-    pub(crate) fn call(&mut self, name: &str, nodes: &[Node], is_over: bool) -> Outcome {
+    pub(crate) fn call(&mut self, name: &str, nodes: &[Node], is_over: bool) -> Finding {
         if self.error.is_some() {
-            return Outcome::Open;
+            return Finding::Open;
         }
         let failure = match self.result(name, nodes) {
-            Ok(true) => return Outcome::Held,
+            Ok(true) => return Finding::Held,
             Ok(false) => None,
             Err(error) => Some(error),
         };
         if is_eventual(name) && !is_over && self.budget.spend(0).is_ok() {
-            return Outcome::Open;
+            return Finding::Open;
         }
         let is_error =
             failure.as_ref().is_some_and(|it| !matches!(it.problem, Problem::Assertion { .. }));
@@ -190,13 +190,13 @@ impl Properties {
             failure.map(|it| InputError::of_program(self.module.key, &self.module.text, it));
         let states = nodes.iter().map(Node::data).filter_map(state_of).collect();
         let violation =
-            Violation { error, states, ..Violation::new(Reason::False, vec![], vec![]) };
+            Violation { error, states, ..Violation::new(ViolationReason::False, vec![], vec![]) };
         if !is_error {
             return violation.into();
         }
-        let (property, reason) = (name.to_owned().into(), Reason::PropertyError);
+        let (property, reason) = (name.to_owned().into(), ViolationReason::PropertyError);
         self.error = Some(Violation { property, reason, ..violation });
-        Outcome::Open
+        Finding::Open
     }
 
     fn result(&mut self, name: &str, nodes: &[Node]) -> Result<bool, Error> {

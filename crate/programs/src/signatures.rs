@@ -4,7 +4,7 @@
 use crate::node::{Fields, ProgramMessage, VALUE};
 use bivouac_interpreter::Data;
 use bivouac_scenario::ValueTable;
-use bivouac_sim::message_key::Step;
+use bivouac_sim::message_key::StepKey;
 use bivouac_sim::{NOTHING, NodeId, Value};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -27,7 +27,7 @@ pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
 pub(crate) struct Signatures {
     made: BTreeSet<(Signers, Value)>,
     /// The messages so far, if the model has signatures. Each counts as signed by its sender.
-    sent: Vec<(Step, Value, Rc<Fields>)>,
+    sent: Vec<(StepKey, Value, Rc<Fields>)>,
     /// The nodes that sign whatever a liar needs.
     pub(crate) faulty: BTreeSet<NodeId>,
 }

@@ -10,10 +10,10 @@ use crate::table::Table;
 use crate::{ProgramConfig, write_fields};
 use bivouac_interpreter::{Budget, Data, Distinctions, Machine, Reads};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::{Kind, Monitor, Verdict};
-use bivouac_protocol::properties::Role;
-use bivouac_protocol::violation::End;
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_protocol::monitor::{Monitor, PropertyKind, Verdict};
+use bivouac_protocol::properties::FaultStatus;
+use bivouac_protocol::violation::RunEnd;
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::node::{Context, Effect, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use rustc_hash::FxHashMap;
@@ -70,7 +70,7 @@ pub enum Act {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Letter {
     /// Its sender, round and phase. The phase is 1 if the program cannot read it.
-    pub step: Step,
+    pub step: StepKey,
     /// Its value.
     pub value: Data,
     /// Its named fields.
@@ -364,7 +364,7 @@ impl Steps {
 
     fn letter_number(
         &mut self,
-        step: Step,
+        step: StepKey,
         value: &Data,
         fields: &[(String, Data)],
     ) -> (u32, bool) {
@@ -709,9 +709,9 @@ impl Steps {
             self.shared.borrow_mut().states[id].clone_from(&self.fields[view.fields as usize]);
             (moment.decisions.values[id], moment.crashed[id]) = (view.decision, view.crashed);
             moment.decisions.roles[id] = match view.crashed {
-                _ if byzantine.contains(&(id as NodeId)) => Role::Byzantine,
-                true => Role::Crashed,
-                false => Role::Correct,
+                _ if byzantine.contains(&(id as NodeId)) => FaultStatus::Byzantine,
+                true => FaultStatus::Crashed,
+                false => FaultStatus::Correct,
             };
         }
         moment.is_disturbed =
@@ -719,7 +719,7 @@ impl Steps {
         inputs.clone_into(&mut moment.inputs);
         // Each state is judged as if the run ended there.
         let mut monitor = Monitor::new(properties::properties(&self.scenario));
-        monitor.observe(0, moment, Some(End::Rest));
+        monitor.observe(0, moment, Some(RunEnd::Rest));
         let mut failed = None;
         if let Some(python) = &mut moment.python {
             failed = python.get_mut().error.take().map(|error| is_eventual(&error.property));
@@ -728,10 +728,10 @@ impl Steps {
         }
         let is_violated = |kind| monitor.verdicts(kind).any(|it| it == Verdict::Violated);
         let may_end = !self.scenario.config::<ProgramConfig>().has_eventually();
-        let is_done = may_end && monitor.verdicts(Kind::Eventually).eq([Verdict::Held]);
+        let is_done = may_end && monitor.verdicts(PropertyKind::Eventually).eq([Verdict::Held]);
         Judgement {
-            is_safe: !is_violated(Kind::Always) && failed != Some(false),
-            is_waiting: is_violated(Kind::Eventually) || failed == Some(true),
+            is_safe: !is_violated(PropertyKind::Always) && failed != Some(false),
+            is_waiting: is_violated(PropertyKind::Eventually) || failed == Some(true),
             rounds_left: is_done.then_some(GRACE_ROUNDS),
         }
     }

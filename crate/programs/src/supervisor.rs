@@ -8,9 +8,9 @@ use crate::params::{ProgramConfig, Stop};
 use crate::properties::{State, properties};
 use crate::run::Shared;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::{Judgement, Kind, Monitor, Verdict};
-use bivouac_protocol::properties::Role;
-use bivouac_protocol::violation::End;
+use bivouac_protocol::monitor::{Judgement, Monitor, PropertyKind, Verdict};
+use bivouac_protocol::properties::FaultStatus;
+use bivouac_protocol::violation::RunEnd;
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::engine::{Engine, Supervisor};
 use bivouac_sim::{NodeId, Round, Tick};
@@ -36,7 +36,7 @@ pub(crate) struct Judge {
     monitor: Monitor<State>,
     state: State,
     /// The roles before the start.
-    first_roles: Vec<Role>,
+    first_roles: Vec<FaultStatus>,
     client: Option<Client>,
     /// The `timeout` that the scenario gives itself, and its `delay`.
     timeout: Option<Tick>,
@@ -94,7 +94,7 @@ impl Judge {
     pub(crate) fn has_failed(&self) -> bool {
         self.monitor.judgement.error.is_some()
             || self.state.shared.borrow().has_failed()
-            || self.monitor.verdicts(Kind::Always).any(|it| it == Verdict::Violated)
+            || self.monitor.verdicts(PropertyKind::Always).any(|it| it == Verdict::Violated)
     }
 
     pub(crate) fn judgement(&self) -> Judgement {
@@ -118,7 +118,7 @@ impl Judge {
         let State { log, shared, decisions, crashed, .. } = &mut self.state;
         // It is unknown whether a node committed before it crashed in this handler.
         if let Some(id) = node.filter(|_| self.config.has_log).map(|node| node as usize)
-            && decisions.roles[id] != Role::Byzantine
+            && decisions.roles[id] != FaultStatus::Byzantine
             && !crashed[id]
         {
             log.update(id as NodeId, &shared.borrow().states[id].committed, engine);
@@ -133,18 +133,20 @@ impl Judge {
         crashed[id] = faults.crashed(node);
         decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
         decisions.roles[id] = match self.first_roles[id] {
-            _ if faults.has_turned(node) => Role::Byzantine,
-            Role::Correct if !faults.is_correct(node) => Role::Crashed,
-            Role::Correct if crashed[id] || before.0 != Role::Correct => Role::Restarted,
+            _ if faults.has_turned(node) => FaultStatus::Byzantine,
+            FaultStatus::Correct if !faults.is_correct(node) => FaultStatus::Crashed,
+            FaultStatus::Correct if crashed[id] || before.0 != FaultStatus::Correct => {
+                FaultStatus::Restarted
+            }
             first => first,
         };
-        if decisions.values[id].is_some() && decisions.roles[id] != Role::Byzantine {
+        if decisions.values[id].is_some() && decisions.roles[id] != FaultStatus::Byzantine {
             self.first_decision.get_or_insert(engine.now());
         }
         before != (decisions.roles[id], decisions.values[id], crashed[id])
     }
 
-    fn show(&mut self, engine: &Engine, end: Option<End>) {
+    fn show(&mut self, engine: &Engine, end: Option<RunEnd>) {
         self.state.is_disturbed =
             engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
         self.monitor.observe(engine.now(), &self.state, end);
@@ -180,7 +182,7 @@ impl Judge {
 
     fn set_end(&mut self, engine: &mut Engine) {
         let is_done = self.monitor.judgement.terminated
-            && self.monitor.verdicts(Kind::Eventually).next().is_some()
+            && self.monitor.verdicts(PropertyKind::Eventually).next().is_some()
             && !engine.faults().awaits_recovery();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
         // A function `eventually_` must still hold when all faults are over.
@@ -220,22 +222,22 @@ impl Judge {
     }
 
     /// `None` if a mere limit has stopped the run.
-    fn end(&self, engine: &Engine) -> Option<End> {
+    fn end(&self, engine: &Engine) -> Option<RunEnd> {
         let (faults, chance) = (engine.faults(), self.state.shared.borrow().uses_chance);
-        let last_round = End::Rounds { rounds: self.config.rounds, chance };
+        let last_round = RunEnd::Rounds { rounds: self.config.rounds, chance };
         if let Some(seen) = engine.observation() {
             let is_last = seen.rounds >= self.config.rounds;
-            return seen.reached.map(|_| End::Stop).or(is_last.then_some(last_round));
+            return seen.reached.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
         }
         let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
         let due = due.filter(|&due| self.timeout.is_none_or(|timeout| due <= timeout));
         if engine.is_open() && !faults.awaits_request() && !faults.awaits_recovery() {
-            Some(if engine.announces_rounds() { last_round } else { End::Rest })
+            Some(if engine.announces_rounds() { last_round } else { RunEnd::Rest })
         } else if due.is_some_and(|due| engine.is_open() || due <= engine.now()) {
-            Some(End::Deadline { chance })
+            Some(RunEnd::Deadline { chance })
         } else {
-            let has_goal = self.monitor.verdicts(Kind::Eventually).next().is_some();
-            (has_goal && self.monitor.judgement.terminated).then_some(End::Stop)
+            let has_goal = self.monitor.verdicts(PropertyKind::Eventually).next().is_some();
+            (has_goal && self.monitor.judgement.terminated).then_some(RunEnd::Stop)
         }
     }
 }

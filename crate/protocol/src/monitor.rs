@@ -2,7 +2,7 @@
 //! notes each change of a verdict. It knows no protocol, and it cannot change the run.
 
 use crate::limit::Limit;
-use crate::violation::{End, Violation};
+use crate::violation::{RunEnd, Violation};
 use bivouac_sim::{SubjectId, Tick};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
@@ -40,11 +40,11 @@ impl Verdict {
 /// When a property must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "PropertyKind"))]
-pub enum Kind {
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum PropertyKind {
     /// At each moment: safety.
     Always,
-    /// At the [`End`] of the run: liveness.
+    /// At the [`RunEnd`] of the run: liveness.
     Eventually,
 }
 
@@ -55,14 +55,14 @@ pub struct PropertyInfo {
     /// No other property of the run has it.
     pub name: Name,
     /// When it must hold.
-    pub kind: Kind,
+    pub kind: PropertyKind,
     /// The code of the sentence that defines it, because problems differ in what is valid. It is
     /// `python` for a function in Python.
     pub definition: &'static str,
 }
 
 /// What a predicate says about one state.
-pub enum Outcome {
+pub enum Finding {
     /// The property holds.
     Held,
     /// The property demands nothing of this state.
@@ -73,14 +73,14 @@ pub enum Outcome {
     Fails(Box<Violation>),
 }
 
-impl From<Violation> for Outcome {
+impl From<Violation> for Finding {
     fn from(violation: Violation) -> Self {
         Self::Fails(Box::new(violation))
     }
 }
 
-/// It gets a state, and whether the run has come to its [`End`].
-type Predicate<S> = Box<dyn Fn(&S, bool) -> Outcome>;
+/// It gets a state, and whether the run has come to its [`RunEnd`].
+type Predicate<S> = Box<dyn Fn(&S, bool) -> Finding>;
 
 /// A property of runs whose states have the type `S`.
 pub struct Property<S> {
@@ -94,19 +94,19 @@ impl<S> Property<S> {
     pub fn always(
         name: impl Into<Name>,
         definition: &'static str,
-        predicate: impl Fn(&S, bool) -> Outcome + 'static,
+        predicate: impl Fn(&S, bool) -> Finding + 'static,
     ) -> Self {
-        let info = PropertyInfo { name: name.into(), kind: Kind::Always, definition };
+        let info = PropertyInfo { name: name.into(), kind: PropertyKind::Always, definition };
         Self { info, predicate: Box::new(predicate) }
     }
 
-    /// A liveness property: it is violated only if `predicate` fails at the [`End`] of the run.
+    /// A liveness property: it is violated only if `predicate` fails at the [`RunEnd`] of the run.
     pub fn eventually(
         name: impl Into<Name>,
         definition: &'static str,
-        predicate: impl Fn(&S, bool) -> Outcome + 'static,
+        predicate: impl Fn(&S, bool) -> Finding + 'static,
     ) -> Self {
-        let info = PropertyInfo { name: name.into(), kind: Kind::Eventually, definition };
+        let info = PropertyInfo { name: name.into(), kind: PropertyKind::Eventually, definition };
         Self { info, predicate: Box::new(predicate) }
     }
 }
@@ -311,30 +311,32 @@ impl<S> Monitor<S> {
 
     /// Judges the state at a tick. The last state comes with the end of the run, unless a mere
     /// limit has stopped it.
-    pub fn observe(&mut self, tick: Tick, state: &S, end: Option<End>) {
+    pub fn observe(&mut self, tick: Tick, state: &S, end: Option<RunEnd>) {
         for (index, Property { info, predicate }) in self.properties.iter().enumerate() {
             if self.judgement.verdicts.0[index].1 == Verdict::Violated {
                 continue;
             }
             let (verdict, violation) = match predicate(state, end.is_some()) {
-                Outcome::Held => (Verdict::Held, None),
-                Outcome::Vacuous => (Verdict::Vacuous, None),
-                Outcome::Fails(mut violation) if info.kind == Kind::Always || end.is_some() => {
+                Finding::Held => (Verdict::Held, None),
+                Finding::Vacuous => (Verdict::Vacuous, None),
+                Finding::Fails(mut violation)
+                    if info.kind == PropertyKind::Always || end.is_some() =>
+                {
                     (violation.property, violation.tick) = (info.name.clone(), tick);
-                    violation.end = end.filter(|_| info.kind == Kind::Eventually);
+                    violation.end = end.filter(|_| info.kind == PropertyKind::Eventually);
                     (Verdict::Violated, Some(violation))
                 }
-                Outcome::Fails(_) | Outcome::Open => (Verdict::Open, None),
+                Finding::Fails(_) | Finding::Open => (Verdict::Open, None),
             };
             self.judgement.note(tick, index, verdict, violation);
         }
         let is_met = |verdict| matches!(verdict, Verdict::Held | Verdict::Vacuous);
-        let terminated = self.verdicts(Kind::Eventually).all(is_met);
+        let terminated = self.verdicts(PropertyKind::Eventually).all(is_met);
         self.judgement.terminated = terminated;
     }
 
     /// The verdicts so far on the properties of one kind.
-    pub fn verdicts(&self, kind: Kind) -> impl Iterator<Item = Verdict> {
+    pub fn verdicts(&self, kind: PropertyKind) -> impl Iterator<Item = Verdict> {
         let all = self.properties.iter().zip(&self.judgement.verdicts.0);
         all.filter(move |(property, _)| property.info.kind == kind).map(|(_, it)| it.1)
     }

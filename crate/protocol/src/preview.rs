@@ -2,7 +2,7 @@
 //! conditions of the theorem hold.
 
 use crate::conditions::{Condition, conditions};
-use crate::cost::{self, Band, MESSAGES_MAX, count_text};
+use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
 use crate::{Family, Part, Registry, Scenario};
@@ -67,7 +67,7 @@ pub struct Valid {
     /// The digest the run is expected to have, or its beginning.
     pub digest: Option<String>,
     /// What it costs.
-    pub cost: Cost,
+    pub cost: CostPreview,
     /// The conditions under which a theorem guarantees its properties.
     pub conditions: Vec<Condition>,
     /// What the protocol adds.
@@ -79,7 +79,7 @@ pub struct Valid {
 /// What a run costs.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Cost {
+pub struct CostPreview {
     /// How many messages, as text.
     pub messages: String,
     /// Whether that is the exact number, rather than the most there can be.
@@ -156,10 +156,10 @@ fn valid(scenario: &Scenario) -> Valid {
     }
 }
 
-fn cost(scenario: &Scenario) -> Cost {
-    let cost = cost::Cost::of(scenario);
+fn cost(scenario: &Scenario) -> CostPreview {
+    let cost = Cost::of(scenario);
     let near = |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
-    Cost {
+    CostPreview {
         messages: count_text(cost.messages),
         exact: cost.exact,
         band: cost.band(),

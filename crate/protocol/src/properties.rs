@@ -2,15 +2,15 @@
 //! and the replay that shows a monitor each state of a finished run.
 
 use crate::Scenario;
-use crate::monitor::{Judgement, Monitor, Outcome, Property};
+use crate::monitor::{Finding, Judgement, Monitor, Property};
 use crate::scenario::Strategy;
-use crate::violation::{End, Reason, Violation};
+use crate::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Value};
 
 /// How a node has failed so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum FaultStatus {
     /// Not at all.
     Correct,
     /// It has crashed, and runs again. It has to terminate.
@@ -25,7 +25,7 @@ pub enum Role {
 #[derive(Clone, Debug)]
 pub struct Nodes<T> {
     /// The role of each node, by id.
-    pub roles: Vec<Role>,
+    pub roles: Vec<FaultStatus>,
     /// The value of each node, by id; `None` while it has none.
     pub values: Vec<Option<T>>,
     /// Whether node 0 is a commander, who decides nothing.
@@ -39,9 +39,10 @@ impl<T: Copy + PartialEq> Nodes<T> {
     /// The nodes before the start. None has a value.
     pub fn of(scenario: &Scenario) -> Self {
         let only_crash = scenario.strategy == Strategy::Crash;
-        let mut roles = vec![Role::Correct; scenario.n as usize];
+        let mut roles = vec![FaultStatus::Correct; scenario.n as usize];
         for &node in &scenario.faulty {
-            roles[node as usize] = if only_crash { Role::Crashed } else { Role::Byzantine };
+            roles[node as usize] =
+                if only_crash { FaultStatus::Crashed } else { FaultStatus::Byzantine };
         }
         Self { values: vec![None; roles.len()], roles, has_commander: false }
     }
@@ -53,19 +54,22 @@ impl<T: Copy + PartialEq> Nodes<T> {
         self
     }
 
-    fn those(&self, counts: impl Fn(Role) -> bool) -> impl Iterator<Item = (NodeId, Option<T>)> {
+    fn those(
+        &self,
+        counts: impl Fn(FaultStatus) -> bool,
+    ) -> impl Iterator<Item = (NodeId, Option<T>)> {
         let all = (0..).zip(self.roles.iter().zip(&self.values)).skip(self.has_commander.into());
         all.filter(move |(_, (role, _))| counts(**role)).map(|(node, (_, value))| (node, *value))
     }
 
     /// The nodes that are not Byzantine.
     pub fn honest(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
-        self.those(|role| role != Role::Byzantine)
+        self.those(|role| role != FaultStatus::Byzantine)
     }
 
     /// The nodes that have to terminate.
     pub fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
-        self.those(|role| matches!(role, Role::Correct | Role::Restarted))
+        self.those(|role| matches!(role, FaultStatus::Correct | FaultStatus::Restarted))
     }
 
     /// The different values of the correct nodes, each with the first node that has it.
@@ -80,23 +84,23 @@ impl<T: Copy + PartialEq> Nodes<T> {
     }
 
     /// Every correct node has a value; for decisions, that is termination.
-    pub fn all_have_one(&self, otherwise: Reason) -> Outcome {
+    pub fn all_have_one(&self, otherwise: ViolationReason) -> Finding {
         let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
         match waiting.collect::<Vec<_>>() {
             waiting if !waiting.is_empty() => Violation::new(otherwise, waiting, Vec::new()).into(),
-            _ if self.correct().next().is_none() => Outcome::Vacuous,
-            _ => Outcome::Held,
+            _ if self.correct().next().is_none() => Finding::Vacuous,
+            _ => Finding::Held,
         }
     }
 
     /// The outcome if no value so far is wrong. It is open while more can come.
-    fn so_far(&self, is_over: bool) -> Outcome {
+    fn so_far(&self, is_over: bool) -> Finding {
         if !is_over && self.correct().any(|(_, value)| value.is_none()) {
-            Outcome::Open
+            Finding::Open
         } else if self.honest().any(|(_, value)| value.is_some()) {
-            Outcome::Held
+            Finding::Held
         } else {
-            Outcome::Vacuous
+            Finding::Vacuous
         }
     }
 }
@@ -104,9 +108,9 @@ impl<T: Copy + PartialEq> Nodes<T> {
 /// The first two of these nodes that have different values.
 fn differing(
     nodes: impl Iterator<Item = (NodeId, Option<Value>)>,
-    reason: Reason,
+    reason: ViolationReason,
     name: Names,
-) -> Option<Outcome> {
+) -> Option<Finding> {
     let mut values = nodes.filter_map(|(node, value)| Some((node, value?)));
     let (first, one) = values.next()?;
     let (last, other) = values.find(|&(_, other)| other != one)?;
@@ -116,21 +120,27 @@ fn differing(
 impl Nodes<Value> {
     /// No two nodes that are not Byzantine decide differently, also if one crashes later: uniform
     /// agreement, and Lamport's IC1.
-    pub fn agreement(&self, is_over: bool, name: Names) -> Outcome {
-        differing(self.honest(), Reason::Disagreement, name).unwrap_or_else(|| self.so_far(is_over))
+    pub fn agreement(&self, is_over: bool, name: Names) -> Finding {
+        differing(self.honest(), ViolationReason::Disagreement, name)
+            .unwrap_or_else(|| self.so_far(is_over))
     }
 
     /// The same for the nodes that never crash. Only the end of the run shows which these are.
-    pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Outcome {
-        match differing(self.those(|role| role == Role::Correct), Reason::Disagreement, name) {
-            Some(_) if !is_over => Outcome::Open,
+    pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Finding {
+        match differing(
+            self.those(|role| role == FaultStatus::Correct),
+            ViolationReason::Disagreement,
+            name,
+        ) {
+            Some(_) if !is_over => Finding::Open,
             found => found.unwrap_or_else(|| self.so_far(is_over)),
         }
     }
 
     /// The correct nodes that hold a value hold the same one.
-    pub fn convergence(&self, is_over: bool, name: Names) -> Outcome {
-        differing(self.correct(), Reason::Different, name).unwrap_or_else(|| self.so_far(is_over))
+    pub fn convergence(&self, is_over: bool, name: Names) -> Finding {
+        differing(self.correct(), ViolationReason::Different, name)
+            .unwrap_or_else(|| self.so_far(is_over))
     }
 
     /// `objection` finds nothing wrong with the decision of any node that is not Byzantine.
@@ -138,17 +148,17 @@ impl Nodes<Value> {
         &self,
         is_over: bool,
         objection: impl Fn(NodeId, Value) -> Option<Violation>,
-    ) -> Outcome {
+    ) -> Finding {
         let found = self.honest().find_map(|(node, value)| objection(node, value?));
-        found.map_or_else(|| self.so_far(is_over), Outcome::from)
+        found.map_or_else(|| self.so_far(is_over), Finding::from)
     }
 
     /// If node 0 has not failed, its order is decided: Lamport's IC2.
-    pub fn obeys(&self, order: Value, is_over: bool, name: Names) -> Outcome {
-        if self.roles[0] != Role::Correct {
-            return Outcome::Vacuous;
+    pub fn obeys(&self, order: Value, is_over: bool, name: Names) -> Finding {
+        if self.roles[0] != FaultStatus::Correct {
+            return Finding::Vacuous;
         }
-        self.decides_only(order, Reason::NotOrder, is_over, name)
+        self.decides_only(order, ViolationReason::NotOrder, is_over, name)
     }
 
     /// If all these inputs are the same value, that is decided.
@@ -157,16 +167,22 @@ impl Nodes<Value> {
         mut inputs: impl Iterator<Item = Value>,
         is_over: bool,
         name: Names,
-    ) -> Outcome {
+    ) -> Finding {
         match inputs.next() {
             Some(first) if inputs.all(|other| other == first) => {
-                self.decides_only(first, Reason::NotUnanimous, is_over, name)
+                self.decides_only(first, ViolationReason::NotUnanimous, is_over, name)
             }
-            _ => Outcome::Vacuous,
+            _ => Finding::Vacuous,
         }
     }
 
-    fn decides_only(&self, wanted: Value, reason: Reason, is_over: bool, name: Names) -> Outcome {
+    fn decides_only(
+        &self,
+        wanted: Value,
+        reason: ViolationReason,
+        is_over: bool,
+        name: Names,
+    ) -> Finding {
         self.validity(is_over, |node, value| {
             let values = || vec![name(value), name(wanted)];
             (value != wanted).then(|| Violation::new(reason, vec![node], values()))
@@ -175,17 +191,17 @@ impl Nodes<Value> {
 }
 
 /// The judgement on one state that is the last of its run, as an evaluator computes it.
-pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<End>) -> Judgement {
+pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd>) -> Judgement {
     let mut monitor = Monitor::new(properties);
     monitor.observe(0, state, end);
     monitor.judgement
 }
 
 /// From this event of the trace on, this node has this value.
-pub type Change<T> = (usize, NodeId, Option<T>);
+pub type ValueChange<T> = (usize, NodeId, Option<T>);
 
 /// The changes that the events of one kind make, such as the decisions.
-pub fn changes(trace: &Trace, kind: EventKind) -> Vec<Change<Value>> {
+pub fn changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
     let events = trace.events();
     let change =
         |(_, event): (_, usize)| (event, events.node[event], Some(Value(events.value[event])));
@@ -196,21 +212,21 @@ pub fn changes(trace: &Trace, kind: EventKind) -> Vec<Change<Value>> {
 pub struct Replay<'a> {
     trace: &'a Trace,
     /// From this event on, this node has this role.
-    faults: Vec<(usize, NodeId, Role)>,
-    end: Option<End>,
+    faults: Vec<(usize, NodeId, FaultStatus)>,
+    end: Option<RunEnd>,
 }
 
 impl<'a> Replay<'a> {
     /// The replay of `trace`. `end` is `None` if a limit has stopped the run before its end.
-    pub fn new(scenario: &Scenario, trace: &'a Trace, end: Option<End>) -> Self {
+    pub fn new(scenario: &Scenario, trace: &'a Trace, end: Option<RunEnd>) -> Self {
         let kinds = [EventKind::CRASH, EventKind::RESTART, EventKind::CORRUPT, EventKind::RESTORE];
         let fault = |(kind, event): (EventKind, usize)| {
             let node = trace.events().node[event];
             let role = match kind {
-                EventKind::CRASH => Role::Crashed,
-                EventKind::RESTART if scenario.is_honest(node) => Role::Restarted,
+                EventKind::CRASH => FaultStatus::Crashed,
+                EventKind::RESTART if scenario.is_honest(node) => FaultStatus::Restarted,
                 EventKind::RESTART => return None,
-                _ => Role::Byzantine,
+                _ => FaultStatus::Byzantine,
             };
             (node < scenario.n).then_some((event, node, role))
         };
@@ -223,21 +239,21 @@ impl<'a> Replay<'a> {
         &self,
         properties: Vec<Property<Nodes<T>>>,
         mut nodes: Nodes<T>,
-        changes: Vec<Change<T>>,
+        changes: Vec<ValueChange<T>>,
     ) -> Judgement {
         let mut monitor = Monitor::new(properties);
         let tick = |event: usize| self.trace.events().time.at(event);
         let mut faults = self.faults.iter().peekable();
         let mut changes = changes.into_iter();
         monitor.observe(0, &nodes, None);
-        let mut counts = Counts::of(&nodes);
+        let mut counts = ValueCounts::of(&nodes);
         loop {
             let change = changes.next();
             let is_earlier = |fault: &&(usize, _, _)| change.is_none_or(|it| fault.0 < it.0);
             while let Some(&(event, node, role)) = faults.next_if(is_earlier) {
-                if nodes.roles[node as usize] != Role::Byzantine {
+                if nodes.roles[node as usize] != FaultStatus::Byzantine {
                     nodes.roles[node as usize] = role;
-                    counts = Counts::of(&nodes);
+                    counts = ValueCounts::of(&nodes);
                     monitor.observe(tick(event), &nodes, None);
                 }
             }
@@ -246,8 +262,8 @@ impl<'a> Replay<'a> {
             let before = std::mem::replace(own, value);
             let matters = match nodes.roles[node as usize] {
                 _ if nodes.has_commander && node == 0 => false,
-                Role::Correct | Role::Restarted => counts.replace(before, value),
-                role => role == Role::Crashed,
+                FaultStatus::Correct | FaultStatus::Restarted => counts.replace(before, value),
+                role => role == FaultStatus::Crashed,
             };
             if matters {
                 monitor.observe(tick(event), &nodes, None);
@@ -260,9 +276,9 @@ impl<'a> Replay<'a> {
 
 /// How many correct nodes have each value. No predicate depends on more than which values there
 /// are, so a replay need not look at all nodes after each change.
-struct Counts<T>(Vec<(Option<T>, usize)>);
+struct ValueCounts<T>(Vec<(Option<T>, usize)>);
 
-impl<T: Copy + PartialEq> Counts<T> {
+impl<T: Copy + PartialEq> ValueCounts<T> {
     fn of(nodes: &Nodes<T>) -> Self {
         let mut counts = Self(Vec::new());
         nodes.correct().for_each(|(_, value)| _ = counts.add(value));

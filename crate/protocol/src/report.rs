@@ -2,7 +2,7 @@
 
 use crate::limit::Limit;
 use crate::monitor::Verdicts;
-use crate::violation::{Reason, Violation};
+use crate::violation::{Violation, ViolationReason};
 use crate::{Part, Scenario, TracedRun};
 use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
@@ -25,7 +25,7 @@ pub struct Report {
     /// The digest of the whole run, sixteen hexadecimal digits.
     pub digest: String,
     /// How many messages there were.
-    pub messages: Counts,
+    pub messages: MessageCounts,
     /// How many rounds it took. Among generals these are rounds of messages; else they count until
     /// the correct nodes agreed or decided, or until the run was given up.
     pub rounds: Round,
@@ -85,7 +85,7 @@ pub struct RunError {
 /// Numbers of messages.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Counts {
+pub struct MessageCounts {
     /// How many were sent. Silence is not a message.
     pub sent: u32,
     /// How many arrived; `None` if the trace has no messages.
@@ -127,7 +127,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         measures.insert(MISSED_ENTRIES.name, missed.count() as u64);
     }
     // What was measured before a program failed says nothing about the algorithm.
-    if judgement.error.take_if(|error| error.reason == Reason::Error).is_some() {
+    if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }
     let nodes = nodes(scenario, trace, &decisions, &held, &run.value_names(scenario));
@@ -178,10 +178,10 @@ pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
 
-fn counts(trace: &Trace) -> Counts {
+fn counts(trace: &Trace) -> MessageCounts {
     let Tally { sent, delivered, dropped, .. } = *trace.tally();
     let known = |count| trace.has_messages().then_some(count);
-    Counts { sent, delivered: known(delivered), dropped: known(dropped) }
+    MessageCounts { sent, delivered: known(delivered), dropped: known(dropped) }
 }
 
 fn nodes(

@@ -18,13 +18,13 @@ pub struct Violation {
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
     /// What is wrong.
-    pub reason: Reason,
+    pub reason: ViolationReason,
     /// The nodes that show it. Sentences call them `first` and `last`.
     pub nodes: Vec<NodeId>,
     /// The names of values, or entries of logs. Sentences call them `one` and `other`.
     pub values: Vec<String>,
     /// By when it should have held, if it must hold eventually.
-    pub end: Option<End>,
+    pub end: Option<RunEnd>,
     /// The error, or the `assert` that has failed in a property in Python.
     pub error: Option<InputError>,
     /// The nodes as a property in Python got them.
@@ -34,8 +34,8 @@ pub struct Violation {
 /// What is wrong, with the meaning of the nodes and values of its [`Violation`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ViolationReason"))]
-pub enum Reason {
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum ViolationReason {
     /// `first` has decided `one`, and `last` has decided `other`.
     Disagreement,
     /// `first` has decided `one`, but node 0 is correct and has ordered `other`.
@@ -84,8 +84,8 @@ pub enum Reason {
 /// messages is no such end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "RunEnd"))]
-pub enum End {
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum RunEnd {
     /// No event is left.
     Rest,
     /// The values of the nodes repeat for ever.
@@ -122,7 +122,7 @@ pub struct NodeFields {
 
 impl Violation {
     /// A violation as a predicate gives it. `reason` says what `nodes` and `values` mean.
-    pub fn new(reason: Reason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
+    pub fn new(reason: ViolationReason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
         let (property, states) = (Name::default(), Vec::new());
         Self { property, tick: 0, reason, nodes, values, end: None, error: None, states }
     }
@@ -134,14 +134,14 @@ impl Violation {
 
     /// Whether both are about the same property, and both or neither are errors in it.
     pub fn is_like(&self, other: &Self) -> bool {
-        let is_error = |it: &Self| it.reason == Reason::PropertyError;
+        let is_error = |it: &Self| it.reason == ViolationReason::PropertyError;
         self.property == other.property && is_error(self) == is_error(other)
     }
 }
 
 impl From<RunError> for Violation {
     fn from(RunError { node, tick, error }: RunError) -> Self {
-        let violation = Self::new(Reason::Error, vec![node], Vec::new());
+        let violation = Self::new(ViolationReason::Error, vec![node], Vec::new());
         Self { property: "error".into(), tick, error: Some(error), ..violation }
     }
 }

@@ -7,7 +7,7 @@ use crate::params::TICKS_MAX;
 use crate::units::{time, time_text};
 use crate::{Alphabet, ParamReader, labels};
 use bivouac_interpreter::Arguments;
-use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, Step};
+use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use std::fmt::Display;
@@ -249,7 +249,7 @@ fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<
         (Which::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
         (Which::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
         (Which::Round(round, phase), Alphabet::Letters) => {
-            Some(MessageKey::Step(Step { round, phase: phase.unwrap_or(1), from }))
+            Some(MessageKey::Step(StepKey { round, phase: phase.unwrap_or(1), from }))
         }
         _ => None,
     }

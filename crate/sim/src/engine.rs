@@ -18,10 +18,10 @@ use faults::Deferred;
 pub use faults::Faults;
 use hooks::Hooks;
 pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
-use nodes::Nodes;
+use nodes::TypedNodes;
 pub use nodes::{AnyNodes, Input};
 pub use observer::{Look, Observation, Observer};
-use queued::{Queued, Step};
+use queued::{DeliveryStep, Queued};
 
 use crate::adversary::Adversary;
 use crate::network::Network;
@@ -125,7 +125,7 @@ impl Engine {
             awaited: None,
             deferred: BTreeMap::new(),
             size: nodes.len() as u32,
-            nodes: Nodes::new(nodes),
+            nodes: TypedNodes::new(nodes),
         });
         engine.start();
         engine
@@ -213,7 +213,7 @@ impl Engine {
     /// # Panics
     /// If they have another type.
     pub fn nodes<N: Node + 'static>(&self) -> &[N] {
-        let nodes = (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>();
+        let nodes = (&self.nodes as &dyn Any).downcast_ref::<TypedNodes<N>>();
         &nodes.expect("a protocol asks only for its own nodes").nodes
     }
 
@@ -327,7 +327,9 @@ impl Engine {
             let (trace, now) = (&mut self.trace, self.now);
             let number = delivery.number(trace);
             match delivery.step {
-                Step::Handle | Step::Reject => trace.handle(now, number, Outcome::Cut, NONE),
+                DeliveryStep::Handle | DeliveryStep::Reject => {
+                    trace.handle(now, number, Outcome::Cut, NONE)
+                }
                 _ => trace.end(now, number, Outcome::Cut, NONE),
             };
             self.nodes.discard(delivery.slot);

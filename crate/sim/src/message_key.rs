@@ -10,7 +10,7 @@ pub enum MessageKey {
     /// The nodes that relayed a report, up to the sender.
     Path(Path),
     /// The round and phase of a message, and its sender.
-    Step(Step),
+    Step(StepKey),
     /// The number of a message among those of its sender.
     Sequence(SequenceKey),
 }
@@ -30,7 +30,7 @@ pub struct SequenceKey {
 
 /// The round and phase of a message, and its sender.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Step {
+pub struct StepKey {
     /// The round, the first being 1.
     pub round: Round,
     /// The phase within the round, the first being 1.

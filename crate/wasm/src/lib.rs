@@ -13,7 +13,7 @@ pub mod worker;
 use bivouac::Request;
 use js_sys::{Error, Object};
 use messages::{Failure, to_js};
-use session::{SESSION, Session, Step};
+use session::{SESSION, Session, SliceResult};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -38,7 +38,7 @@ fn answer(session: &mut Session, request: Request) -> Result<JsValue, Failure> {
         return Ok(answer);
     }
     loop {
-        if let Step::Done(answer) = session.advance(AMOUNT)? {
+        if let SliceResult::Done(answer) = session.advance(AMOUNT)? {
             return Ok(answer);
         }
     }

@@ -9,10 +9,10 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// What a page sends.
 #[derive(Deserialize)]
-pub(crate) struct Message {
+pub(crate) struct PageMessage {
     /// The answer has the same id.
     pub(crate) id: u32,
-    /// Nothing stops the run or the search with this id.
+    /// `None` cancels the job `id`.
     pub(crate) request: Option<Request>,
 }
 

@@ -49,7 +49,7 @@ enum Work {
 }
 
 /// The result of a step.
-pub(crate) enum Step {
+pub(crate) enum SliceResult {
     /// How far the work has come.
     Progress(JsValue),
     /// The work is over, and this is the answer.
@@ -171,7 +171,7 @@ impl Session {
     }
 
     /// Handles at most `amount` events of a run, or does about as much work of a search.
-    pub(crate) fn advance(&mut self, amount: u32) -> Result<Step, Failure> {
+    pub(crate) fn advance(&mut self, amount: u32) -> Result<SliceResult, Failure> {
         let (progress, done) = match &mut self.work {
             Some(Work::Run) => {
                 let run = self.run()?;
@@ -198,11 +198,11 @@ impl Session {
             }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };
-        if done { self.finish() } else { Ok(Step::Progress(progress)) }
+        if done { self.finish() } else { Ok(SliceResult::Progress(progress)) }
     }
 
-    fn finish(&mut self) -> Result<Step, Failure> {
-        Ok(Step::Done(match self.work.take() {
+    fn finish(&mut self) -> Result<SliceResult, Failure> {
+        Ok(SliceResult::Done(match self.work.take() {
             Some(Work::Check { series, .. }) => to_js(&series),
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)

@@ -1,8 +1,8 @@
 //! The worker. A run or a search is computed in slices, so that the worker can handle other
 //! messages between two of them.
 
-use crate::messages::{Failure, Message, Response, to_js};
-use crate::session::{SESSION, Step};
+use crate::messages::{Failure, PageMessage, Response, to_js};
+use crate::session::{SESSION, SliceResult};
 use bivouac::Request;
 use js_sys::{Array, Function, Reflect};
 use std::cell::RefCell;
@@ -28,12 +28,12 @@ struct Worker {
     clock: Performance,
     /// A message to this port begins the next slice, after all messages that came before.
     next_slice: MessagePort,
-    work: Option<Work>,
+    work: Option<Slicing>,
 }
 
 /// The run or the search in progress.
 #[derive(Clone, Copy)]
-struct Work {
+struct Slicing {
     id: u32,
     /// The size of the next slice.
     amount: f64,
@@ -68,7 +68,7 @@ pub fn serve(on_message: &Function, compute_slice: &Function) {
 /// Before [`serve`], or for a message of another type.
 #[wasm_bindgen]
 pub fn on_message(event: &MessageEvent) {
-    let message: Message =
+    let message: PageMessage =
         serde_wasm_bindgen::from_value(event.data()).expect("a page sends messages of this type");
     with_worker(|worker| worker.on_message(message));
 }
@@ -87,8 +87,8 @@ fn with_worker(act: impl FnOnce(&mut Worker)) {
 }
 
 impl Worker {
-    fn on_message(&mut self, message: Message) {
-        let Message { id, request } = message;
+    fn on_message(&mut self, message: PageMessage) {
+        let PageMessage { id, request } = message;
         if let Some(request) = request {
             self.answer(id, request);
         } else if self.work.is_some_and(|work| work.id == id) {
@@ -109,7 +109,7 @@ impl Worker {
         match SESSION.with_borrow_mut(|session| session.begin(request)) {
             Ok(Some(value)) => self.post(&Response::Answer { id, value }),
             Ok(None) => {
-                self.work = Some(Work { id, amount: FIRST_AMOUNT, reported: self.clock.now() });
+                self.work = Some(Slicing { id, amount: FIRST_AMOUNT, reported: self.clock.now() });
                 self.call_for_slice();
             }
             Err(error) => self.post(&Response::Failure { id, error }),
@@ -118,7 +118,7 @@ impl Worker {
 
     /// Ends the work in progress, if there is any.
     fn stop(&mut self) {
-        if let Some(Work { id, .. }) = self.work.take() {
+        if let Some(Slicing { id, .. }) = self.work.take() {
             SESSION.with_borrow_mut(crate::Session::stop);
             let error = Failure::new("STOPPED", "Stopped.");
             self.post(&Response::Failure { id, error });
@@ -131,9 +131,9 @@ impl Worker {
         let step = SESSION.with_borrow_mut(|session| session.advance(work.amount as u32));
         let id = work.id;
         match step {
-            Ok(Step::Done(value)) => self.post(&Response::Answer { id, value }),
+            Ok(SliceResult::Done(value)) => self.post(&Response::Answer { id, value }),
             Err(error) => self.post(&Response::Failure { id, error }),
-            Ok(Step::Progress(value)) => {
+            Ok(SliceResult::Progress(value)) => {
                 let now = self.clock.now();
                 let faster = SLICE_MS / (now - start).max(0.1);
                 work.amount = (work.amount * faster.clamp(0.25, 4.0)).max(AMOUNT_MIN);

@@ -3,7 +3,7 @@
 use super::config::PaymentsConfig;
 use crate::payments::gossip::StoredPayment;
 use crate::payments::ledger::{self, Block, BlockId, PaymentId, PaymentVersions, creator};
-use crate::payments::lottery::{GossipNode, Miner, leading_secret_chain};
+use crate::payments::lottery::{Miner, PaymentNode, leading_secret_chain};
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{Scenario, rounding};
 use bivouac_sim::engine::Engine;
@@ -50,14 +50,14 @@ pub(super) const OF_CHAINS: &[Measure] = &[
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) -> Measures {
+pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) -> Measures {
     let trace = engine.trace();
     let mut measures = Measures::new();
     let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
     if !ledger::payments(trace).is_empty() {
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
-        let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
+        let honest: Vec<&PaymentNode> = honest.map(|(node, _)| node).collect();
         shares(&mut measures, &honest, &ledger::payments(trace));
         let until = config.until(&scenario.schedule);
         spreading(&mut measures, until, &honest, &ledger::payments(trace));
@@ -65,7 +65,7 @@ pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], engine: &Engin
     }
     if let Some(lottery) = &config.lottery {
         chains(&mut measures, scenario, nodes, engine);
-        let merchant = nodes.get(lottery.merchant as usize).and_then(GossipNode::miner);
+        let merchant = nodes.get(lottery.merchant as usize).and_then(PaymentNode::miner);
         if let Some(merchant) = merchant {
             let lost = merchant.merchant().shipped().iter();
             let lost =
@@ -95,10 +95,10 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
 }
 
 /// The shares of honest nodes that hold the version that the client recorded, another one, or none.
-fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
+fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVersions]) {
     let cells = nodes.len() * payments.len();
     let held = |payment: &PaymentVersions| {
-        let version = |node: &&GossipNode| {
+        let version = |node: &&PaymentNode| {
             node.store().get(payment.a.id).map(|stored| stored.payment.version)
         };
         let recorded = payment.recorded().version;
@@ -116,7 +116,7 @@ fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVer
 fn spreading(
     measures: &mut Measures,
     until: Tick,
-    nodes: &[&GossipNode],
+    nodes: &[&PaymentNode],
     payments: &[PaymentVersions],
 ) {
     let holders = |id: PaymentId| nodes.iter().filter_map(move |node| node.store().get(id));
@@ -181,7 +181,7 @@ fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
 }
 
 /// Counts blocks and forks. The longest chain of an honest node is the main chain.
-fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) {
+fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) {
     let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
     let chains: Vec<_> = honest.filter_map(|(node, _)| node.miner()).map(Miner::chain).collect();
     let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };

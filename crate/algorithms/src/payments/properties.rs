@@ -6,9 +6,9 @@ use crate::payments::ledger::{self, PaymentId};
 use crate::payments::lottery;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
-use bivouac_protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
-use bivouac_protocol::properties::{Change, Nodes, Replay};
-use bivouac_protocol::violation::{End, Reason};
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
+use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
@@ -26,7 +26,7 @@ fn name(version: Value) -> String {
 fn of_gossip() -> Vec<Property<Versions>> {
     vec![
         Property::eventually("delivery", "delivery", |nodes: &Versions, _| {
-            nodes.all_have_one(Reason::Missing)
+            nodes.all_have_one(ViolationReason::Missing)
         }),
         Property::eventually("convergence", "payments-convergence", |nodes: &Versions, is_over| {
             nodes.convergence(is_over, &name)
@@ -38,8 +38,8 @@ fn of_gossip() -> Vec<Property<Versions>> {
 /// with payments that are too new.
 fn of_confirmations() -> Vec<Property<Versions>> {
     vec![Property::eventually("confirmation", "confirmation", |nodes: &Versions, is_over| {
-        match nodes.all_have_one(Reason::Missing) {
-            Outcome::Held => nodes.convergence(is_over, &name),
+        match nodes.all_have_one(ViolationReason::Missing) {
+            Finding::Held => nodes.convergence(is_over, &name),
             other => other,
         }
     })]
@@ -59,12 +59,12 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let Some(lottery) = &scenario.config::<PaymentsConfig>().lottery else {
         // In gossip, `until` is a deadline.
         let is_judged = matches!(Limit::of(scenario, engine), None | Some(Limit::Until { .. }));
-        let replay = Replay::new(scenario, trace, is_judged.then_some(End::Stop));
+        let replay = Replay::new(scenario, trace, is_judged.then_some(RunEnd::Stop));
         let each = each_payment(scenario, &replay, changes(trace, &[ledger::STORE]), of_gossip);
         return Judgement::of_all(list(scenario), each);
     };
     let is_judged = lottery::properties::early_limit(scenario, engine).is_none();
-    let replay = Replay::new(scenario, trace, is_judged.then_some(End::Stop));
+    let replay = Replay::new(scenario, trace, is_judged.then_some(RunEnd::Stop));
     // Only readers ask about single payments. In a sweep that would be a sixth of the time.
     let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     let each = each_payment(scenario, &replay, confirmed.unwrap_or_default(), of_confirmations);
@@ -72,7 +72,7 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 }
 
 /// The changes that the events of some kinds make, for each payment that was made.
-fn changes(trace: &Trace, kinds: &[EventKind]) -> BTreeMap<PaymentId, Vec<Change<Value>>> {
+fn changes(trace: &Trace, kinds: &[EventKind]) -> BTreeMap<PaymentId, Vec<ValueChange<Value>>> {
     let made = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
     let (events, mut found) = (trace.events(), made.collect::<BTreeMap<_, _>>());
     for (kind, event) in trace.events_of(kinds) {
@@ -87,7 +87,7 @@ fn changes(trace: &Trace, kinds: &[EventKind]) -> BTreeMap<PaymentId, Vec<Change
 fn each_payment(
     scenario: &Scenario,
     replay: &Replay,
-    changes: BTreeMap<PaymentId, Vec<Change<Value>>>,
+    changes: BTreeMap<PaymentId, Vec<ValueChange<Value>>>,
     properties: fn() -> Vec<Property<Versions>>,
 ) -> Vec<(PaymentId, Judgement)> {
     let judge = |(id, changes)| (id, replay.judge(properties(), Nodes::of(scenario), changes));

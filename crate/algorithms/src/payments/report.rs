@@ -4,7 +4,7 @@ use super::config::PaymentsConfig;
 use super::decide;
 use super::measures::measures;
 use crate::payments::ledger::{self, PaymentId, creator, sequence_of};
-use crate::payments::lottery::{GossipNode, Miner};
+use crate::payments::lottery::{Miner, PaymentNode};
 use bivouac_protocol::monitor::{Judgement, Verdicts};
 use bivouac_protocol::report::{Measures, Named, Report, names};
 use bivouac_protocol::{Part, ProtocolReport, Scenario};
@@ -61,7 +61,8 @@ pub(super) fn report(
 ) -> ProtocolReport {
     let (nodes, trace) = (&engine.nodes()[..scenario.n as usize], engine.trace());
     let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
-    let versions: Vec<Versions> = ids.map(|id| Versions::of(scenario, nodes, id)).collect();
+    let versions: Vec<FinalVersions> =
+        ids.map(|id| FinalVersions::of(scenario, nodes, id)).collect();
     let mut measures = measures(scenario, nodes, engine);
     add_counts(&mut measures, scenario, &versions);
     let payments: Vec<_> = versions
@@ -75,7 +76,7 @@ pub(super) fn report(
 }
 
 /// The versions of one payment at the end of a run.
-struct Versions {
+struct FinalVersions {
     id: PaymentId,
     /// What each node received first.
     held: Vec<Option<Value>>,
@@ -84,13 +85,13 @@ struct Versions {
     rounds: Round,
 }
 
-impl Versions {
-    fn of(scenario: &Scenario, nodes: &[GossipNode], id: PaymentId) -> Self {
+impl FinalVersions {
+    fn of(scenario: &Scenario, nodes: &[PaymentNode], id: PaymentId) -> Self {
         let PaymentsConfig { gossip, lottery, .. } = scenario.config();
         let stored = || nodes.iter().map(|node| node.store().get(id));
         let held: Vec<_> = stored().map(|stored| Some(stored?.payment.version)).collect();
         if let Some(lottery) = lottery {
-            let chains = || nodes.iter().filter_map(GossipNode::miner).map(Miner::chain);
+            let chains = || nodes.iter().filter_map(PaymentNode::miner).map(Miner::chain);
             let decided = chains().map(|chain| chain.version(id, lottery.confirmations));
             let with_it = chains().filter(|it| it.version(id, lottery.confirmations).is_some());
             let height = with_it.fold(0, |height, chain| chain.height().max(height));
@@ -133,11 +134,11 @@ fn name(scenario: &Scenario, node: NodeId) -> String {
 
 /// Counts the payments of which correct nodes received both versions first, and those for which
 /// they all end with one version.
-fn add_counts(measures: &mut Measures, scenario: &Scenario, payments: &[Versions]) {
+fn add_counts(measures: &mut Measures, scenario: &Scenario, payments: &[FinalVersions]) {
     if payments.is_empty() {
         return;
     }
-    let is_settled = |payment: &&Versions| {
+    let is_settled = |payment: &&FinalVersions| {
         let mut versions = scenario.correct_nodes().map(|node| payment.decided[node as usize]);
         versions.next().flatten().is_some_and(|first| versions.all(|it| it == Some(first)))
     };

@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 const LABEL_MAX: usize = 80;
 
 /// A table without unknown keys.
-pub(super) struct Table<'a> {
+pub(super) struct TomlTable<'a> {
     source: &'a str,
     /// The byte at which it begins.
     start: usize,
@@ -31,7 +31,7 @@ fn line_at(source: &str, byte: usize) -> usize {
     source.bytes().take(byte).filter(|&it| it == b'\n').count() + 1
 }
 
-impl<'a> Table<'a> {
+impl<'a> TomlTable<'a> {
     pub(super) fn parse(source: &'a str, keys: &'static [&'static str]) -> Result<Self> {
         let entries = DeTable::parse(source).map_err(|error| {
             let line = line_at(source, error.span().map_or(0, |span| span.start));
@@ -129,12 +129,12 @@ impl<'a> Entry<'a> {
         &self,
         keys: &'static [&'static str],
         max: usize,
-    ) -> Result<Vec<Table<'a>>> {
+    ) -> Result<Vec<TomlTable<'a>>> {
         let wrong = || self.wrong(Allowed::Cases { max });
         let all = self.value.and_then(DeValue::as_array).filter(|it| (1..=max).contains(&it.len()));
         let table = |item: &Spanned<DeValue<'a>>| {
             let entries = item.get_ref().as_table().ok_or_else(wrong)?.clone();
-            Table { source: self.source, start: item.span().start, entries }
+            TomlTable { source: self.source, start: item.span().start, entries }
                 .with_only(self.key, keys)
         };
         all.ok_or_else(wrong)?.iter().map(table).collect()

@@ -15,7 +15,7 @@ use super::{CheckReport, CheckResult, Checker, Shrinker};
 use alphabet::{Alphabet, LIES_MAX};
 use bivouac_programs::GRACE_ROUNDS;
 use bivouac_programs::steps::{Refusal, Steps};
-use bivouac_protocol::monitor::Kind;
+use bivouac_protocol::monitor::PropertyKind;
 use bivouac_scenario::InputError;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::network::Messengers;
@@ -491,15 +491,16 @@ impl Exhaustive {
     fn describe(&self, transitions: &Transitions, own: &mut ExhaustiveReport) {
         let (steps, model) = (&transitions.steps, self.checker.model());
         let properties = self.checker.base.properties();
-        let has_goal = properties.iter().any(|it| it.kind == Kind::Eventually);
+        let has_goal = properties.iter().any(|it| it.kind == PropertyKind::Eventually);
         let obstacles = [
             (model.lossy, "unjudged_lossy"),
             (self.cuts.timers || self.cuts.rounds, "unjudged_cut"),
             (has_goal && !model.lossy && transitions.may_be_endless(), "unjudged_endless"),
         ];
         let obstacle = obstacles.into_iter().find(|it| it.0).map(|(_, code)| code);
-        let judged =
-            properties.into_iter().filter(|it| it.kind == Kind::Always || obstacle.is_none());
+        let judged = properties
+            .into_iter()
+            .filter(|it| it.kind == PropertyKind::Always || obstacle.is_none());
         own.properties = judged.map(|it| it.name.into()).chain(["error".into()]).collect();
         own.is_safety_only = has_goal && obstacle.is_some();
         own.values = steps.values().iter().map(ToString::to_string).collect();

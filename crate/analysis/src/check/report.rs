@@ -8,7 +8,7 @@ use bivouac_programs::grace;
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
-use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -123,7 +123,7 @@ impl Checker {
         let [story, folded] = story(&run, case, &violation);
         Ok(CheckReport {
             result: match violation.reason {
-                Reason::PropertyError => CheckResult::PropertyError,
+                ViolationReason::PropertyError => CheckResult::PropertyError,
                 _ => CheckResult::Violated,
             },
             property: Some(violation.property.to_string()),

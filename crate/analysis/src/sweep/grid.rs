@@ -54,7 +54,7 @@ struct Known {
 
 /// A piece of work: some seeds of one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Block {
+pub struct SeedBlock {
     /// The cell's number.
     pub cell: usize,
     /// The numbers of the seeds.
@@ -152,7 +152,7 @@ impl Grid {
     }
 
     /// All the work, in order.
-    pub fn blocks(&self) -> impl Iterator<Item = Block> + '_ {
+    pub fn blocks(&self) -> impl Iterator<Item = SeedBlock> + '_ {
         (0..self.block_count()).map(|number| self.block(number))
     }
 
@@ -162,11 +162,11 @@ impl Grid {
     }
 
     /// The block with this number, below their count.
-    pub fn block(&self, number: u64) -> Block {
+    pub fn block(&self, number: u64) -> SeedBlock {
         let each = self.seeds.div_ceil(BLOCK);
         let start = number % each * BLOCK;
         let seeds = start..(start + BLOCK).min(self.seeds);
-        Block { cell: (number / each) as usize, seeds }
+        SeedBlock { cell: (number / each) as usize, seeds }
     }
 
     /// The scenarios of a cell's runs with these numbers; `None` for a run whose text is not valid.
@@ -342,9 +342,9 @@ mod tests {
     #[test]
     fn blocks_cover_every_seed_of_every_cell_once() {
         let grid = grid(&["t=0..2"], 130).expect("a valid grid");
-        let blocks: Vec<Block> = grid.blocks().collect();
+        let blocks: Vec<SeedBlock> = grid.blocks().collect();
         assert_eq!(blocks.len(), 9);
-        assert_eq!(blocks[2], Block { cell: 0, seeds: 128..130 });
+        assert_eq!(blocks[2], SeedBlock { cell: 0, seeds: 128..130 });
         assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
     }
 

@@ -1,6 +1,6 @@
 //! How the engine delivers messages, and what it does when nodes ask for something.
 
-use super::queued::{Delivery, Queued, Step};
+use super::queued::{Delivery, DeliveryStep, Queued};
 use super::{Engine, Input};
 use crate::network::Route;
 use crate::node::{Effect, MessageView, Randomness};
@@ -13,10 +13,12 @@ impl Engine {
     pub(super) fn step(&mut self, delivery: Delivery) {
         let number = delivery.number(&self.trace);
         match delivery.step {
-            Step::Depart => self.depart(number, delivery),
-            Step::Arrive => self.arrive(number, delivery),
-            Step::Lose => self.end_delivery(number, delivery, Outcome::Lost),
-            Step::Handle | Step::Reject => self.handle_message(number, delivery, true),
+            DeliveryStep::Depart => self.depart(number, delivery),
+            DeliveryStep::Arrive => self.arrive(number, delivery),
+            DeliveryStep::Lose => self.end_delivery(number, delivery, Outcome::Lost),
+            DeliveryStep::Handle | DeliveryStep::Reject => {
+                self.handle_message(number, delivery, true);
+            }
         }
     }
 
@@ -37,7 +39,7 @@ impl Engine {
 
     /// Puts the arrival or the loss of a message into the queue.
     fn schedule_arrival(&mut self, number: u32, delivery: Delivery) {
-        let step = if delivery.lost { Step::Lose } else { Step::Arrive };
+        let step = if delivery.lost { DeliveryStep::Lose } else { DeliveryStep::Arrive };
         self.queue.push(self.arrives(number), Queued::Message(Delivery { step, ..delivery }));
     }
 
@@ -58,7 +60,7 @@ impl Engine {
         }
         let network = &mut self.network;
         let rejected = view.meta.forged || network.rejects(&view.meta, view.value);
-        let step = if rejected { Step::Reject } else { Step::Handle };
+        let step = if rejected { DeliveryStep::Reject } else { DeliveryStep::Handle };
         let done = network.enqueue(now, &view.key, to, &view.meta);
         if done > now {
             let cause = self.trace.arrive(now, number, delivery.cause);
@@ -85,7 +87,7 @@ impl Engine {
         let to = self.receiver(number);
         let outcome = if !self.online(to) {
             Outcome::Missed
-        } else if delivery.step == Step::Reject {
+        } else if delivery.step == DeliveryStep::Reject {
             Outcome::Rejected
         } else {
             Outcome::Delivered
@@ -254,7 +256,7 @@ impl Engine {
             Some((_, route)) => (trace.send(&sent, route), route.lost),
             None => (trace.withhold(&sent), true),
         };
-        Delivery { slot, sequence, cause, step: Step::Depart, lost }
+        Delivery { slot, sequence, cause, step: DeliveryStep::Depart, lost }
     }
 
     /// Puts the first step of a message into the queue.

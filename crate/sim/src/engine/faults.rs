@@ -14,7 +14,7 @@ use crate::{NOTHING, NodeId, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The effect of a fault: its event and tick, or why it did nothing.
-pub(super) type Outcome = Result<(u32, Tick), Missed>;
+pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
 
 /// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub struct Faults {
     pub omissions: Omissions,
     /// Sorted by [`ScheduleEntry::order`].
     all: Vec<ScheduleEntry>,
-    outcomes: Vec<Outcome>,
+    outcomes: Vec<EntryOutcome>,
     /// The index of the next entry with a tick.
     next: usize,
     /// How many messages there were from a sender to a receiver, if an entry names these two.
@@ -222,7 +222,7 @@ impl Faults {
     }
 
     /// Keeps the first effect of an entry. Says whether it has had none before.
-    pub(super) fn note_outcome(&mut self, index: usize, outcome: Outcome) -> bool {
+    pub(super) fn note_outcome(&mut self, index: usize, outcome: EntryOutcome) -> bool {
         let is_first = self.outcomes[index].is_err();
         if is_first {
             self.outcomes[index] = outcome;
@@ -275,7 +275,7 @@ impl Faults {
     }
 
     /// Each fault with its effect.
-    pub fn outcomes(&self) -> impl Iterator<Item = (&ScheduleEntry, Outcome)> {
+    pub fn outcomes(&self) -> impl Iterator<Item = (&ScheduleEntry, EntryOutcome)> {
         self.all.iter().zip(self.outcomes.iter().copied())
     }
 

@@ -91,14 +91,14 @@ impl fmt::Debug for dyn AnyNodes {
 
 /// The nodes of one protocol.
 #[derive(Debug)]
-pub(super) struct Nodes<N: Node> {
+pub(super) struct TypedNodes<N: Node> {
     /// By id.
     pub(super) nodes: Vec<N>,
     /// It is kept between events, because it has the messages.
     context: Context<N::Message>,
 }
 
-impl<N: Node> Nodes<N> {
+impl<N: Node> TypedNodes<N> {
     pub(super) fn new(nodes: Vec<N>) -> Self {
         Self { nodes, context: Context::new(Randomness::Seed(0)) }
     }
@@ -111,7 +111,7 @@ impl<N: Node> Nodes<N> {
     }
 }
 
-impl<N: Node + 'static> AnyNodes for Nodes<N> {
+impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
     fn handle(
         &mut self,
         id: NodeId,

@@ -17,7 +17,7 @@ pub(super) enum Queued {
 
 /// The steps of a message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum DeliveryStep {
     Depart,
     Arrive,
     Lose,
@@ -37,7 +37,7 @@ pub(super) struct Delivery {
     /// The event that is the cause of its next step.
     pub(super) cause: u32,
     /// Its next step.
-    pub(super) step: Step,
+    pub(super) step: DeliveryStep,
     /// Whether it gets lost.
     pub(super) lost: bool,
 }

@@ -13,7 +13,7 @@ pub type Neighbours = Vec<Vec<NodeId>>;
 const TRIES: u32 = 1_000;
 
 /// Two nodes.
-type Pair = (NodeId, NodeId);
+type Edge = (NodeId, NodeId);
 
 /// A graph that is being built.
 struct GraphBuilder {
@@ -27,7 +27,7 @@ impl GraphBuilder {
     }
 
     /// A graph with these edges.
-    fn of(n: u32, pairs: &mut dyn Iterator<Item = Pair>) -> Self {
+    fn of(n: u32, pairs: &mut dyn Iterator<Item = Edge>) -> Self {
         let mut graph = Self::none(n);
         pairs.for_each(|pair| {
             graph.connect(pair);
@@ -39,12 +39,12 @@ impl GraphBuilder {
         self.neighbours[one as usize].binary_search(&two)
     }
 
-    fn has(&self, (one, two): Pair) -> bool {
+    fn has(&self, (one, two): Edge) -> bool {
         self.index(one, two).is_ok()
     }
 
     /// Adds an edge, and says whether it is new.
-    fn connect(&mut self, (one, two): Pair) -> bool {
+    fn connect(&mut self, (one, two): Edge) -> bool {
         let (Err(in_one), Err(in_two)) = (self.index(one, two), self.index(two, one)) else {
             return false;
         };
@@ -86,7 +86,7 @@ pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
 }
 
 /// Every pair of `n` nodes.
-fn pairs(n: u32) -> impl Iterator<Item = Pair> {
+fn pairs(n: u32) -> impl Iterator<Item = Edge> {
     (0..n).flat_map(move |one| (one + 1..n).map(move |two| (one, two)))
 }
 
@@ -101,7 +101,7 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
         Graph::Grid => grid(n),
         Graph::Random { p } => {
             let edge = |one, two| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(two)]);
-            let chosen = |&(one, two): &Pair| below(MILLION, edge(one, two)) < *p;
+            let chosen = |&(one, two): &Edge| below(MILLION, edge(one, two)) < *p;
             GraphBuilder::of(n, &mut pairs(n).filter(chosen))
         }
         Graph::Regular { degree } => regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY)),
@@ -142,8 +142,8 @@ fn pair_stubs(n: u32, degree: u32, stream: &mut Stream) -> Option<GraphBuilder> 
                 left.extend_from_slice(pair);
             }
         }
-        let suitable = |pair: Pair| pair.0 != pair.1 && !graph.has(pair);
-        let free_pair = |(i, j): Pair| suitable((left[i as usize], left[j as usize]));
+        let suitable = |pair: Edge| pair.0 != pair.1 && !graph.has(pair);
+        let free_pair = |(i, j): Edge| suitable((left[i as usize], left[j as usize]));
         if !left.is_empty() && !pairs(left.len() as u32).any(free_pair) {
             return None;
         }

@@ -24,7 +24,7 @@ const MESSAGES_MAX: u128 = 1 << 32;
 
 /// The result of a run of generals.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Evaluation {
+pub struct OmEvaluation {
     /// What each general decides by OM(m); `None` for the commander.
     pub recursive: Vec<Option<Value>>,
     /// What each decides if every report counts as a vote.
@@ -37,7 +37,7 @@ pub struct Evaluation {
     pub rounds: Round,
 }
 
-impl Evaluation {
+impl OmEvaluation {
     /// The decisions by one of the rules.
     pub fn by(&self, rule: Rule) -> &[Option<Value>] {
         match rule {
@@ -48,7 +48,7 @@ impl Evaluation {
 }
 
 /// The result of a scenario's run; `None` if the scenario is not accepted.
-pub fn evaluate(scenario: &Scenario) -> Option<Evaluation> {
+pub fn evaluate(scenario: &Scenario) -> Option<OmEvaluation> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.messages() <= MESSAGES_MAX)?;
     Some(evaluator.evaluate(&Lies::new(scenario)))
 }
@@ -168,8 +168,8 @@ impl Evaluator {
     }
 
     /// Evaluates and counts all messages.
-    fn evaluate(&self, lies: &Lies) -> Evaluation {
-        let mut counts = Counts::new();
+    fn evaluate(&self, lies: &Lies) -> OmEvaluation {
+        let mut counts = ReportCounts::new();
         let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
         let rounds = 1..=self.m + 1;
         let all: u64 = rounds.clone().map(|round| self.messages_in(round)).sum();
@@ -177,7 +177,7 @@ impl Evaluator {
         let heard = |id| if id == COMMANDER { [0, 0] } else { counts.reports(id, each) };
         let heard: Vec<[u64; 2]> = (0..self.n).map(heard).collect();
         let sent = |round| self.messages_in(round) - counts.silent[round as usize];
-        Evaluation {
+        OmEvaluation {
             recursive: self.decisions(attackers, self.lieutenants()),
             flat: self.decisions(self.flat_attackers(lies, &heard), self.lieutenants()),
             sent: rounds.clone().map(sent).sum(),
@@ -215,7 +215,7 @@ struct Walk<'a, C> {
     counter: &'a mut C,
 }
 
-impl<C: Counter> Walk<'_, C> {
+impl<C: ReportCounter> Walk<'_, C> {
     /// The lieutenants that decide ATTACK by OM(m).
     fn run(&mut self) -> u64 {
         let om = self.evaluator;
@@ -305,7 +305,7 @@ fn majority_of_groups(need: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
 }
 
 /// Counts the reports that a [`Walk`] passes.
-trait Counter {
+trait ReportCounter {
     /// Whether paths are skipped that cannot change the decision of a loyal general.
     const PRUNES: bool;
     /// These generals receive ATTACK.
@@ -323,12 +323,12 @@ trait Counter {
 /// Counts nothing. The decisions of traitors have no meaning then.
 struct Pruned;
 
-impl Counter for Pruned {
+impl ReportCounter for Pruned {
     const PRUNES: bool = true;
 }
 
 /// The reports of each general. The counters have enough digits for [`MESSAGES_MAX`].
-struct Counts {
+struct ReportCounts {
     attack: BitCounters<34>,
     silence: BitCounters<34>,
     /// How many reports of ATTACK went to all who were not on the path.
@@ -339,7 +339,7 @@ struct Counts {
     silent: [u64; HOPS_MAX + 1],
 }
 
-impl Counts {
+impl ReportCounts {
     fn new() -> Self {
         let zero = BitCounters::all(0);
         Self { attack: zero, silence: zero, to_all: 0, missed: [0; 64], silent: [0; HOPS_MAX + 1] }
@@ -352,7 +352,7 @@ impl Counts {
     }
 }
 
-impl Counter for Counts {
+impl ReportCounter for ReportCounts {
     const PRUNES: bool = false;
 
     fn attack(&mut self, receivers: u64) {

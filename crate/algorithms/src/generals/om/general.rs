@@ -12,12 +12,12 @@ use bivouac_sim::{NodeId, Round, Value};
 
 /// "The generals along `path` said `value`."
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Report {
+pub struct OralMessage {
     path: Path,
     value: Value,
 }
 
-impl Report {
+impl OralMessage {
     /// A report along `path`.
     pub fn new(path: Path, value: Value) -> Self {
         Self { path, value }
@@ -30,7 +30,7 @@ impl Report {
     }
 }
 
-impl Message for Report {
+impl Message for OralMessage {
     fn key(&self) -> MessageKey {
         MessageKey::Path(self.path)
     }
@@ -78,13 +78,13 @@ pub fn rounds(scenario: &Scenario) -> Round {
 }
 
 impl Node for General {
-    type Message = Report;
+    type Message = OralMessage;
 
-    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
-        Report::forged(key, value, fields)
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<OralMessage> {
+        OralMessage::forged(key, value, fields)
     }
 
-    fn kind_of(report: &Report) -> MessageKind {
+    fn kind_of(report: &OralMessage) -> MessageKind {
         MessageKind::new(if report.path.round() == 1 { "order" } else { "relay" })
     }
 
@@ -96,17 +96,17 @@ impl Node for General {
         })
     }
 
-    fn start(&mut self, cx: &mut Context<Report>) {
+    fn start(&mut self, cx: &mut Context<OralMessage>) {
         if self.me == COMMANDER {
             self.send_to_the_rest(Path::from_origin(COMMANDER), self.order, cx);
         }
     }
 
-    fn receive(&mut self, _from: NodeId, report: Report, cx: &mut Context<Report>) {
+    fn receive(&mut self, _from: NodeId, report: OralMessage, cx: &mut Context<OralMessage>) {
         self.record(report.path, Received::Value(report.value), cx);
     }
 
-    fn round_ended(&mut self, round: Round, cx: &mut Context<Report>) {
+    fn round_ended(&mut self, round: Round, cx: &mut Context<OralMessage>) {
         for path in self.tree.missing(round) {
             cx.report_silence(path);
             self.record(path, Received::Silence, cx);
@@ -117,7 +117,7 @@ impl Node for General {
 impl General {
     /// Stores the report of a path, relays it (step 2), and decides when no report is missing (step
     /// 3).
-    fn record(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
+    fn record(&mut self, path: Path, report: Received, cx: &mut Context<OralMessage>) {
         if !self.tree.record(path.hops(), report) {
             return;
         }
@@ -130,9 +130,9 @@ impl General {
     }
 
     /// Sends `value` along `path` to all who are not on it.
-    fn send_to_the_rest(&self, path: Path, value: Value, cx: &mut Context<Report>) {
+    fn send_to_the_rest(&self, path: Path, value: Value, cx: &mut Context<OralMessage>) {
         for to in (0..self.n).filter(|&to| !path.passes(to)) {
-            cx.send(to, Report { path, value });
+            cx.send(to, OralMessage { path, value });
         }
     }
 

@@ -23,7 +23,7 @@ mod report;
 mod report_tree;
 
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions};
-pub use general::{General, Report, generals, rounds};
+pub use general::{General, OralMessage, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
 pub use report::{Answer, Generals};
 pub use report_tree::{Level, ReportTree, report_tree};

@@ -6,48 +6,54 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Property};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
 use bivouac_protocol::report::names;
-use bivouac_protocol::violation::{End, Reason};
+use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::EventKind;
 
-type Decisions = Nodes<Value>;
+type GeneralsDecisions = Nodes<Value>;
 
 fn name(value: Value) -> String {
     Alphabet::Orders.name(value).into()
 }
 
-pub(super) fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
+pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>> {
     let order = scenario.config::<OmConfig>().order;
     vec![
-        Property::always("agreement", "generals-agreement", |generals: &Decisions, is_over| {
-            generals.agreement(is_over, &name)
-        }),
-        Property::always("validity", "generals-validity", move |generals: &Decisions, is_over| {
-            generals.obeys(order, is_over, &name)
-        }),
-        Property::eventually("termination", "generals-termination", |generals: &Decisions, _| {
-            generals.all_have_one(Reason::Undecided)
-        }),
+        Property::always(
+            "agreement",
+            "generals-agreement",
+            |generals: &GeneralsDecisions, is_over| generals.agreement(is_over, &name),
+        ),
+        Property::always(
+            "validity",
+            "generals-validity",
+            move |generals: &GeneralsDecisions, is_over| generals.obeys(order, is_over, &name),
+        ),
+        Property::eventually(
+            "termination",
+            "generals-termination",
+            |generals: &GeneralsDecisions, _| generals.all_have_one(ViolationReason::Undecided),
+        ),
     ]
 }
 
-fn generals(scenario: &Scenario) -> Decisions {
+fn generals(scenario: &Scenario) -> GeneralsDecisions {
     Nodes { has_commander: true, ..Nodes::of(scenario) }
 }
 
 /// The judgement on a finished run. A time-out ends it, too: the generals stop waiting and decide.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let decisions = changes(engine.trace(), EventKind::DECIDE);
-    let replay = Replay::new(scenario, engine.trace(), Some(End::Rest));
+    let replay = Replay::new(scenario, engine.trace(), Some(RunEnd::Rest));
     replay.judge(properties(scenario), generals(scenario), decisions)
 }
 
 /// The judgement on decisions that were computed without an engine.
 pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> Judgement {
     let generals = generals(scenario).with(decisions.iter().copied());
-    judge_last(properties(scenario), &generals, Some(End::Rest))
+    judge_last(properties(scenario), &generals, Some(RunEnd::Rest))
 }
 
 /// The same as an answer.

@@ -1,10 +1,10 @@
 //! The report on a run of generals: the decisions by both rules, and how many reports there were.
 
 use super::COMMANDER;
-use super::evaluation::Evaluation;
+use super::evaluation::OmEvaluation;
 use super::params::OmConfig;
 use super::properties::{answer, judge_decisions};
-use super::report_tree::{Answers, answers};
+use super::report_tree::{VotesByRule, answers};
 use bivouac_protocol::monitor::{Judgement, Verdict};
 use bivouac_protocol::report::{Measures, Named, Report};
 use bivouac_protocol::run_result::RunResult;
@@ -72,7 +72,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
     let answers = answers(scenario, trace, trace.ticks());
     let name = |value| scenario.alphabet().name(value);
     // A lieutenant without any report retreats.
-    let answer = |rule: fn(&Answers) -> Option<Value>| {
+    let answer = |rule: fn(&VotesByRule) -> Option<Value>| {
         let mut values: Vec<_> =
             answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
         values[COMMANDER as usize] = None;
@@ -96,7 +96,7 @@ fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
 }
 
 /// The result of a run that was evaluated without an engine.
-pub(super) fn result(scenario: &Scenario, evaluation: &Evaluation) -> RunResult {
+pub(super) fn result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
     let judgement = judge_decisions(scenario, evaluation.by(scenario.config::<OmConfig>().rule));
     let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
     let measures = measures(heard(ATTACK), heard(RETREAT));

@@ -47,7 +47,7 @@ pub struct Level {
 
 /// The decisions of one general.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Answers {
+pub(super) struct VotesByRule {
     /// Every report counts as a vote.
     pub(super) flat: Votes,
     /// OM(m).
@@ -55,15 +55,16 @@ pub(super) struct Answers {
 }
 
 /// The decisions of all generals at `tick`.
-pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Answers> {
+pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<VotesByRule> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
     for_each_report(trace, tick, |node, path, report| {
         trees[node as usize].record(path, report);
     });
-    let answers =
-        trees.iter().map(|tree| Answers { flat: tree.count(om.tie), recursive: tree.resolve() });
+    let answers = trees
+        .iter()
+        .map(|tree| VotesByRule { flat: tree.count(om.tie), recursive: tree.resolve() });
     answers.collect()
 }
 

@@ -6,7 +6,7 @@
 //! could reach at that moment.
 
 use super::chain::Chain;
-use super::miner::{GossipNode, Miner, Policy};
+use super::miner::{Miner, PaymentNode, Policy};
 use super::params::LotteryConfig;
 use crate::payments::gossip::Service;
 use bivouac_sim::NodeId;
@@ -88,7 +88,7 @@ pub(super) struct Miners<'a> {
 }
 
 impl<'a> Miners<'a> {
-    fn nodes(self) -> &'a [GossipNode] {
+    fn nodes(self) -> &'a [PaymentNode] {
         self.engine.nodes()
     }
 
@@ -99,7 +99,7 @@ impl<'a> Miners<'a> {
 
     /// All miners, also the crashed and Byzantine ones.
     pub(super) fn all(self) -> impl Iterator<Item = &'a Miner> {
-        self.nodes().iter().filter_map(GossipNode::miner)
+        self.nodes().iter().filter_map(PaymentNode::miner)
     }
 
     fn correct(self, group: &[NodeId]) -> impl Iterator<Item = NodeId> {

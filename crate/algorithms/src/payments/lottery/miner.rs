@@ -246,9 +246,9 @@ impl Miner {
 }
 
 /// A node of gossip that may take part in a lottery.
-pub(crate) type GossipNode = crate::payments::gossip::GossipNode<Miner>;
+pub(crate) type PaymentNode = crate::payments::gossip::GossipNode<Miner>;
 
-impl GossipNode {
+impl PaymentNode {
     /// The time that a node had to wait is over. If it wins, it makes a block.
     pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
         let Some(mut miner) = self.miner.take() else { return };
@@ -413,12 +413,12 @@ impl BlockProducer for Miner {
         self.chain.height()
     }
 
-    fn wake(node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+    fn wake(node: &mut PaymentNode, cx: &mut Context<GossipMessage>) {
         node.finish_mining(cx);
     }
 
     fn receive(
-        node: &mut GossipNode,
+        node: &mut PaymentNode,
         from: NodeId,
         block: &Rc<Block>,
         hops: (Round, u32),
@@ -428,7 +428,7 @@ impl BlockProducer for Miner {
     }
 
     fn receive_missing(
-        node: &mut GossipNode,
+        node: &mut PaymentNode,
         from: NodeId,
         blocks: &[Rc<Block>],
         cx: &mut Context<GossipMessage>,

@@ -16,7 +16,7 @@ mod time;
 
 pub(super) use conditions::conditions;
 pub(super) use ending::{Ending, leading_secret_chain};
-pub(super) use miner::{GossipNode, Miner, SharedLottery};
+pub(super) use miner::{Miner, PaymentNode, SharedLottery};
 pub use params::{Leader, LotteryConfig, Mining};
 
 use super::{MESSAGE_STEPS, PaymentProtocol, ledger, measures};

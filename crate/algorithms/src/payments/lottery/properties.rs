@@ -7,9 +7,9 @@ use super::params::{BLOCKS_MAX, LotteryConfig};
 use crate::payments::ledger::{self, Block, BlockId, PaymentId};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
-use bivouac_protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, Verdict, listed};
-use bivouac_protocol::properties::{Change, Nodes, Replay};
-use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
+use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
@@ -48,52 +48,54 @@ impl Tree {
 /// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
 /// nodes `can_agree` later.
 fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
-    let none_has = |fault: fn(Head) -> Option<Reason>| {
+    let none_has = |fault: fn(Head) -> Option<ViolationReason>| {
         move |nodes: &Nodes<Head>, _| {
             if nodes.honest().next().is_none() {
-                return Outcome::Vacuous;
+                return Finding::Vacuous;
             }
             let violation = |(node, head): (_, Option<Head>)| {
                 Some(Violation::new(fault(head?)?, vec![node], Vec::new()))
             };
-            nodes.correct().find_map(violation).map_or(Outcome::Held, Outcome::from)
+            nodes.correct().find_map(violation).map_or(Finding::Held, Finding::from)
         }
     };
     vec![
         Property::eventually(SAME_CHAIN, "same-chain", move |nodes, is_over| {
             match same_chain(nodes, &tree, confirm, is_over) {
-                Outcome::Fails(_) if can_agree => Outcome::Open,
+                Finding::Fails(_) if can_agree => Finding::Open,
                 outcome => outcome,
             }
         }),
         Property::always(
             FINALITY,
             "finality",
-            none_has(|it| it.reverses.then_some(Reason::Reversed)),
+            none_has(|it| it.reverses.then_some(ViolationReason::Reversed)),
         ),
         Property::always(
             NO_DOUBLE_SPEND,
             "no-double-spend",
-            none_has(|it| it.double_spend.then_some(Reason::Merchant)),
+            none_has(|it| it.double_spend.then_some(ViolationReason::Merchant)),
         ),
     ]
 }
 
 /// Each correct node has the confirmed blocks of the longest chain. The newest block never counts,
 /// because it may be on its way when the run ends.
-fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Outcome {
+fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Finding {
     let heads = nodes.distinct();
     let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
     let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
     let height = (tree.height(longest) + 1).saturating_sub(confirm.max(2));
     if height == 0 {
-        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+        return if is_over { Finding::Vacuous } else { Finding::Open };
     }
     let block = |head| tree.back(head).find(|&block| tree.0[block].0 <= height);
     let confirmed = block(longest);
     match heads().find(|&(_, head)| block(head) != confirmed) {
-        Some((last, _)) => Violation::new(Reason::Fork, vec![first, last], Vec::new()).into(),
-        None => Outcome::Held,
+        Some((last, _)) => {
+            Violation::new(ViolationReason::Fork, vec![first, last], Vec::new()).into()
+        }
+        None => Finding::Held,
     }
 }
 
@@ -146,7 +148,7 @@ fn judge_chains(
     let tree =
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
     let events = trace.events();
-    let mut heads: Vec<Change<Head>> = Vec::new();
+    let mut heads: Vec<ValueChange<Head>> = Vec::new();
     // What the merchant has shipped for, and the height of its chain.
     let (mut shipped, mut height) = (BTreeMap::<PaymentId, Value>::new(), 0_u32);
     for (kind, event) in trace.events_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {

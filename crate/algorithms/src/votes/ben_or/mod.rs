@@ -21,7 +21,7 @@ use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
-use bivouac_protocol::violation::{End, Reason};
+use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
@@ -125,7 +125,7 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
             nodes.keeps_unanimous(inputs, is_over, &name)
         }),
         Property::eventually("termination", "termination", |nodes: &Decisions, _| {
-            nodes.all_have_one(Reason::Undecided)
+            nodes.all_have_one(ViolationReason::Undecided)
         }),
     ]
 }
@@ -133,7 +133,7 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let (trace, rounds) = (engine.trace(), scenario.config::<BenOrConfig>().rounds);
     let is_last = trace.tally().rounds >= rounds;
-    let end = if is_last { End::Rounds { rounds, chance: true } } else { End::Rest };
+    let end = if is_last { RunEnd::Rounds { rounds, chance: true } } else { RunEnd::Rest };
     let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();
     let replay = Replay::new(scenario, trace, is_over.then_some(end));
     replay.judge(properties(scenario), Nodes::of(scenario), changes(trace, EventKind::DECIDE))

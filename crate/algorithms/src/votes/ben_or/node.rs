@@ -9,14 +9,14 @@ use crate::votes::neighbours::{Vote, VoteCounts};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Alphabet;
 use bivouac_sim::fields::{Fields, MessageKind};
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::node::{Context, Message, Node};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
 use std::collections::BTreeMap;
 
 /// The messages of one phase of one round. Only the first of each sender counts.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-struct Received {
+struct PhaseMessages {
     /// In the order of their arrival.
     values: Vec<Value>,
     /// By id, whether a message of this node is among them.
@@ -39,7 +39,7 @@ pub struct BenOrNode {
     round: Round,
     phase: u8,
     /// The messages for this phase and later ones.
-    heard: BTreeMap<(Round, u8), Received>,
+    heard: BTreeMap<(Round, u8), PhaseMessages>,
     decided: Option<Round>,
     /// Whether it is silent, because it has decided.
     silent: bool,
@@ -95,7 +95,7 @@ impl Node for BenOrNode {
             return;
         }
         let n = self.n as usize;
-        let none = || Received { values: Vec::with_capacity(n), senders: vec![false; n] };
+        let none = || PhaseMessages { values: Vec::with_capacity(n), senders: vec![false; n] };
         let received = self.heard.entry(index).or_insert_with(none);
         if std::mem::replace(&mut received.senders[from as usize], true) {
             return;
@@ -122,7 +122,7 @@ impl Node for BenOrNode {
 impl BenOrNode {
     /// Sends a value to everybody, itself included.
     fn send(&self, value: Value, cx: &mut Context<Vote>) {
-        let step = Step { round: self.round, phase: self.phase, from: self.me };
+        let step = StepKey { round: self.round, phase: self.phase, from: self.me };
         for to in 0..self.n {
             cx.send(to, Vote::new(step, value));
         }

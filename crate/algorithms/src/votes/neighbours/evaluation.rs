@@ -13,7 +13,7 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_sim::adversary::Adversary;
 use bivouac_sim::engine::{Observation, Observer};
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::network::topology::Neighbours;
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::trace::{EventKind, NONE, RoundSpan, Trace};
@@ -28,14 +28,14 @@ const CHANGES_MAX: u32 = 1_000_000;
 const MESSAGES_MAX: u32 = 500_000_000;
 
 /// A vote in progress.
-pub(super) struct Evaluation {
+pub(super) struct VoteEvaluation {
     voting: VotingConfig,
     adversary: Adversary,
     observer: Observer,
     /// The time between the turns of two nodes; in a synchronous vote, the length of a round.
     slot: Tick,
     until: Tick,
-    links: Links,
+    links: Adjacency,
     /// The nodes in the order in which they vote.
     order: Vec<NodeId>,
     voters: Vec<VoterState>,
@@ -75,7 +75,7 @@ struct VoterState {
 }
 
 /// The graph in compressed sparse rows. Each edge is two links, one at each of its nodes.
-struct Links {
+struct Adjacency {
     /// By node, the index of its first link. One more entry ends the last node's links.
     first: Vec<u32>,
     /// By link, the node at its other end.
@@ -86,7 +86,7 @@ struct Links {
     heard: Vec<Value>,
 }
 
-impl Links {
+impl Adjacency {
     fn new(neighbours: &Neighbours) -> Self {
         let mut first = vec![0];
         for list in neighbours {
@@ -141,7 +141,7 @@ impl BitSet {
     }
 }
 
-impl Evaluation {
+impl VoteEvaluation {
     /// The vote of a reliable scenario, after all nodes have sent their first value.
     pub(super) fn new(scenario: &Scenario, trace: Option<Trace>) -> Self {
         let voting: &VotingConfig = scenario.config();
@@ -149,7 +149,7 @@ impl Evaluation {
             Update::InPlace => turn_order(scenario),
             Update::Sync => (0..scenario.n).collect(),
         };
-        let links = Links::new(&scenario.neighbours());
+        let links = Adjacency::new(&scenario.neighbours());
         let tie_draw = DrawState::new(scenario.seed, TIE_BREAK_DRAWS.0);
         let voter = |node: NodeId| VoterState {
             turn: 0,
@@ -357,7 +357,7 @@ impl Evaluation {
     }
 
     fn send_lies(&mut self, from: NodeId, held: Value) {
-        let key = MessageKey::Step(Step { round: self.round + 1, phase: 1, from });
+        let key = MessageKey::Step(StepKey { round: self.round + 1, phase: 1, from });
         let sent_before = self.sent;
         for link in self.links.of(from) {
             let vote = self.adversary.value_sent(&key, self.links.neighbour[link], held);

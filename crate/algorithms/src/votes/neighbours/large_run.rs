@@ -1,6 +1,6 @@
 //! The run of a large vote among neighbours. It is evaluated, and its trace has no messages.
 
-use super::evaluation::Evaluation;
+use super::evaluation::VoteEvaluation;
 use super::{properties, report};
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
@@ -13,7 +13,7 @@ pub(super) const SIMULATED_NODES_MAX: u32 = 256;
 
 /// An evaluation in progress.
 pub(super) struct LargeRun {
-    vote: Evaluation,
+    vote: VoteEvaluation,
     /// It is empty: a run with a schedule needs the engine.
     faults: Faults,
 }
@@ -21,7 +21,7 @@ pub(super) struct LargeRun {
 impl LargeRun {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let trace = Trace::without_messages(scenario.n);
-        Self { vote: Evaluation::new(scenario, Some(trace)), faults: Faults::default() }
+        Self { vote: VoteEvaluation::new(scenario, Some(trace)), faults: Faults::default() }
     }
 }
 

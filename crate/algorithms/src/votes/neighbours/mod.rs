@@ -30,7 +30,7 @@ use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
 use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
-use evaluation::Evaluation;
+use evaluation::VoteEvaluation;
 use large_run::{LargeRun, SIMULATED_NODES_MAX};
 
 /// A majority vote, among all or among neighbours.
@@ -119,7 +119,7 @@ impl Protocol for MajorityVote {
             return None;
         }
         let is_large = self.is_large(scenario);
-        let mut vote = Evaluation::new(scenario, None);
+        let mut vote = VoteEvaluation::new(scenario, None);
         loop {
             let is_over = vote.next_round();
             // Only the engine knows at which message its limit ends the run.

@@ -1,14 +1,14 @@
 //! The properties of majority votes. Convergence and validity are about the values that nodes hold.
 //! Agreement is about decisions, which there are only where nodes stop by themselves.
 
-use super::evaluation::Evaluation;
+use super::evaluation::VoteEvaluation;
 use super::params::{NeighbourTie, Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
 use super::voter::repeats;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::{Judgement, Outcome, Property, PropertyInfo, listed};
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
-use bivouac_protocol::violation::{End, Reason, Violation};
+use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::{Engine, Observation};
@@ -33,18 +33,22 @@ fn of_values(scenario: &Scenario) -> Vec<Property<Values>> {
 }
 
 /// No value was more common among the correct nodes at the start than the one that they end with.
-fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Outcome {
+fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Finding {
     let [(_, Some(value))] = nodes.distinct()[..] else {
-        return if is_over { Outcome::Vacuous } else { Outcome::Open };
+        return if is_over { Finding::Vacuous } else { Finding::Open };
     };
     let leaders = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize])).leaders();
     if leaders.contains(&value) {
-        Outcome::Held
+        Finding::Held
     } else if is_over {
-        Violation::new(Reason::NotMostCommon, Vec::new(), vec![name(value), name(leaders[0])])
-            .into()
+        Violation::new(
+            ViolationReason::NotMostCommon,
+            Vec::new(),
+            vec![name(value), name(leaders[0])],
+        )
+        .into()
     } else {
-        Outcome::Open
+        Finding::Open
     }
 }
 
@@ -61,15 +65,15 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
 }
 
 /// Why the observer has ended the vote. `None` if another limit has ended it before.
-fn end(scenario: &Scenario, seen: &Observation) -> Option<End> {
+fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
     let voting: &VotingConfig = scenario.config();
     match seen.stuck {
-        Some((period, _)) => Some(End::Cycle { period }),
-        None if seen.reached.is_some() => Some(End::Stop),
+        Some((period, _)) => Some(RunEnd::Cycle { period }),
+        None if seen.reached.is_some() => Some(RunEnd::Stop),
         None if seen.rounds < voting.rounds => None,
         None => {
             let chance = !repeats(scenario) || voting.tie == NeighbourTie::Random;
-            Some(End::Rounds { rounds: seen.rounds, chance })
+            Some(RunEnd::Rounds { rounds: seen.rounds, chance })
         }
     }
 }
@@ -88,7 +92,7 @@ pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation
 }
 
 /// The judgement on a vote that was evaluated without a trace.
-pub(super) fn judge_evaluation(scenario: &Scenario, vote: &Evaluation) -> Judgement {
+pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Judgement {
     let end = end(scenario, vote.observation());
     let held = Nodes::of(scenario).with(vote.held_by_nodes());
     let decided = of_decisions(scenario).map(|list| {

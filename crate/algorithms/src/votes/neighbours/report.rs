@@ -1,6 +1,6 @@
 //! The report on a majority vote.
 
-use super::evaluation::Evaluation;
+use super::evaluation::VoteEvaluation;
 use super::params::{Stop, VotingConfig};
 use super::properties::judge_evaluation;
 use super::vote_counts::VoteCounts;
@@ -30,13 +30,13 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> Pro
 }
 
 /// The report on a vote that was evaluated.
-pub(super) fn of_evaluation(scenario: &Scenario, vote: &Evaluation) -> ProtocolReport {
+pub(super) fn of_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
     let report = of_end(scenario, vote.observation(), &vote.held_by_nodes(), &vote.decided);
     ProtocolReport { limit: vote.limit.or(report.limit), ..report }
 }
 
 /// The result of a vote that was evaluated without a trace.
-pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
+pub(super) fn result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
     let ProtocolReport { rounds, limit, measures, .. } = of_evaluation(scenario, vote);
     let judgement = judge_evaluation(scenario, vote);
     RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }

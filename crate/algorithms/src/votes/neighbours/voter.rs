@@ -7,7 +7,7 @@ use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::Alphabet;
 use bivouac_sim::engine::Observer;
 use bivouac_sim::fields::{Fields, MessageKind};
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::Stream;
@@ -23,13 +23,13 @@ pub(super) const TIE_BREAK_DRAWS: Purpose = Purpose(11);
 /// The value that its sender holds in a round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Vote {
-    step: Step,
+    step: StepKey,
     value: Value,
 }
 
 impl Vote {
     /// A vote at its place in the protocol.
-    pub fn new(step: Step, value: Value) -> Self {
+    pub fn new(step: StepKey, value: Value) -> Self {
         Self { step, value }
     }
 
@@ -222,7 +222,7 @@ impl Node for Voter {
 impl Voter {
     /// Sends its value to its neighbours.
     fn send_vote(&self, cx: &mut Context<Vote>) {
-        let step = Step { round: self.round + 1, phase: 1, from: self.me };
+        let step = StepKey { round: self.round + 1, phase: 1, from: self.me };
         for &to in &self.neighbours {
             cx.send(to, Vote { step, value: self.value });
         }

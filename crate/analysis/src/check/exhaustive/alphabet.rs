@@ -6,7 +6,7 @@
 use bivouac_interpreter::Data;
 use bivouac_programs::steps::{Letter, Steps};
 use bivouac_programs::write_fields;
-use bivouac_sim::message_key::Step;
+use bivouac_sim::message_key::StepKey;
 use bivouac_sim::{NodeId, Round};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -76,7 +76,7 @@ impl Alphabet {
     /// What a Byzantine node may send in a round.
     pub(super) fn letters(&self, from: NodeId, round: Round) -> Vec<Letter> {
         let (rounds, phases) = (&self.rounds | &[round].into(), &self.phases | &[1].into());
-        let step = |round| phases.iter().map(move |&phase| Step { round, phase, from });
+        let step = |round| phases.iter().map(move |&phase| StepKey { round, phase, from });
         let letter = |step, contents: &Contents| Letter {
             step,
             value: contents[0].1.clone(),

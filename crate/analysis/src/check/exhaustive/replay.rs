@@ -14,7 +14,7 @@ use bivouac_programs::write_fields;
 use bivouac_protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
 use bivouac_sim::engine::{FaultSource, Outgoing};
-use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::network::Network;
 use bivouac_sim::node::Timer;
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
@@ -274,7 +274,7 @@ impl<'a> Planner<'a> {
         self.case
     }
 
-    fn travel(&mut self, step: Step, to: NodeId) -> Tick {
+    fn travel(&mut self, step: StepKey, to: NodeId) -> Tick {
         self.network.route_message(0, &MessageKey::Step(step), to).arrives
     }
 
@@ -296,7 +296,7 @@ impl<'a> Planner<'a> {
             *phase = if *round == step.round { phase.checked_add(1).unwrap_or(1) } else { 1 };
             (*count, *round) = (*count + 1, step.round);
             let (id, step) =
-                (MessageId { from: node, to, count: *count }, Step { phase: *phase, ..step });
+                (MessageId { from: node, to, count: *count }, StepKey { phase: *phase, ..step });
             let arrives = now + self.travel(step, to);
             self.sent.push(Sent { id, letter, arrives, has_arrived: false, is_last: index >= cut });
         }
@@ -336,7 +336,8 @@ impl<'a> Planner<'a> {
     fn inject(&mut self, to: NodeId, letter: &Letter, earliest: Tick) -> Tick {
         let Letter { mut step, value, mut fields } = letter.clone();
         if !self.steps.reads_phases() {
-            let fastest = (1..=PHASES).min_by_key(|&phase| self.travel(Step { phase, ..step }, to));
+            let fastest =
+                (1..=PHASES).min_by_key(|&phase| self.travel(StepKey { phase, ..step }, to));
             step.phase = fastest.unwrap_or(1);
         }
         let values = self.steps.values();

@@ -4,7 +4,7 @@
 use bivouac_interpreter::Data;
 use bivouac_programs::{Handler, ProgramConfig, history};
 use bivouac_protocol::run::Run;
-use bivouac_protocol::violation::{Reason, Violation};
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::EventKind;
 use std::collections::BTreeMap;
@@ -48,9 +48,13 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
     let (mut steps, indices) = linked(run, handlers);
     let read = run.scenario().config::<ProgramConfig>().fields_read_by(&violation.property);
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
-        Reason::False | Reason::PropertyError => read.as_ref().is_none_or(|it| it.contains(name)),
+        ViolationReason::False | ViolationReason::PropertyError => {
+            read.as_ref().is_none_or(|it| it.contains(name))
+        }
         // It is enough to explain why the first one waits.
-        Reason::Undecided | Reason::Uncommitted => violation.nodes.first() == Some(node),
+        ViolationReason::Undecided | ViolationReason::Uncommitted => {
+            violation.nodes.first() == Some(node)
+        }
         _ => name == "committed" && violation.nodes.contains(node),
     };
     for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
@@ -58,7 +62,7 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
     }
     let decides =
         |step: &Step| step.decision.is_some() && violation.nodes.contains(&step.handler.node);
-    let has_error = violation.reason == Reason::Error;
+    let has_error = violation.reason == ViolationReason::Error;
     let last = indices.iter().copied().rfind(|&index| has_error || !steps[index].is_idle());
     let last =
         last.filter(|_| has_error || !(violation.is_liveness() || steps.iter().any(decides)));
