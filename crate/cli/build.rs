@@ -30,7 +30,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 fn examples() -> String {
     let read = |path: &Path| fs::read_to_string(path).expect("a text");
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (mut sentences, mut texts) = (String::new(), BTreeMap::new());
+    let mut sentences = String::new();
+    let mut texts = BTreeMap::new();
     for path in
         ["www/content/examples", "www/content/programs"].map(Path::new).into_iter().flat_map(files)
     {

@@ -125,7 +125,8 @@ impl AssignmentCase {
             let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
             given.map_or(Ok(default), |entry| entry.int(min, max))
         };
-        let ([common, own], properties) = (both("model")?, both("properties")?);
+        let [common, own] = both("model")?;
+        let properties = both("properties")?;
         let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
         let is_own = |wanted: &str| own.split_whitespace().any(|word| key(word) == wanted);
         let inherited = common.split_whitespace().filter(|word| !is_own(&key(word)));

@@ -40,7 +40,7 @@ pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     results_by(result, grid, block)
 }
 
-/// The same by the engine alone. Tests compare both.
+/// As [`results`], but every run takes the engine. Tests compare both.
 #[doc(hidden)]
 pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     results_by(RunResult::by_engine, grid, block)

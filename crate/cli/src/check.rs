@@ -78,7 +78,8 @@ pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
     // A second Ctrl+C ends the process.
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
     flag::register(SIGINT, INTERRUPTED.clone())?;
-    let (mut out, mut worst) = (anstream::stdout(), 0);
+    let mut out = anstream::stdout();
+    let mut worst = 0;
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
@@ -153,7 +154,8 @@ fn report(checker: &Checker, arguments: &CheckArguments) -> Result<CheckReport, 
 fn search_all(checker: &Checker, arguments: &CheckArguments) -> Exhaustive {
     let CheckArguments { timers, repeats, memory: megabytes, .. } = *arguments;
     let options = Options { timers, repeats, megabytes, ..Options::DEFAULT };
-    let (mut search, bar) = (Exhaustive::new(checker, options), ProgressBar::new_spinner());
+    let mut search = Exhaustive::new(checker, options);
+    let bar = ProgressBar::new_spinner();
     while !search.advance(100) {
         bar.set_message(filled("exhaustive", "states", &json!(search.progress())));
         if INTERRUPTED.load(Relaxed) {
@@ -181,7 +183,8 @@ fn search(checker: &Checker, runs: u32) -> (u32, Option<Origin>) {
     };
     // The bridge hands out the series in order.
     let findings = Series::all(runs).enumerate().par_bridge().filter_map(finding);
-    let (finding, tried) = (findings.min_by_key(Origin::run), bar.position() as u32);
+    let finding = findings.min_by_key(Origin::run);
+    let tried = bar.position() as u32;
     bar.finish_and_clear();
     (tried, finding)
 }
@@ -238,7 +241,8 @@ fn model(model: &ModelReport, verbose: bool) -> String {
         let codes = codes.iter().filter(|(_, applies)| *applies);
         codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>()
     };
-    let (trusted, inputs) = (!model.trusted.is_empty(), model.inputs.is_some());
+    let trusted = !model.trusted.is_empty();
+    let inputs = model.inputs.is_some();
     let first = line(&[("model", true), ("trusted", trusted), ("inputs", inputs)]).join(" ");
     let details = line(&[
         ("problem", model.problem.is_some()),

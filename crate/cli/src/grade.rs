@@ -81,12 +81,14 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     let all = (1..).zip(&assignment.cases);
     let cases: Vec<NumberedCase> =
         all.filter(|(number, _)| arguments.case.is_none_or(|it| it == *number)).collect();
-    if let (Some(number), []) = (arguments.case, &cases[..]) {
+    if let Some(number) = arguments.case
+        && cases.is_empty()
+    {
         let count = assignment.cases.len();
         return Err(invalid_input(format!("--case {number}: the cases are 1 to {count}.")));
     }
-    if let (GradeFormat::Gradescope, count @ 2..) = (arguments.format, arguments.submissions.len())
-    {
+    let count = arguments.submissions.len();
+    if arguments.format == GradeFormat::Gradescope && count > 1 {
         let error = format!("--format gradescope takes one submission, not {count}.");
         return Err(invalid_input(error));
     }

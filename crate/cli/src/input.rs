@@ -67,7 +67,7 @@ impl InputArguments {
             .fold(self.display(scenario), |all, word| all + " " + &for_shell(word))
     }
 
-    /// The same for a line of a list.
+    /// The scenario of `line` of a list, with the settings of the command line.
     pub(crate) fn text_of_line(&self, line: &str) -> io::Result<String> {
         combined(line, self.words[1..].iter().map(String::as_str))
     }
@@ -299,7 +299,8 @@ pub(crate) type Line = Result<String, InputError>;
 /// The input cannot be read.
 pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
     let limit = bivouac::TEXT_MAX;
-    let (mut buffer, mut length) = (Vec::new(), 0);
+    let mut buffer = Vec::new();
+    let mut length = 0;
     loop {
         let chunk = input.fill_buf()?;
         if chunk.is_empty() && length == 0 {
@@ -310,7 +311,8 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
         let capacity = (limit + ADDRESS_MAX).saturating_sub(length);
         buffer.extend_from_slice(&text[..text.len().min(capacity)]);
         length += text.len();
-        let (ended, used) = (end.is_some() || chunk.is_empty(), text.len());
+        let ended = end.is_some() || chunk.is_empty();
+        let used = text.len();
         input.consume(used + usize::from(end.is_some()));
         if ended {
             let long = buffer.len() < length;
@@ -328,7 +330,8 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
 fn decode(bytes: Vec<u8>) -> Line {
     let text = String::from_utf8(bytes);
     text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {
-        let (bytes, at) = (error.as_bytes(), error.utf8_error().valid_up_to());
+        let bytes = error.as_bytes();
+        let at = error.utf8_error().valid_up_to();
         let got = String::from_utf8_lossy(&bytes[at.saturating_sub(BEFORE)..]).into_owned();
         InputError::new(Reason::Unreadable, SCENARIO, &got, Allowed::Utf8)
     })

@@ -189,7 +189,8 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
     let is_field = |&index: &usize| CHANGE_NAMES[usize::from(changes.kind[index])] == "field";
     let mut states = vec![Vec::<(&str, &str)>::new(); run.scenario().nodes() as usize];
     for index in (0..changes.kind.len()).filter(|_| is_known).filter(is_field) {
-        let (state, name) = (&mut states[changes.node[index] as usize], changes.name.at(index));
+        let state = &mut states[changes.node[index] as usize];
+        let name = changes.name.at(index);
         match (state.iter().position(|field| field.0 == name), changes.value.at(index)) {
             (Some(place), "") => drop(state.remove(place)),
             (Some(place), value) => state[place].1 = value,
@@ -275,8 +276,8 @@ pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()>
     writeln!(out, "not run; by the closed form:")?;
     writeln!(out, "general  attack, retreat heard; flat count; OM(m)")?;
     for (id, heard) in forecast.heard.iter().enumerate() {
-        let (flat, recursive) =
-            (order_name(heard.decision), order_name(forecast.recursive.decisions[id]));
+        let flat = order_name(heard.decision);
+        let recursive = order_name(forecast.recursive.decisions[id]);
         writeln!(out, "{id:>7}  {}, {}; {flat}; {recursive}", heard.a, heard.r)?;
     }
     answer("OM(m)", &forecast.recursive, out)?;
@@ -294,7 +295,8 @@ fn order_name(value: Option<&str>) -> &'static str {
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
 pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields")?;
-    let (trace, names) = (run.trace(), run.value_names());
+    let trace = run.trace();
+    let names = run.value_names();
     let events = trace.events();
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for event in 0..events.time.len() {
@@ -324,9 +326,11 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
 pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "ms,node,kind,name,value")?;
     for (index, time) in changes.time.iter().enumerate() {
-        let (ms, node) = (milliseconds(time), changes.node[index]);
+        let ms = milliseconds(time);
+        let node = changes.node[index];
         let kind = CHANGE_NAMES[usize::from(changes.kind[index])];
-        let (name, value) = (cell(changes.name.at(index)), changes.value.at(index));
+        let name = cell(changes.name.at(index));
+        let value = changes.value.at(index);
         let due = value.parse().ok().filter(|_| kind == "timer_set");
         let value = due.map_or_else(|| cell(value), |due| milliseconds(due).to_string());
         writeln!(out, "{ms},{node},{kind},{name},{value}")?;

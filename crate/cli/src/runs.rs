@@ -151,7 +151,9 @@ pub(crate) struct Schema<'a> {
 
 impl<'a> Schema<'a> {
     pub(crate) fn of(grid: &'a Grid) -> Self {
-        let (used, keys, mut results) = (grid.algorithms(), grid.keys(), result_columns());
+        let used = grid.algorithms();
+        let keys = grid.keys();
+        let mut results = result_columns();
         let mut all = bivouac::describe().algorithms.into_iter();
         let has_duration = all.any(|it| used.contains(it.name) && grid.has_duration(it));
         results.retain(|(column, _)| has_duration || column.name != DURATION.name);
@@ -190,8 +192,8 @@ impl<'a> Schema<'a> {
         for (run, result) in block.seeds.clone().zip(results) {
             let fields = self.fields.iter().map(|field| field.of(result.as_ref()));
             let row: Vec<Value> = fields.map(Option::unwrap_or_default).collect();
-            let (numbers, seed) =
-                ([json!(block.cell), json!(run)], json!(self.grid.seed(cell, run)));
+            let numbers = [json!(block.cell), json!(run)];
+            let seed = json!(self.grid.seed(cell, run));
             let values = numbers.iter().chain(&of_cell).chain([&seed]).chain(&row);
             if as_json {
                 serde_json::Serializer::new(&mut *out)

@@ -21,7 +21,8 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
 
 /// What is wrong, and what would be allowed.
 pub(crate) fn error(error: &InputError) -> String {
-    let (text, allowed) = (sentence("errors", "reason", error), json!(error.allowed));
+    let text = sentence("errors", "reason", error);
+    let allowed = json!(error.allowed);
     let Some(calls) = allowed["traceback"].as_array().filter(|calls| calls.len() > 1) else {
         return text;
     };
@@ -71,7 +72,7 @@ pub(crate) fn visible(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
 }
 
-/// The same in one line.
+/// As [`visible`], with spaces in place of line breaks and tabs.
 pub(crate) fn one_line(text: &str) -> String {
     visible(text).replace(['\n', '\t'], " ")
 }

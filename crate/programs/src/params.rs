@@ -140,7 +140,7 @@ pub(crate) fn params() -> Vec<Param> {
 /// Reads the parameters, and the program, which is `text` unless the scenario has one.
 pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str) -> Config {
     let Members { n, faulty, .. } = *members;
-    reader.at_most("f", (0, n - 1), "n - 1");
+    reader.at_most("f", 0, n - 1, "n - 1");
     let text = reader.settings.string(KEY).unwrap_or_else(|| text.into());
     let (text, program) = program(reader, text);
     let problem = problem(reader, &text);

@@ -503,7 +503,7 @@ impl Steps {
         }
         self.shared.borrow_mut().judging = Budget::default();
         self.shared.borrow_mut().budget = budget;
-        self.context.set((0, Randomness::Seed(seed.into())));
+        self.context.set(0, Randomness::Seed(seed.into()));
         self.exchange(id, state);
         (self.nodes[id as usize].outbox.tosses, self.nodes[id as usize].outbox.draws) = ((0, 0), 0);
         let (rest, mut fall) = (&mut state.rest, 1);

@@ -15,7 +15,7 @@ pub struct Algorithm {
     /// The names of its values.
     #[serde(skip)]
     pub alphabet: Alphabet,
-    /// The algorithms whose runs are shown like its own.
+    /// The family, which decides how the page shows its runs.
     pub family: Family,
     /// Whether its nodes run a program in Python.
     pub has_program: bool,

@@ -74,7 +74,7 @@ impl Cost {
         Self { messages, exact: false }
     }
 
-    /// An estimate for a vote, from its messages in each round and the most rounds.
+    /// An estimate for a run in rounds, from the messages of `a_round` and the limit of `rounds`.
     pub fn rounds(a_round: u128, rounds: u128) -> Self {
         Self::about(Some(a_round * rounds.min(USUAL_ROUNDS)))
     }
@@ -89,7 +89,8 @@ impl Cost {
         }
     }
 
-    /// The nearest values that would run, with their cost, where this is too much.
+    /// If the run is refused: for each key of its size, the greatest value that would run and its
+    /// number of messages. Otherwise nothing.
     pub fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let refused = self.band() == Band::Refuse;
         if refused { smaller_values(scenario) } else { Vec::new() }
@@ -101,9 +102,10 @@ impl Cost {
 fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {
-        // Values from `fits` up to `most` are not examined yet; a smaller value never costs more.
+        // Binary search: `fits` runs, and `most` is refused. A smaller value never costs more.
         let given = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
-        let (mut fits, mut most) = (0, given?);
+        let mut fits = 0;
+        let mut most = given?;
         while fits + 1 < most {
             let middle = u64::midpoint(fits, most);
             let refused = cost(key, middle).is_some_and(|cost| cost.band() == Band::Refuse);

@@ -22,6 +22,8 @@ use std::collections::BTreeMap;
 /// The version of this format.
 pub const VERSION: u32 = 2;
 const MAGIC: &[u8; 8] = b"BIVOUAC1";
+/// Columns start at multiples of this many bytes, as a `Float64Array` must.
+const ALIGNMENT: usize = 8;
 
 /// The header of the buffer.
 #[derive(Clone, Debug, Serialize)]
@@ -57,7 +59,7 @@ pub struct Header {
     pub byzantine: Vec<NodeId>,
     /// Details of the events of the fault schedule.
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
-    /// What each node holds at the start, by number; empty among generals.
+    /// The input of each node, by number; empty if the algorithm has no inputs.
     pub inputs: Vec<u8>,
     /// The pairs of nodes that can reach each other; empty where all can.
     pub edges: Vec<(NodeId, NodeId)>,
@@ -201,7 +203,8 @@ fn changes(changes: &Changes) -> Vec<NamedColumn<'_>> {
 }
 
 fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
-    let (scenario, trace) = (run.scenario(), run.trace());
+    let scenario = run.scenario();
+    let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
     Header {
         version: VERSION,
@@ -390,7 +393,7 @@ fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
     let mut tables: BTreeMap<&'static str, Table> = BTreeMap::new();
     let mut offset = 0_usize;
     for (table, name, cells) in columns {
-        offset = offset.next_multiple_of(8);
+        offset = offset.next_multiple_of(ALIGNMENT);
         let (width, bytes) = cells.width();
         let table = tables.entry(*table).or_default();
         table.length = cells.length();
@@ -401,16 +404,16 @@ fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
 }
 
 fn join(header: &[u8], columns: &[NamedColumn], size: usize, out: &mut impl Sink) {
-    let head = MAGIC.len() + 4 + header.len();
-    let start = head.next_multiple_of(8);
+    let head = MAGIC.len() + size_of::<u32>() + header.len();
+    let start = head.next_multiple_of(ALIGNMENT);
     out.reserve(start + size);
     out.write(MAGIC);
     out.write(&(header.len() as u32).to_le_bytes());
     out.write(header);
     let mut written = head;
     for (_, _, cells) in columns {
-        let padding = written.next_multiple_of(8) - written;
-        out.write(&[0; 8][..padding]);
+        let padding = written.next_multiple_of(ALIGNMENT) - written;
+        out.write(&[0; ALIGNMENT][..padding]);
         cells.write(out);
         written += padding + cells.length() * cells.width().1;
     }

@@ -79,7 +79,7 @@ impl From<Violation> for Finding {
     }
 }
 
-/// It gets a state, and whether the run has come to its [`RunEnd`].
+/// Judges a state. The flag says whether the run has come to its [`RunEnd`].
 type Predicate<S> = Box<dyn Fn(&S, bool) -> Finding>;
 
 /// A property of runs whose states have the type `S`.
@@ -125,7 +125,7 @@ pub struct VerdictEvent {
     /// The name of the property.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub property: Name,
-    /// The payment that it is about; `None` for the whole run.
+    /// The subject that it is about, such as a payment; `None` for the whole run.
     pub subject: Option<SubjectId>,
     /// The new verdict.
     pub verdict: Verdict,
@@ -168,13 +168,13 @@ pub struct Judgement {
     pub verdicts: Verdicts,
     /// Each change of a verdict, by time. A property has at most one for each subject and tick.
     pub events: Vec<VerdictEvent>,
-    /// The last verdicts on each payment.
+    /// The last verdicts on each subject.
     pub subjects: BTreeMap<SubjectId, Verdicts>,
-    /// Whether all has happened that must happen eventually.
+    /// Whether all liveness properties are met.
     pub terminated: bool,
     /// The error of the program or, if it has none, of a property in Python.
     pub error: Option<Violation>,
-    /// The limit at which the run has ended, where only the verdicts show that it was one.
+    /// The limit that ended the run, where the protocol learns that only while it judges.
     pub limit: Option<Limit>,
 }
 
@@ -216,35 +216,41 @@ impl Judgement {
     /// The judgement on a run whose properties must hold for each subject. One is violated if it is
     /// for any, else open if it is for any, and vacuous only if it is for all.
     pub fn of_all(properties: Vec<PropertyInfo>, parts: Vec<(SubjectId, Self)>) -> Self {
-        const WORST_FIRST: [Verdict; 3] = [Verdict::Violated, Verdict::Open, Verdict::Held];
+        let open = properties.into_iter().map(|property| (property.name, Verdict::Open));
         let terminated = parts.iter().all(|(_, part)| part.terminated);
-        let open = properties.into_iter().map(|it| (it.name, Verdict::Open));
         let mut all = Self { verdicts: Verdicts(open.collect()), terminated, ..Self::default() };
         for index in 0..all.verdicts.0.len() {
-            let name = all.verdicts.0[index].0.clone();
-            let numbered = parts.iter().enumerate();
-            let events =
-                numbered.flat_map(|(part, it)| it.1.events.iter().map(move |it| (part, it)));
-            let mut events: Vec<_> = events.filter(|(_, event)| event.property == name).collect();
-            events.sort_by_key(|(_, event)| event.tick);
-            let (mut current, mut counts) = (vec![Verdict::Open; parts.len()], [0; 4]);
-            counts[Verdict::Open as usize] = parts.len();
-            if parts.is_empty() {
-                all.note(0, index, Verdict::Vacuous, None);
-            }
-            for (part, event) in events {
-                counts[std::mem::replace(&mut current[part], event.verdict) as usize] -= 1;
-                counts[event.verdict as usize] += 1;
-                let worst = WORST_FIRST.into_iter().find(|&it| counts[it as usize] > 0);
-                all.note(
-                    event.tick,
-                    index,
-                    worst.unwrap_or(Verdict::Vacuous),
-                    event.violation.clone(),
-                );
-            }
+            all.note_worst(index, &parts);
         }
         all.with_subjects(parts)
+    }
+
+    /// Notes, for the property at `index`, each change of the worst verdict among `parts`.
+    fn note_worst(&mut self, index: usize, parts: &[(SubjectId, Self)]) {
+        const WORST_FIRST: [Verdict; 3] = [Verdict::Violated, Verdict::Open, Verdict::Held];
+        if parts.is_empty() {
+            return self.note(0, index, Verdict::Vacuous, None);
+        }
+        let name = &self.verdicts.0[index].0;
+        let mut events = Vec::new();
+        for (part, (_, judgement)) in parts.iter().enumerate() {
+            let own = judgement.events.iter().filter(|event| event.property == *name);
+            events.extend(own.map(|event| (part, event)));
+        }
+        events.sort_by_key(|(_, event)| event.tick);
+
+        // The verdict of each part, and how many parts have each verdict.
+        let mut current = vec![Verdict::Open; parts.len()];
+        let mut counts = [0; Verdict::ALL.len()];
+        counts[Verdict::Open as usize] = parts.len();
+        for (part, event) in events {
+            counts[current[part] as usize] -= 1;
+            counts[event.verdict as usize] += 1;
+            current[part] = event.verdict;
+            let worst = WORST_FIRST.into_iter().find(|&verdict| counts[verdict as usize] > 0);
+            let worst = worst.unwrap_or(Verdict::Vacuous);
+            self.note(event.tick, index, worst, event.violation.clone());
+        }
     }
 
     /// The run has ended at `tick`, too early to say that the property `name` holds.
@@ -263,10 +269,12 @@ impl Judgement {
                 self.note(tick, index, Verdict::Open, None);
             }
         }
-        (self.error, self.terminated) = (Some(error), false);
+        self.error = Some(error);
+        self.terminated = false;
     }
 
-    /// Notes the verdict on the property with this index, in place of an earlier one at that tick.
+    /// Sets the verdict of the property at `index`. An earlier change at the same `tick` is
+    /// replaced.
     fn note(
         &mut self,
         tick: Tick,
@@ -322,7 +330,8 @@ impl<S> Monitor<S> {
                 Finding::Fails(mut violation)
                     if info.kind == PropertyKind::Always || end.is_some() =>
                 {
-                    (violation.property, violation.tick) = (info.name.clone(), tick);
+                    violation.property.clone_from(&info.name);
+                    violation.tick = tick;
                     violation.end = end.filter(|_| info.kind == PropertyKind::Eventually);
                     (Verdict::Violated, Some(violation))
                 }

@@ -47,7 +47,7 @@ impl<T: Copy + PartialEq> Nodes<T> {
         Self { values: vec![None; roles.len()], roles, has_commander: false }
     }
 
-    /// The same nodes with these values. Those of clients are left out.
+    /// Sets the value of each node, by id. Further values, such as that of a client, are ignored.
     #[must_use]
     pub fn with(mut self, values: impl IntoIterator<Item = Option<T>>) -> Self {
         self.values.iter_mut().zip(values).for_each(|(own, value)| *own = value);
@@ -93,7 +93,7 @@ impl<T: Copy + PartialEq> Nodes<T> {
         }
     }
 
-    /// The outcome if no value so far is wrong. It is open while more can come.
+    /// The finding if no value so far is wrong. It is open while more can come.
     fn so_far(&self, is_over: bool) -> Finding {
         if !is_over && self.correct().any(|(_, value)| value.is_none()) {
             Finding::Open
@@ -125,7 +125,8 @@ impl Nodes<Value> {
             .unwrap_or_else(|| self.so_far(is_over))
     }
 
-    /// The same for the nodes that never crash. Only the end of the run shows which these are.
+    /// Non-uniform agreement: no two nodes that never crash decide differently. Only the end of the
+    /// run shows which these are.
     pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Finding {
         match differing(
             self.those(|role| role == FaultStatus::Correct),
@@ -197,7 +198,7 @@ pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd
     monitor.judgement
 }
 
-/// From this event of the trace on, this node has this value.
+/// The index of an event, a node, and the value that the node has from that event on.
 pub type ValueChange<T> = (usize, NodeId, Option<T>);
 
 /// The changes that the events of one kind make, such as the decisions.
@@ -234,7 +235,8 @@ impl<'a> Replay<'a> {
         Self { trace, faults, end }
     }
 
-    /// Judges the run in which the values of `nodes` change like this, in the order of the events.
+    /// Judges the run by `properties`. It begins with `nodes`, whose values change by `changes`.
+    /// These must be in the order of their events.
     pub fn judge<T: Copy + PartialEq>(
         &self,
         properties: Vec<Property<Nodes<T>>>,
@@ -285,7 +287,7 @@ impl<T: Copy + PartialEq> ValueCounts<T> {
         counts
     }
 
-    /// Says whether the value is new.
+    /// Counts one more node with `value`, and returns whether it is the first.
     fn add(&mut self, value: Option<T>) -> bool {
         let Some((_, count)) = self.0.iter_mut().find(|entry| entry.0 == value) else {
             self.0.push((value, 1));
@@ -295,9 +297,10 @@ impl<T: Copy + PartialEq> ValueCounts<T> {
         false
     }
 
-    /// Says whether the set of values has changed.
+    /// Moves one node from `before` to `value`, and returns whether the set of values has changed.
     fn replace(&mut self, before: Option<T>, value: Option<T>) -> bool {
-        let (is_new, length) = (self.add(value), self.0.len());
+        let is_new = self.add(value);
+        let length = self.0.len();
         self.0.retain_mut(|(other, count)| {
             *count -= usize::from(*other == before);
             *count > 0

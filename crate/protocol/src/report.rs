@@ -38,7 +38,7 @@ pub struct Report {
     /// The verdict on each property, by name.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, crate::monitor::Verdict>"))]
     pub verdict: Verdicts,
-    /// Whether all has happened that must happen eventually.
+    /// Whether all liveness properties are met.
     #[serde(skip)]
     pub terminated: bool,
     /// How properties are violated, the earliest first.
@@ -161,7 +161,7 @@ pub fn as_milliseconds<S: Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::
     out.serialize_f64(milliseconds(*ticks))
 }
 
-/// The same for a time that may be missing.
+/// Writes ticks as milliseconds, and `None` as null.
 ///
 /// # Errors
 /// Those of the serializer.
@@ -173,7 +173,7 @@ pub fn as_optional_milliseconds<S: Serializer>(
     ticks.map(milliseconds).serialize(out)
 }
 
-/// The names of some values.
+/// The names of `values` in the alphabet of `scenario`.
 pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
@@ -223,7 +223,7 @@ pub struct FaultReport {
     pub missed: Option<Missed>,
 }
 
-/// One entry for each, in their order.
+/// The effect of each entry of the schedule, in their order.
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),

@@ -67,7 +67,8 @@ impl Run {
     /// Handles at most `budget` events.
     pub fn advance(&mut self, budget: u32) -> Progress {
         self.done = self.done || self.running.advance(budget);
-        let (cost, sent) = (Cost::of(&self.scenario), self.trace().tally().sent);
+        let cost = Cost::of(&self.scenario);
+        let sent = self.trace().tally().sent;
         let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
         let expected = expected.filter(|&expected| cost.exact && sent <= expected);
         Progress { done: self.done, sent, expected }

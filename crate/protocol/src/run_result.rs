@@ -14,7 +14,7 @@ use bivouac_sim::{Round, Tick};
 pub struct RunResult {
     /// The verdict on each property.
     pub verdict: Verdicts,
-    /// Whether all has happened that must happen eventually.
+    /// Whether all liveness properties are met.
     pub terminated: bool,
     /// The limit at which it has ended, if there is one.
     pub limit: Option<Limit>,
@@ -54,7 +54,8 @@ impl RunResult {
         scenario.protocol.evaluate(&scenario).or_else(|| Self::by_engine(scenario))
     }
 
-    /// The same, message by message.
+    /// The result of one run in the engine, even if it could be evaluated; `None` if it costs too
+    /// much.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
         if refusal(&scenario, Record::SumsOnly).is_some() {
             return None;
@@ -62,7 +63,7 @@ impl RunResult {
         Some(Self::of_report(Run::by_engine(scenario, Record::SumsOnly).finish().report()))
     }
 
-    /// The same from the report of a run, which also knows its duration.
+    /// The result of one run with its duration; `None` if it costs too much.
     pub fn with_duration(scenario: Scenario) -> Option<Self> {
         Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
     }

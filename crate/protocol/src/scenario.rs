@@ -41,7 +41,7 @@ pub struct Scenario {
     pub config: Config,
     /// How many values there are to agree about.
     pub values: u8,
-    /// What they are, unless they are letters or orders.
+    /// The values themselves, if they are literals of Python; `None` for letters and orders.
     pub domain: Option<Arc<ValueTable>>,
     /// What each node holds at the start; empty where the protocol has no inputs.
     pub inputs: Vec<Value>,
@@ -59,7 +59,7 @@ pub struct Scenario {
     pub seed: u64,
     /// The fault schedule, sorted.
     pub schedule: Vec<ScheduleEntry>,
-    /// What adds entries to the schedule during the run. No text has one: a checker sets it.
+    /// Makes the source that adds faults during the run. Only the checker sets it; no text has one.
     pub fault_source: Option<SourceFactory>,
     /// The moment at which the page opens the run.
     pub at: Option<Tick>,
@@ -129,7 +129,8 @@ impl Scenario {
     }
 
     fn read_as_it_is(registry: &'static Registry, text: &str, source: Source) -> Reading {
-        let (mut errors, mut notices) = (Vec::new(), Vec::new());
+        let mut errors = Vec::new();
+        let mut notices = Vec::new();
         let settings = Settings::parse(&registry.params, text, source, &mut errors, &mut notices);
         let scenario = settings.map(|mut settings| {
             let errors = &mut errors;
@@ -172,7 +173,7 @@ impl Scenario {
         Self::of(self.registry, settings).ok()
     }
 
-    /// The same scenario with another number; `None` if that is not valid.
+    /// A copy in which `key` has the value `number`; `None` if that is not valid.
     pub fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
         let param = self.registry.params.find(key, self.settings.algorithm())?;
         let mut settings = self.settings.clone();
@@ -216,7 +217,8 @@ impl Scenario {
         self.protocol.properties(self)
     }
 
-    /// Whether only the faulty nodes keep a message from arriving as it was sent.
+    /// Whether the network loses nothing and the schedule is empty. Only faulty nodes then disturb
+    /// the run.
     pub fn is_reliable(&self) -> bool {
         let NetworkConfig { loss, miss, churn, .. } = self.network;
         loss == 0 && miss == 0 && churn.is_none() && self.schedule.is_empty()
@@ -286,7 +288,7 @@ impl Scenario {
         (0..self.n).filter(|&node| self.is_honest(node))
     }
 
-    /// The same scenario with more faulty nodes.
+    /// A copy in which the nodes `more` are faulty, too. Ids of clients are ignored.
     #[must_use]
     pub fn with_faulty(&self, more: &[NodeId]) -> Self {
         let mut scenario = self.clone();
@@ -408,8 +410,8 @@ fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
     counted && first.inputs.is_empty() && first.network.regions.is_none()
 }
 
-/// The same scenario with another seed, without reading all values again: a sweep does this for
-/// each run.
+/// A copy of `first` with another seed. It does not read all settings again, because a sweep does
+/// this for each run.
 fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     let mut again = first.clone();
     if settings.word("faulty").is_some() {

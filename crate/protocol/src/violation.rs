@@ -123,7 +123,8 @@ pub struct NodeFields {
 impl Violation {
     /// A violation as a predicate gives it. `reason` says what `nodes` and `values` mean.
     pub fn new(reason: ViolationReason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
-        let (property, states) = (Name::default(), Vec::new());
+        let property = Name::default();
+        let states = Vec::new();
         Self { property, tick: 0, reason, nodes, values, end: None, error: None, states }
     }
 

@@ -44,7 +44,7 @@ pub enum Reason {
     ProgramError,
     /// The scenario is valid, but its run would send too many messages.
     TooManyMessages,
-    /// The same by an estimate, because the number of messages is random.
+    /// The run would send too many messages by an estimate. Their number is random.
     ProbablyTooManyMessages,
 }
 
@@ -86,7 +86,7 @@ impl InputError {
         Self::new(reason, key, got, allowed)
     }
 
-    /// The same for a value as the text has it. People see it without its escapes.
+    /// As [`Self::value`], for a percent-encoded value `raw`. People see it decoded.
     pub fn escaped(key: &str, raw: &str, allowed: Allowed) -> Self {
         Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
@@ -128,7 +128,7 @@ pub enum Notice {
         /// The key.
         key: String,
     },
-    /// The same, and a known key was probably meant.
+    /// A key is unknown, and a known key was probably meant.
     Misspelt {
         /// The key.
         key: String,

@@ -46,13 +46,13 @@ crate::choice! {
     ProblemKind {
         /// If all honest nodes have the same input, they decide it.
         Consensus = "consensus",
-        /// The same, but only nodes that never crash have to agree.
+        /// As consensus, but only nodes that never crash have to agree.
         NonuniformConsensus = "nonuniform-consensus",
         /// They decide any of the values.
         Agreement = "agreement",
         /// If node 0 is correct, they decide its input.
         Broadcast = "broadcast",
-        /// The same, but only node 0 has an input, and only the others decide.
+        /// As a broadcast, but only node 0 has an input, and only the others decide.
         Generals = "generals",
         /// As a broadcast, but if node 0 is faulty, all decide or none.
         ReliableBroadcast = "reliable-broadcast",
@@ -125,7 +125,7 @@ impl ParamReader<'_> {
     /// Refuses a model that does not fit `n` nodes.
     pub fn check_model(&mut self, n: u32) {
         if self.settings.has("t_max") {
-            self.at_most("t_max", (0, n), "n");
+            self.at_most("t_max", 0, n, "n");
         }
         if self.settings.has("trusted")
             && self.settings.ids("trusted").is_some_and(|ids| ids.iter().any(|&id| id >= n))

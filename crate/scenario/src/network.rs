@@ -66,7 +66,7 @@ choice! {
 impl ParamReader<'_> {
     /// How messages travel among `n` nodes, and `clients` after them. Nobody checks them.
     pub fn network(&mut self, n: u32, clients: u32, seed: u64) -> NetworkConfig {
-        self.at_most("miss", (0, n), "n");
+        self.at_most("miss", 0, n, "n");
         let regions = self.regions(n, clients, seed);
         let slowest = regions.iter().flat_map(|it| &it.table).map(|it| it.longest()).max();
         let delay = slowest.or(self.settings.time("delay")).unwrap_or_default();
@@ -113,7 +113,8 @@ impl ParamReader<'_> {
                 let all = listed.iter().chain(std::iter::repeat_n(&listed[0], clients as usize));
                 return Some(Regions { names, table, of: all.map(|&it| it as u8).collect() });
             }
-            let (first, last) = ("0".into(), (count - 1).to_string());
+            let first = "0".into();
+            let last = (count - 1).to_string();
             self.refuse("regions", Allowed::OneEach { count: n, first, last });
         }
         let drawn = |node: u32| below(count.into(), draw(seed, Purpose::REGION, &[node.into()]));

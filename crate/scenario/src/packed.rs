@@ -88,7 +88,8 @@ fn inflate(stream: &[u8]) -> Result<Vec<u8>, Allowed> {
 /// Decodes base64url without padding.
 fn base64url(text: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len() * 3 / 4);
-    let (mut bits, mut held) = (0_u32, 0);
+    let mut bits = 0_u32;
+    let mut held = 0;
     for slot in text.bytes() {
         bits = bits << 6 | u32::from(sextet(slot)?);
         held += 6;

@@ -54,7 +54,7 @@ impl ParamReader<'_> {
     }
 
     /// Refuses a number above a limit that follows from others, as `formula` says.
-    pub fn at_most(&mut self, key: &'static str, (min, max): (u32, u32), formula: &'static str) {
+    pub fn at_most(&mut self, key: &'static str, min: u32, max: u32, formula: &'static str) {
         if self.settings.int(key).is_some_and(|number| number > u64::from(max)) {
             self.refuse(key, Allowed::IntUpTo { min, max, formula });
         }

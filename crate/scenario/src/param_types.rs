@@ -66,7 +66,7 @@ pub enum ParamType {
     },
     /// Node ids, each once. Like all lists, they have commas between them.
     Ids,
-    /// The same, or `random`.
+    /// Node ids, or `random`.
     IdsOrRandom,
     /// A fault schedule. Its entries are read when the nodes and values are known.
     Schedule,
@@ -80,7 +80,7 @@ pub enum ParamType {
     Values,
     /// Values of a program: letters, integers, a list of Python, or `shuffled`.
     Literals,
-    /// The same, or a number of letters.
+    /// Values of a program, or a number of letters.
     CountOrLiterals,
     /// Whole numbers.
     Numbers {
@@ -257,7 +257,7 @@ impl ParamValue {
         }
     }
 
-    /// The same without escapes, for people.
+    /// The value as text without percent-encoding, for people.
     pub fn plain(&self) -> String {
         match self {
             Self::Int(number) => number.to_string(),
@@ -311,7 +311,8 @@ pub(crate) fn id(text: &str) -> Option<NodeId> {
 
 fn edge(text: &str) -> Option<(NodeId, NodeId)> {
     let (one, two) = text.split_once('-')?;
-    let (one, two) = (id(one)?, id(two)?);
+    let one = id(one)?;
+    let two = id(two)?;
     (one != two).then_some((one.min(two), one.max(two)))
 }
 

@@ -131,19 +131,19 @@ pub const fn param(key: &'static str, role: Role, kind: ParamType, default: Fall
 }
 
 impl Param {
-    /// The same, with what must be chosen for it to have an effect.
+    /// Sets what must be chosen for it to have an effect.
     #[must_use]
     pub const fn needs(self, needs: Needs) -> Self {
         Self { needs, ..self }
     }
 
-    /// The same, with what its number counts.
+    /// Sets what its number counts.
     #[must_use]
     pub const fn unit(self, unit: &'static str) -> Self {
         Self { unit, ..self }
     }
 
-    /// The same, with [other defaults](Self::defaults_with).
+    /// Sets [other defaults](Self::defaults_with).
     #[must_use]
     pub const fn defaults_with(
         self,
@@ -152,19 +152,19 @@ impl Param {
         Self { defaults_with, ..self }
     }
 
-    /// The same, shown at first.
+    /// Makes it one of the settings that are shown at first.
     #[must_use]
     pub const fn prominent(self) -> Self {
         Self { prominent: true, ..self }
     }
 
-    /// The same, without an effect beside another key.
+    /// Sets the key beside which it has no effect.
     #[must_use]
     pub const fn overridden_by(self, key: &'static str) -> Self {
         Self { overridden_by: Some(key), ..self }
     }
 
-    /// The same, suggested for these words.
+    /// Sets the unknown keys for which it is suggested.
     #[must_use]
     pub const fn guesses(self, guesses: &'static [&'static str]) -> Self {
         Self { guesses, ..self }

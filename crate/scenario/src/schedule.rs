@@ -49,7 +49,7 @@ pub struct Limits<'a> {
     pub message_error: &'a dyn Fn(&MessageKey, NodeId) -> Option<Allowed>,
     /// How many nodes there are, without clients.
     pub n: u32,
-    /// The same with clients.
+    /// How many nodes there are, with clients.
     pub nodes: u32,
     /// How many values there are.
     pub values: u8,
@@ -83,7 +83,9 @@ impl ParamReader<'_> {
 
 /// Splits a schedule at the separators that are outside parentheses.
 pub(crate) fn entries(whole: &str, separator: char) -> impl Iterator<Item = &str> {
-    let (mut depth, mut quote, mut escaped) = (0, None, false);
+    let mut depth = 0;
+    let mut quote = None;
+    let mut escaped = false;
     whole.split(move |c| {
         match (quote, c) {
             _ if escaped => escaped = false,
@@ -135,7 +137,7 @@ impl Words<'_> {
         std::iter::successors(first, |_| self.take(id)).collect()
     }
 
-    /// The same, ascending and each once.
+    /// As [`Self::ids`], ascending and each once.
     fn set(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
         let mut ids = self.ids(first);
         ids.sort_unstable();
@@ -157,8 +159,8 @@ impl Words<'_> {
                 .filter(|it| it.sender() == sender)
                 .map(Which::Path);
         }
-        let (from, until) =
-            (self.time("from").unwrap_or(0), self.time("until").unwrap_or(Tick::MAX));
+        let from = self.time("from").unwrap_or(0);
+        let until = self.time("until").unwrap_or(Tick::MAX);
         (from < until).then_some(Which::Period(from, until))
     }
 }
@@ -176,7 +178,8 @@ fn read(entry: &str, alphabet: Alphabet) -> Option<ScheduleEntry> {
     };
     labels::checked(&arguments.to_string(), PAYLOAD_MAX)?;
     let all: Vec<&str> = head.split('-').collect();
-    let (verb, words) = (all[0], &mut Words(&all[1..]));
+    let verb = all[0];
+    let words = &mut Words(&all[1..]);
     let node = words.take(id);
     let entry = if let Some(to) = words.after("to", id) {
         let selector = Selector { from: node?, to, which: words.which(node?)? };
@@ -223,7 +226,8 @@ fn on_link(
     let mut by = || words.time("by").filter(|&ticks| ticks > 0);
     let fault = match (verb, says.is_some() || !fields.is_empty()) {
         ("inject", _) => {
-            let (key, value) = (key_of(selector, alphabet)?, says.unwrap_or(NO_PROPOSAL));
+            let key = key_of(selector, alphabet)?;
+            let value = says.unwrap_or(NO_PROPOSAL);
             let action = Action::Inject(key, selector.to, value, fields);
             return Some(ScheduleEntry::At(words.time("at")?, action));
         }

@@ -82,7 +82,7 @@ pub fn escape(text: &str) -> String {
     escape_all_but(text, b"-_.~,")
 }
 
-/// The same, but people can still read what an entry has in parentheses.
+/// As [`escape`], but keeps parentheses, quotes and `=`, so that people can read the entries.
 pub(crate) fn escape_schedule(text: &str) -> String {
     escape_all_but(text, b"-_.~,()'=")
 }

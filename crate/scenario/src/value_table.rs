@@ -85,7 +85,7 @@ impl ValueTable {
         self.find(data).map_or_else(|| self.add(data), Ok)
     }
 
-    /// The same for a decision. There `None` is a value like any other.
+    /// As [`Self::intern`], for a decision. There `None` is a value like any other.
     ///
     /// # Errors
     /// As for [`Self::intern`].

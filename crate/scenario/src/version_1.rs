@@ -351,7 +351,8 @@ impl<'a> Old<'a> {
         for (key, default, of_blocks, block_default) in
             [("fanout", "3", "block_fanout", "6"), ("ttl", "4", "block_ttl", "3")]
         {
-            let (value, own) = (self.take(of_blocks, block_default), self.take(key, default));
+            let value = self.take(of_blocks, block_default);
+            let own = self.take(key, default);
             if !["flood", "direct"].contains(&service) {
                 self.set(key, &own);
                 self.drop_unless(

@@ -5,6 +5,9 @@ use crate::message_key::MessageKey;
 use crate::rng::{DrawState, Purpose, below, draw, start_draw};
 use crate::{NO_PROPOSAL, NOTHING, NodeId, TAMPERED, Value};
 
+/// The last round in which a node with [`Behaviour::Crash`] may crash.
+const CRASH_ROUND_MAX: u64 = 4;
+
 /// What a faulty node sends in place of the true value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Behaviour {
@@ -79,7 +82,8 @@ impl Adversary {
             return (self.behaviour != Behaviour::Silent).then_some(held);
         }
         let [one, two] = key.counters();
-        let (from, to_all) = (u64::from(key.sender()), u64::from(to));
+        let from = u64::from(key.sender());
+        let to_all = u64::from(to);
         Some(match self.behaviour {
             Behaviour::Tamper => return Self::tampered(key, held),
             Behaviour::Alternate if to.is_multiple_of(2) => held,
@@ -102,11 +106,12 @@ impl Adversary {
         self.behaviour == Behaviour::Crash
     }
 
-    /// Whether a Byzantine node crashed before this message. It crashes in one of the first four
-    /// rounds, in one of two phases, after it has sent to all receivers below a random id.
+    /// Whether a Byzantine node crashed before this message. It crashes in a round up to
+    /// `CRASH_ROUND_MAX`, in one of two phases, after it has sent to all receivers below a random id.
     pub fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = draw(self.seed, Purpose::LIE, &[u64::from(key.sender())]);
-        let (last, phase) = (1 + below(4, bits), 1 + (bits & 1));
+        let last = 1 + below(CRASH_ROUND_MAX, bits);
+        let phase = 1 + (bits & 1);
         let first_missed = below(self.faulty.len() as u64, bits.rotate_left(32));
         let crash = (last, phase, first_missed);
         (u64::from(key.round()), u64::from(key.phase()), u64::from(to)) >= crash
@@ -116,11 +121,14 @@ impl Adversary {
     /// half changed. If their number is odd, it does not send the last one.
     fn tampered(key: &MessageKey, held: Value) -> Option<Value> {
         let MessageKey::Sequence(sequence) = key else { return Some(held) };
-        let (copy, half) = (sequence.copy.0, sequence.copy.1 / 2);
-        match () {
-            () if copy < half => Some(held),
-            () if copy < 2 * half => Some(TAMPERED),
-            () => None,
+        let copy = sequence.copy.0;
+        let half = sequence.copy.1 / 2;
+        if copy < half {
+            Some(held)
+        } else if copy < 2 * half {
+            Some(TAMPERED)
+        } else {
+            None
         }
     }
 
@@ -128,7 +136,7 @@ impl Adversary {
         self.value_of_draw(self.lie_draw().by(counters))
     }
 
-    /// The draw of a lie, without its counters.
+    /// The RNG stream of lies, before the counters of a message are mixed in.
     pub fn lie_draw(&self) -> DrawState {
         start_draw(self.seed, Purpose::LIE)
     }

@@ -55,7 +55,7 @@ pub struct Setup {
     pub observer: Option<Observer>,
     /// The checker's source of faults.
     pub source: Option<Box<dyn FaultSource>>,
-    /// What sees each step from outside the nodes.
+    /// The supervisor, which is called after each step and may end the run.
     pub supervisor: Option<Box<dyn Supervisor>>,
 }
 
@@ -74,7 +74,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     hooks: Option<Box<Hooks>>,
     /// The tick of the current event.
     now: Tick,
-    /// Otherwise the rounds that are left end at the time limit, so that nodes stop waiting.
+    /// Whether no round ends once the run is cut off. If `false`, all rounds that are left end at
+    /// that moment, so that nodes stop waiting.
     until_ends_rounds: bool,
     queue: Queue<Queued>,
     /// What a node asks for. It is kept between events so that its memory can be used again.
@@ -83,7 +84,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     open: bool,
     /// The limit of messages, once it has kept one from being sent.
     reached_limit: Option<u32>,
-    /// Whether that ends the run at once. Otherwise the messages on their way still arrive.
+    /// Whether reaching `limit` ends the run at once. Otherwise the messages on their way still
+    /// arrive.
     ends_when_full: bool,
     /// The last round that has ended, and when.
     ended: Round,
@@ -285,8 +287,8 @@ impl Engine {
         let Some(observer) = &mut self.observer else { return };
         let held = self.nodes.held().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
         let Look { unanimous, again } = observer.look(&held.collect::<Vec<_>>(), self.decided);
-        if let Some(value_and_round) = unanimous {
-            self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value_and_round, NONE);
+        if let Some((value, round)) = unanimous {
+            self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
         }
         match again {
             Some(ticks) => self.queue.push(self.now + ticks, Queued::Observe),
@@ -294,14 +296,15 @@ impl Engine {
         }
     }
 
-    /// After a fault, what the observer saw says nothing about the future.
+    /// Resets the cycle detection of the observer. After a fault, a repeated state is no cycle.
     fn forget_history(&mut self) {
         if let Some(observer) = &mut self.observer {
             observer.forget_history();
         }
     }
 
-    /// Chance has chosen the value of a node. That of a Byzantine node does not count.
+    /// The value of `node` is random, so a repeated state is no cycle. A Byzantine node is not
+    /// observed.
     fn note_chance(&mut self, node: NodeId) {
         if !self.is_byzantine(node) {
             self.forget_history();
@@ -324,7 +327,8 @@ impl Engine {
         left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
         for (_, event) in left {
             let Queued::Message(delivery) = event else { continue };
-            let (trace, now) = (&mut self.trace, self.now);
+            let trace = &mut self.trace;
+            let now = self.now;
             let number = delivery.number(trace);
             match delivery.step {
                 DeliveryStep::Handle | DeliveryStep::Reject => {

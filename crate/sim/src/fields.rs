@@ -41,10 +41,11 @@ impl Fields {
         Self::default().with(name, value)
     }
 
-    /// The same with one more field.
+    /// Adds a field. A value whose JSON is too long is recorded as `…`.
     #[must_use]
     pub fn with(mut self, name: impl Into<Cow<'static, str>>, value: impl Serialize) -> Self {
-        let (name, value) = (name.into(), json(&value));
+        let name = name.into();
+        let value = json(&value);
         self.cost += name.len() + value.len();
         let value = if value.len() > VALUE_BYTES_MAX { TOO_LONG.into() } else { value };
         self.named.push((name, value));

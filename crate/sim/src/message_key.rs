@@ -89,6 +89,9 @@ impl MessageKey {
 /// The longest path. Runs with a million messages have paths of up to nine nodes.
 pub const HOPS_MAX: usize = 12;
 
+/// The bits of a node id up to [`Path::HOP_MAX`].
+const HOP_BITS: u32 = 10;
+
 /// Between one and [`HOPS_MAX`] different nodes; the last is the sender.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Path {
@@ -135,8 +138,9 @@ impl Path {
 
     /// The path as two counters of a random draw. Equal paths have equal counters.
     pub fn counters(&self) -> [u64; 2] {
-        let pack = |part: &[u16]| part.iter().fold(0, |word, &hop| (word << 10) | u64::from(hop));
-        let (head, tail) = self.hops().split_at(self.hops().len().min(6));
+        let pack =
+            |part: &[u16]| part.iter().fold(0, |word, &hop| (word << HOP_BITS) | u64::from(hop));
+        let (head, tail) = self.hops().split_at(self.hops().len().min(HOPS_MAX / 2));
         [(u64::from(self.len) << 60) | pack(head), pack(tail)]
     }
 }

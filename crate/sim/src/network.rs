@@ -19,7 +19,7 @@ pub use config::{Churn, Latency, Messengers, NetworkConfig, Normal, Regions, Val
 
 use inbox::Inboxes;
 
-/// The way of a message. It is known when the message is sent.
+/// When a message departs and arrives. That is known when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Route {
     /// When it departs.
@@ -41,7 +41,7 @@ pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
 #[derive(Debug)]
 pub struct Network {
     seed: u64,
-    /// The draw of the time of a message, without its counters.
+    /// The RNG stream of the jitter, before the counters of a message are mixed in.
     travel: DrawState,
     jitter_pm: u64,
     /// The time between two nodes, by the difference of their ids.
@@ -84,7 +84,7 @@ impl Network {
         self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }
 
-    /// Sends a message and returns its way.
+    /// The route of a message that is sent at `now`. It occupies the messenger of its sender.
     pub fn route_message(&mut self, now: Tick, key: &MessageKey, to: NodeId) -> Route {
         let travel_time = self.travel_time(key.sender(), to, &counters(key, to)).max(1);
         let departs = self.messengers.dispatch(key.sender(), now, travel_time);

@@ -18,12 +18,12 @@ pub trait Message: Clone {
     fn key(&self) -> MessageKey;
     /// Its value.
     fn value(&self) -> Value;
-    /// The same message with another value.
+    /// A copy of this message that carries `value`.
     #[must_use]
     fn with_value(&self, value: Value) -> Self;
 
-    /// Sets named fields, such as `term=3`, and says whether that changes any. `None` if it has no
-    /// such field that can be altered.
+    /// Sets named fields, such as `term=3`, and returns whether that changed any. `None` if one of
+    /// the fields does not exist or cannot be altered.
     fn alter_fields(&mut self, _fields: &str) -> Option<bool> {
         None
     }
@@ -77,9 +77,9 @@ pub struct MessageMeta {
     pub forged: bool,
     /// Whether it reaches a node that has no link to its sender.
     pub skips_links: bool,
-    /// Whether no other value can take the place of its value. It can still be withheld.
+    /// Whether the adversary cannot change its value. It can still withhold the message.
     pub fixed_value: bool,
-    /// Whether another value changes its fields, too.
+    /// Whether its value is among its [fields](Message::fields), so that a lie changes those, too.
     pub value_in_fields: bool,
 }
 
@@ -127,8 +127,9 @@ pub trait Node {
         None
     }
 
-    /// A copy of this node before its start, with another id and input. Running it must not affect
-    /// other nodes. `None` if changing the values of messages covers all lies.
+    /// A twin (Bano et al. 2021): a copy of this node before its start, which believes that its id
+    /// is `role` and its input `input`. Running it must not affect other nodes. `None` if changing
+    /// the values of messages covers all lies.
     fn twin(&self, _role: NodeId, _input: Value) -> Option<Self>
     where
         Self: Sized,
@@ -149,8 +150,9 @@ pub trait Node {
     /// A client gives it a command.
     fn request(&mut self, _command: &str, _cx: &mut Context<Self::Message>) {}
 
-    /// The node crashes before these effects of its handler. Says whether it loses its state, and
-    /// with it these effects and its timers. Otherwise they wait for its restart.
+    /// The node crashes, and the `unfinished` effects of its handler have not happened. Returns
+    /// whether it loses its state, and with it these effects and its timers. Otherwise they wait
+    /// for its restart.
     fn crash(&mut self, _now: Tick, _unfinished: &[Effect]) -> bool {
         false
     }
@@ -164,12 +166,13 @@ pub trait Node {
     /// No message of `round` or an earlier one can arrive any more. Missing ones count as silence.
     fn round_ended(&mut self, _round: Round, _cx: &mut Context<Self::Message>) {}
 
-    /// The fields of its state that readers see; `None` if there is nothing new to see.
+    /// The fields of its state, as the page shows them; `None` if they have not changed or there
+    /// are none.
     fn state(&self) -> Option<Fields> {
         None
     }
 
-    /// The name of a timer; `None` if readers do not see it.
+    /// The name of a timer in the trace; `None` if it is not recorded.
     fn timer_name(&self, _timer: Timer) -> Option<String> {
         None
     }
@@ -204,25 +207,25 @@ impl NodeEvent {
         Self { kind, subject_id: None, value: None, round: 0, peer: None }
     }
 
-    /// The same, about a subject.
+    /// Sets the subject of the event.
     #[must_use]
     pub fn about(self, subject_id: SubjectId) -> Self {
         Self { subject_id: Some(subject_id), ..self }
     }
 
-    /// The same, with a value.
+    /// Sets the value of the event.
     #[must_use]
     pub fn value(self, value: Value) -> Self {
         Self { value: Some(value), ..self }
     }
 
-    /// The same, with this number.
+    /// Sets the round of the event. A number above `Round::MAX` becomes that.
     #[must_use]
     pub fn round(self, round: u32) -> Self {
         Self { round: round.min(u32::from(Round::MAX)) as Round, ..self }
     }
 
-    /// The same, with another node.
+    /// Sets the other node of the event.
     #[must_use]
     pub fn peer(self, peer: NodeId) -> Self {
         Self { peer: Some(peer), ..self }
@@ -232,7 +235,8 @@ impl NodeEvent {
 /// What a node asks the engine to do.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Send the message at this index to a node. A message to itself arrives at once.
+    /// Send the message in this slot of [`Context::messages`] to a node. A message to itself
+    /// arrives at once.
     Send(NodeId, u32),
     /// Wake the node after this many ticks.
     Wake(Tick, Timer),
@@ -268,7 +272,7 @@ pub enum Randomness {
 pub struct Context<M> {
     /// What the node has asked for so far.
     pub effects: Vec<Effect>,
-    /// The messages that nobody has read yet.
+    /// The messages that are sent and not yet received. The index of one is its slot.
     pub messages: Slab<M>,
     /// The time of the simulation.
     pub now: Tick,
@@ -289,13 +293,13 @@ impl<M> Context<M> {
         }
     }
 
-    /// The same context for another event.
-    pub fn set(&mut self, (now, randomness): (Tick, Randomness)) {
+    /// Prepares the context for the next event, at the tick `now`.
+    pub fn set(&mut self, now: Tick, randomness: Randomness) {
         self.now = now;
         self.randomness = randomness;
     }
 
-    /// Random bits for a purpose and counters.
+    /// 64 random bits from the RNG stream `purpose`. The same `counters` give the same bits.
     pub fn draw(&self, purpose: Purpose, counters: &[u64]) -> u64 {
         match self.randomness {
             Randomness::Seed(seed) => draw(seed, purpose, counters),
@@ -309,7 +313,7 @@ impl<M> Context<M> {
         self.effects.push(Effect::Send(to, slot));
     }
 
-    /// Takes the message at an index.
+    /// Removes the message in `slot`, and returns it.
     pub fn take(&mut self, slot: u32) -> Option<M> {
         self.messages.try_remove(slot as usize)
     }

@@ -91,14 +91,16 @@ impl Omissions {
         self.changed > CHANGES_MAX
     }
 
-    /// Makes that change, and returns its tick and node. Each state lasts for the absolute value of
-    /// a normally distributed time. `None` if there have been too many changes.
+    /// Takes the next node offline or back online, and returns the tick and the node. Each state
+    /// lasts for the absolute value of a normally distributed time. `None` if there have been too
+    /// many changes.
     pub(crate) fn change(&mut self) -> Option<(Tick, NodeId)> {
         self.changed += 1;
         if self.is_exhausted() {
             return None;
         }
-        let (churn, ((tick, node), mut draws)) = (self.churn?, self.changes.pop_first()?);
+        let churn = self.churn?;
+        let ((tick, node), mut draws) = self.changes.pop_first()?;
         let lasts = if self.offline.remove(&node) {
             churn.up
         } else {

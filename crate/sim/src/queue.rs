@@ -21,7 +21,7 @@ pub(crate) struct Queue<E> {
     now: Tick,
     /// The events at this tick.
     due: VecDeque<E>,
-    /// The later events, by the place and the value of the digit.
+    /// The later events: one list for each wheel and each value of its digit.
     later: Vec<Vec<(Tick, E)>>,
     /// One bit mask for each wheel. A bit is set if its list has events.
     filled: [u64; DIGITS],
@@ -146,7 +146,8 @@ mod tests {
     #[test]
     fn the_order_depends_neither_on_the_number_of_events_nor_on_how_far_they_are() {
         for seed in 0..40 {
-            let (mut queue, mut map) = (Queue::new(), BTreeMap::new());
+            let mut queue = Queue::new();
+            let mut map = BTreeMap::new();
             let mut now = seed * 37_449;
             let random = |limit, step| below(limit, draw(seed, Purpose::TIMER, &[limit, step]));
             for step in 0..20_000 {

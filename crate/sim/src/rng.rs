@@ -55,7 +55,7 @@ pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
     start_draw(seed, purpose).by(counters).bits()
 }
 
-/// A draw without its counters.
+/// The RNG stream of `seed` and `purpose`, before any counter is mixed in.
 pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
     DrawState::new(seed, purpose.0)
 }
@@ -67,7 +67,8 @@ pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
 #[inline]
 pub fn below(limit: u64, bits: u64) -> u64 {
     if limit >> 32 == 0 {
-        let (high, low) = (bits >> 32, bits & 0xffff_ffff);
+        let high = bits >> 32;
+        let low = bits & 0xffff_ffff;
         return (high * limit + ((low * limit) >> 32)) >> 32;
     }
     ((u128::from(bits) * u128::from(limit)) >> 64) as u64
@@ -155,7 +156,7 @@ impl Stream {
 #[derive(Clone, Copy, Debug)]
 pub struct DrawState(u64);
 
-/// A counter that was mixed beforehand.
+/// A counter that is already hashed, so that many draws can share that work.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Counter(u64);
 
@@ -225,7 +226,8 @@ mod tests {
     #[test]
     fn below_is_the_upper_half_of_the_product_whatever_the_limit() {
         for step in 0..2_000 {
-            let (bits, limit) = (draw(7, Purpose::COIN, &[step]), draw(7, Purpose::LOSS, &[step]));
+            let bits = draw(7, Purpose::COIN, &[step]);
+            let limit = draw(7, Purpose::LOSS, &[step]);
             let limit = limit >> (step % 64);
             let product = u128::from(bits) * u128::from(limit);
             assert_eq!(below(limit, bits), (product >> 64) as u64, "{bits} below {limit}");

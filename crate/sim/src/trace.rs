@@ -39,16 +39,20 @@ pub const NONE: u32 = u32::MAX;
 /// Stands for no value in a column of bytes.
 pub const NO_VALUE: u8 = u8::MAX;
 
+/// A message that is delivered has three events: send, depart and arrive.
+const EVENTS_PER_MESSAGE: usize = 3;
+
 /// How much of a run is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
-    /// Every event and every message, and all that only describes the run to a reader.
+    /// Every event and every message, with the fields of messages and the states of nodes.
     Everything,
     /// Every event and every message.
     Events,
     /// The digest, the sums, and the events that are about no message: properties read those.
     Sums,
-    /// The same without the digest. This is the fastest, for sweeps.
+    /// The sums and the events that are about no message, without a digest. This is the fastest,
+    /// for sweeps.
     SumsOnly,
 }
 
@@ -125,18 +129,18 @@ impl Trace {
         self.has_messages
     }
 
-    /// The same, with subjects and details of messages.
+    /// Adds the columns for subjects and for [`MessageDetails`].
     pub(crate) fn with_network_columns(mut self) -> Self {
         self.network_columns = true;
         self
     }
 
-    /// The same, with memory for this many messages. Without that, a table that doubles its size
-    /// would for a moment need three times as much.
+    /// Reserves memory for `messages` messages. Without that, a table that doubles its size would
+    /// for a moment need three times as much.
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all() {
-            self.events.reserve(3 * messages + self.tally.decided.len());
+            self.events.reserve(EVENTS_PER_MESSAGE * messages + self.tally.decided.len());
             self.messages.reserve(messages);
         }
         self
@@ -218,7 +222,7 @@ impl Trace {
         matches!(self.record, Record::Everything | Record::Events)
     }
 
-    /// Whether it also keeps what only describes the run to a reader.
+    /// Whether it also keeps the kinds and fields of messages, and the states of nodes.
     pub(crate) fn observes(&self) -> bool {
         self.record == Record::Everything
     }
@@ -253,7 +257,7 @@ pub struct Tally {
     /// How many messages with each value reached each node. Messages without a proposal do not
     /// count.
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
-    /// The same for the further values.
+    /// As `heard`, for the values from `VALUES_MAX` on.
     heard_further: BTreeMap<(NodeId, Value), u32>,
     /// The last value that each node has said to hold.
     pub held: Vec<Option<Value>>,

@@ -68,7 +68,8 @@ impl Session {
             Request::Run { text } => return self.begin_run(&text),
             Request::Check { text, from, to } => {
                 self.stop();
-                let (checker, series) = (self.checker(text)?, Series::new(from..to));
+                let checker = self.checker(text)?;
+                let series = Series::new(from..to);
                 self.work = Some(Work::Check { checker, series });
                 return Ok(None);
             }
@@ -146,7 +147,8 @@ impl Session {
         self.stop();
         let checker = self.checker(text)?;
         let Some(found) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
-        let (shrinker, runs) = (Shrinker::new(&checker, checker.case(&found).0), found.run() + 1);
+        let shrinker = Shrinker::new(&checker, checker.case(&found).0);
+        let runs = found.run() + 1;
         let shrinker = shrinker.ok_or_else(|| Failure::misuse("this run violates nothing"))?;
         self.work = Some(Work::Shrink { checker, shrinker: Box::new(shrinker), runs });
         Ok(None)

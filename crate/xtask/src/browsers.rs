@@ -36,7 +36,8 @@ impl Program {
         let folders: Vec<_> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
         let mut paths =
             self.names.iter().flat_map(|name| folders.iter().map(move |it| it.join(name)));
-        let (name, package) = (self.names[0], self.package);
+        let name = self.names[0];
+        let package = self.package;
         let advice = format!("{name} is not on the path. On Debian: apt-get install {package}");
         paths.find(|path| path.is_file()).context(advice)
     }

@@ -40,7 +40,7 @@ pub(crate) fn run(words: &[&str]) -> Result<()> {
     complete(&mut command(words))
 }
 
-/// The same for a command that has more than words, such as variables.
+/// Runs a command that has more than words, such as variables, and fails if it does.
 pub(crate) fn complete(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| cannot_start(command))?;
     ensure!(status.success(), "{command:?} failed ({status})");

@@ -82,7 +82,9 @@ fn passed_on(first: f64, fanout: f64, hops: u32) -> f64 {
 
 /// How many copies of a payment are sent.
 fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> f64 {
-    let (client, degree, n) = (&gossip.client, scenario.degree(), f64::from(scenario.n));
+    let client = &gossip.client;
+    let degree = scenario.degree();
+    let n = f64::from(scenario.n);
     let first = f64::from(scenario.client_links.min(scenario.n));
     let fanout = f64::from(gossip.fanout);
     let rounds = duration.saturating_sub(client.from) / gossip.interval;
@@ -100,7 +102,8 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
 
 /// Messages that make links and check them.
 fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
-    let (n, links) = (u128::from(scenario.n), scenario.links());
+    let n = u128::from(scenario.n);
+    let links = scenario.links();
     // A node checks its links even if it has none.
     let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_A_MESSAGE);
     if gossip.is_course { links + checks } else { 0 }
@@ -122,7 +125,8 @@ fn payment_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) 
 
 /// How many copies of a block are sent.
 fn block_copies(scenario: &Scenario, gossip: &GossipConfig) -> u128 {
-    let (degree, fanout) = (scenario.degree(), f64::from(gossip.fanout));
+    let degree = scenario.degree();
+    let fanout = f64::from(gossip.fanout);
     let others = (degree - 1.0).max(0.0);
     (match gossip.service {
         Service::Direct => degree,

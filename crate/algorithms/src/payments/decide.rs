@@ -17,7 +17,8 @@ const B: Value = Value(1);
 pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<Value>> {
     let holders =
         |version| scenario.correct_nodes().filter(|&it| held[it as usize] == Some(version)).count();
-    let (a, b) = (holders(A), holders(B));
+    let a = holders(A);
+    let b = holders(B);
     let input = |held: &Option<Value>| {
         held.filter(|&it| it != TAMPERED).unwrap_or(if b > a { B } else { A })
     };

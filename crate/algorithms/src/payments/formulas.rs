@@ -15,8 +15,10 @@ const DELAYS: u64 = 100;
 /// The papers assume a race without end. This is the chance of a win that a run may cut off.
 const CUT_OFF_MAX: f64 = 0.005;
 /// A selfish miner's last blocks are still secret when a run ends. They matter little in a run of
-/// at least so many blocks, up to this share of the power.
-const SELFISH_LIMITS: (u32, f64) = (100, 0.4);
+/// at least this many blocks.
+const SELFISH_BLOCKS_MIN: u32 = 100;
+/// With a greater share of the power, its secret chain is too long to be ignored.
+const SELFISH_POWER_MAX: f64 = 0.4;
 
 /// The mean of a measure according to a formula.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -33,7 +35,8 @@ pub struct Formula {
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
     let until = config.until(&scenario.schedule);
-    let (lottery, &[attacker]) = (lottery.as_ref()?, &scenario.faulty[..]) else { return None };
+    let lottery = lottery.as_ref()?;
+    let [attacker] = scenario.faulty[..] else { return None };
     let n = scenario.n as usize;
     let neighbours = scenario.neighbours();
     let complete = neighbours[..n]
@@ -58,7 +61,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
             ("rosenfeld", double_spend(q, lottery.confirmations))
         }
         ("faulty_blocks", Strategy::Selfish)
-            if lottery.blocks >= SELFISH_LIMITS.0 && q <= SELFISH_LIMITS.1 =>
+            if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
         {
             ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
         }
@@ -82,9 +85,12 @@ fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
 /// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
 /// equation 1).
 fn double_spend(q: f64, n: u32) -> f64 {
-    let (p, depth) = (1.0 - q, f64::from(n));
+    let p = 1.0 - q;
+    let depth = f64::from(n);
     // The terms of the paper's sum, without binomial coefficients that would overflow.
-    let (mut honest, mut attacker, mut sum) = (libm::pow(p, depth), libm::pow(q, depth), 0.0);
+    let mut honest = libm::pow(p, depth);
+    let mut attacker = libm::pow(q, depth);
+    let mut sum = 0.0;
     for m in (0..n).map(f64::from) {
         sum += honest - attacker;
         honest *= q * (m + depth) / (m + 1.0);

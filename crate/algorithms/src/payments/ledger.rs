@@ -108,7 +108,8 @@ bivouac_sim::event_kinds! {
     MINE = 22, "mine";
     /// A node's chain has a new last block.
     HEAD = 23, "head";
-    /// The same, and some blocks of its old chain are not in the new one. The round says how many.
+    /// A node's chain has a new last block, and lacks blocks of its old chain. The round says how
+    /// many.
     REORGANISE = 24, "reorganise";
     /// A payment is final in a node's chain.
     CONFIRM = 25, "confirm";

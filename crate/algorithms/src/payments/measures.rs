@@ -87,26 +87,22 @@ fn per_mille(part: usize, whole: usize) -> u64 {
 
 /// Messages and bytes that honest nodes handled.
 fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
-    let all = scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
-    let (messages, bytes) =
-        all.fold((0, 0), |sum: (u64, u64), one| (sum.0 + u64::from(one.0), sum.1 + one.1));
-    measures.insert("received", messages);
-    measures.insert("bytes", bytes);
+    let handled = || scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
+    measures.insert("received", handled().map(|(messages, _)| u64::from(messages)).sum());
+    measures.insert("bytes", handled().map(|(_, bytes)| bytes).sum());
 }
 
 /// The shares of honest nodes that hold the version that the client recorded, another one, or none.
 fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVersions]) {
     let cells = nodes.len() * payments.len();
-    let held = |payment: &PaymentVersions| {
-        let version = |node: &&PaymentNode| {
-            node.store().get(payment.a.id).map(|stored| stored.payment.version)
-        };
-        let recorded = payment.recorded().version;
-        let all = nodes.iter().filter_map(version);
-        (all.clone().filter(|&one| one == recorded).count(), all.count())
-    };
-    let (same, any) =
-        payments.iter().map(held).fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+    let mut same = 0;
+    let mut any = 0;
+    for payment in payments {
+        for stored in nodes.iter().filter_map(|node| node.store().get(payment.a.id)) {
+            same += usize::from(stored.payment.version == payment.recorded().version);
+            any += 1;
+        }
+    }
     measures.insert("true_pm", per_mille(same, cells));
     measures.insert("false_pm", per_mille(any - same, cells));
     measures.insert("none_pm", per_mille(cells - any, cells));
@@ -129,7 +125,10 @@ fn spreading(
     if let Some(last) = delays.max() {
         measures.insert("last_heard_ms", whole_milliseconds(last));
     }
-    let (mut same, mut any, mut full, mut unanimous) = (0, 0, 0, 0);
+    let mut same = 0;
+    let mut any = 0;
+    let mut full = 0;
+    let mut unanimous = 0;
     for payment in &old {
         let recorded = payment.recorded().version;
         let versions: Vec<_> = holders(payment.a.id).map(|stored| stored.payment.version).collect();
@@ -158,7 +157,8 @@ fn spreading(
 
 /// How long payments took, and how many copies of them arrived.
 fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a StoredPayment)>) {
-    let (mut delays, mut seen) = (Vec::new(), 0);
+    let mut delays = Vec::new();
+    let mut seen = 0;
     for (made, stored) in stored {
         delays.push(stored.tick - made);
         seen += u64::from(stored.seen);

@@ -74,7 +74,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 /// The changes that the events of some kinds make, for each payment that was made.
 fn changes(trace: &Trace, kinds: &[EventKind]) -> BTreeMap<PaymentId, Vec<ValueChange<Value>>> {
     let made = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
-    let (events, mut found) = (trace.events(), made.collect::<BTreeMap<_, _>>());
+    let events = trace.events();
+    let mut found = made.collect::<BTreeMap<_, _>>();
     for (kind, event) in trace.events_of(kinds) {
         if let Some(changes) = found.get_mut(&events.subject_id[event]) {
             let version = (kind != ledger::REVERSE).then_some(Value(events.value[event]));

@@ -33,7 +33,7 @@ pub struct PaymentReport {
     pub subject: PaymentId,
     /// The version that each node received first.
     pub inputs: Vec<Named>,
-    /// The same, or in a lottery the version that is confirmed in each chain.
+    /// The version that each node ends with: in gossip its first, in a lottery the confirmed one.
     pub decisions: Vec<Named>,
     /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, bivouac_protocol::monitor::Verdict>"))]
@@ -59,7 +59,8 @@ pub(super) fn report(
     engine: &Engine,
     judgement: &Judgement,
 ) -> ProtocolReport {
-    let (nodes, trace) = (&engine.nodes()[..scenario.n as usize], engine.trace());
+    let nodes = &engine.nodes()[..scenario.n as usize];
+    let trace = engine.trace();
     let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
     let versions: Vec<FinalVersions> =
         ids.map(|id| FinalVersions::of(scenario, nodes, id)).collect();
@@ -80,7 +81,7 @@ struct FinalVersions {
     id: PaymentId,
     /// What each node received first.
     held: Vec<Option<Value>>,
-    /// The same, or what is confirmed in its chain.
+    /// What each node ends with: in gossip `held`, in a lottery what is confirmed in its chain.
     decided: Vec<Option<Value>>,
     rounds: Round,
 }

@@ -95,7 +95,8 @@ impl Grader {
     }
 
     fn try_one(&mut self) -> bool {
-        let (Ok(checker), budget) = (&self.checker, self.budget()) else { return true };
+        let Ok(checker) = &self.checker else { return true };
+        let budget = self.budget();
         if let Some(shrinker) = &mut self.shrinker {
             // A counterexample that is too slow to shrink stays longer.
             return checker.steps() > self.steps + budget / 2 || shrinker.advance(checker, 1);
@@ -104,7 +105,8 @@ impl Grader {
             return true;
         }
         let (case, violation) = checker.case(&Origin::fresh(self.runs));
-        (self.runs, self.steps) = (self.runs + 1, checker.steps());
+        self.runs += 1;
+        self.steps = checker.steps();
         if violation.is_some() {
             let shrinker = Shrinker::new(checker, case);
             self.shrinker = Some(shrinker.expect("a run follows from its schedule"));

@@ -106,7 +106,8 @@ impl<'a> Entry<'a> {
 
     /// A short string of one line.
     pub(super) fn label(&self) -> Result<String> {
-        let (text, kind) = (self.string()?, ParamType::Text { max: LABEL_MAX });
+        let text = self.string()?;
+        let kind = ParamType::Text { max: LABEL_MAX };
         kind.read(self.key, &escape(&text)).map_err(|_| self.wrong(Allowed::Type(kind)))?;
         Ok(text)
     }

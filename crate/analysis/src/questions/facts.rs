@@ -81,7 +81,8 @@ pub(super) fn mean(
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let (runs, numbers) = numbers(registry, "mean", question, text)?;
-    let (sum, count) = (numbers.iter().sum::<u64>(), numbers.len() as u64);
+    let sum = numbers.iter().sum::<u64>();
+    let count = numbers.len() as u64;
     let mean = (2 * sum + count) / (2 * count);
     let shown = (0..numbers.len()).min_by_key(|&index| numbers[index].abs_diff(mean));
     Ok(runs.into_answer(mean, shown.unwrap_or(0)))

@@ -277,7 +277,9 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
 /// Splits a text where no bracket or parenthesis is open; `None` if one is never closed or opened.
 /// Those in a quoted text within them do not count.
 fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
-    let (mut pieces, mut depth, mut is_quoted) = (vec![String::new()], 0_usize, false);
+    let mut pieces = vec![String::new()];
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
     for character in text.chars() {
         match character {
             '\'' if depth > 0 => is_quoted = !is_quoted,
@@ -296,7 +298,8 @@ fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
 
 fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
     let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
-    let (low, high) = (read(low)?, read(high)?);
+    let low = read(low)?;
+    let high = read(high)?;
     match high.checked_sub(low) {
         None => Err(Allowed::Axis),
         Some(steps) if steps >= CELLS_MAX as u64 => Err(TOO_MANY),
@@ -377,7 +380,8 @@ mod tests {
         let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
         let checked = "alg=om&n=4&t=1&seed=8";
         let checked = format!("v=2&c={}&{checked}", bivouac_scenario::checksum(checked));
-        let (mut cells, mut invalid) = (0, 0);
+        let mut cells = 0;
+        let mut invalid = 0;
         for (text, axes) in [
             ("v=2&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
             ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,02,7,x", "strategy=flip,nothing"]),

@@ -117,8 +117,10 @@ impl Share {
     }
 
     pub(crate) fn with_interval(count: u64, of: u64) -> Self {
-        let (n, share) = (of as f64, count as f64 / of as f64);
-        let (middle, variance) = (share + Z * Z / (2.0 * n), share * (1.0 - share) / n);
+        let n = of as f64;
+        let share = count as f64 / of as f64;
+        let middle = share + Z * Z / (2.0 * n);
+        let variance = share * (1.0 - share) / n;
         let reach = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
         let whole = 1.0 + Z * Z / n;
         let low = if count == 0 { 0.0 } else { (middle - reach) / whole };
@@ -162,7 +164,8 @@ fn histograms<'a>(
 
 /// The name of a measure that is a value, and its histogram by letter.
 fn by_letter(
-    (measure, histogram): (&Measure, &Histogram),
+    measure: &Measure,
+    histogram: &Histogram,
 ) -> Option<(&'static str, BTreeMap<&'static str, u64>)> {
     let counts = histogram.iter().map(|(&number, &count)| Some((measure.letter(number)?, count)));
     Some((measure.name, counts.collect::<Option<_>>()?))
@@ -187,7 +190,9 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
                 .filter(|(measure, _)| !measure.is_value())
                 .map(|(measure, histogram)| (measure.name.into(), Summary::of(histogram)))
                 .collect(),
-            values: histograms(grid, sum).filter_map(by_letter).collect(),
+            values: histograms(grid, sum)
+                .filter_map(|(measure, histogram)| by_letter(measure, histogram))
+                .collect(),
         })
         .collect()
 }

@@ -74,7 +74,9 @@ pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()
     };
     for it in submissions {
         let cases: Vec<Value> = it.cases.iter().map(case).collect();
-        let (file, points, max) = (&it.file, it.points(), it.max_points());
+        let file = &it.file;
+        let points = it.points();
+        let max = it.max_points();
         let line = json!({ "file": file, "points": points, "max_points": max, "cases": cases });
         writeln!(out, "{line}")?;
     }

@@ -77,13 +77,15 @@ impl Engine {
     }
 
     fn link_is_cut(&self, number: u32) -> bool {
-        let (messages, index) = (self.trace.messages(), number as usize);
+        let messages = self.trace.messages();
+        let index = number as usize;
         self.faults.is_cut(messages.from[index], messages.to[index])
     }
 
     /// A receiver handles a message, unless it is offline or finds the message invalid.
     fn handle_message(&mut self, number: u32, delivery: Delivery, waited: bool) {
-        let (now, cause) = (self.now, delivery.cause);
+        let now = self.now;
+        let cause = delivery.cause;
         let to = self.receiver(number);
         let outcome = if !self.online(to) {
             Outcome::Missed
@@ -116,7 +118,7 @@ impl Engine {
         let mut effects = std::mem::take(&mut self.effects);
         let randomness = Randomness::Seed(self.seed);
         let fired = if let Input::Wake(timer) = input { Some(timer) } else { None };
-        self.nodes.handle(id, input, (self.now, randomness), &mut effects);
+        self.nodes.handle(id, input, self.now, randomness, &mut effects);
         if self.trace.keeps_changes() {
             self.record_changes(id, fired);
         }
@@ -145,22 +147,22 @@ impl Engine {
         let now = self.now;
         let trace = &mut self.trace;
         match effect {
-            Effect::Send(to, slot) => self.send((id, to), slot, cause),
+            Effect::Send(to, slot) => self.send(id, to, slot, cause),
             Effect::Wake(ticks, timer) if self.open => self.set_timer(id, timer, now + ticks),
             Effect::Wake(..) => {}
             Effect::Cancel(timer) => self.cancel_timers(id, |_, other| other == timer),
             Effect::Silence(path) => return trace.silence(now, id, &path),
             Effect::Hold(value, round) => {
-                trace.note(now, EventKind::HOLD, id, (value, round), cause);
+                trace.note(now, EventKind::HOLD, id, value, round, cause);
             }
             Effect::Toss(value, round) => {
-                trace.note(now, EventKind::TOSS, id, (value, round), cause);
+                trace.note(now, EventKind::TOSS, id, value, round, cause);
             }
             Effect::Chance => self.note_chance(id),
             Effect::Decide(value, round) => {
                 let honest = self.faults.is_correct(id);
                 self.decided += u32::from(honest);
-                trace.note(now, EventKind::DECIDE, id, (value, round), cause);
+                trace.note(now, EventKind::DECIDE, id, value, round, cause);
             }
             Effect::Report(event) => trace.report(now, id, &event, cause),
             Effect::Attach(data) => trace.attach(now, data),
@@ -169,8 +171,8 @@ impl Engine {
     }
 
     /// Sends a message, or discards it.
-    fn send(&mut self, between: (NodeId, NodeId), slot: u32, cause: u32) {
-        if !(self.may_send(between.0) && self.dispatch(between, slot, cause)) {
+    fn send(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) {
+        if !(self.may_send(from) && self.dispatch(from, to, slot, cause)) {
             self.nodes.discard(slot);
         }
     }
@@ -187,7 +189,7 @@ impl Engine {
 
     /// Applies all faults to a message: those of the adversary, of the network and of the schedule.
     /// Says whether it is on its way.
-    fn dispatch(&mut self, (from, to): (NodeId, NodeId), slot: u32, cause: u32) -> bool {
+    fn dispatch(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
         if to == from {
             let comes = !self.faults.omissions.misses(&view.key, to);
@@ -197,9 +199,9 @@ impl Engine {
             return comes;
         }
         let mut entries = self.faults.count(from, to, &view.key, self.now);
-        let (value, lie) = self.value_sent((from, to), &view, &mut entries);
-        let way = value.map(|value| (value, self.route((from, to), &view)));
-        let mut delivery = self.record_send((from, to), (slot, &view), way, cause);
+        let (value, lie) = self.value_sent(from, to, &view, &mut entries);
+        let way = value.map(|value| (value, self.route(from, to, &view)));
+        let mut delivery = self.record_send(from, to, slot, &view, way, cause);
         if let Some(index) = lie {
             self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
         }
@@ -224,29 +226,31 @@ impl Engine {
         }
     }
 
-    /// The way of a message through the network.
+    /// When a message departs and arrives, and whether a partition or an omission fault loses it.
     #[inline]
-    pub(super) fn route(&mut self, (from, to): (NodeId, NodeId), view: &MessageView) -> Route {
+    pub(super) fn route(&mut self, from: NodeId, to: NodeId, view: &MessageView) -> Route {
         let route = self.network.route_message(self.now, &view.key, to);
         let lost = self.faults.is_cut(from, to) || self.faults.omissions.drops(&view.key, to);
         Route { lost, ..route }
     }
 
-    /// Adds a message to the trace, with its value and its way. Without them it is withheld.
+    /// Adds a message to the trace. `way` has the value that is really sent and the route; `None`
+    /// if the message is withheld.
     #[inline]
     pub(super) fn record_send(
         &mut self,
-        (from, to): (NodeId, NodeId),
-        (slot, view): (u32, &MessageView),
+        from: NodeId,
+        to: NodeId,
+        slot: u32,
+        view: &MessageView,
         way: Option<(Value, Route)>,
         cause: u32,
     ) -> Delivery {
-        let (now, value) = (self.now, way.map(|(value, _)| value));
+        let now = self.now;
+        let value = way.map(|(value, _)| value);
         let trace = &mut self.trace;
-
-        let lists =
-            trace.keeps_all().then(|| (self.nodes.contents(slot), self.nodes.signers(slot)));
-        let (contents, signers) = lists.as_ref().map_or((&[][..], &[][..]), |it| (&it.0, &it.1));
+        let contents = &if trace.keeps_all() { self.nodes.contents(slot) } else { Vec::new() };
+        let signers = &if trace.keeps_all() { self.nodes.signers(slot) } else { Vec::new() };
         let sequence = trace.numbered();
         if trace.observes() {
             trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
@@ -269,12 +273,14 @@ impl Engine {
         }
     }
 
-    /// The value that a node really sends; `None` stands for silence. If the node is Byzantine, the
-    /// lies among `entries` are taken out. The last one is returned, and replaces the strategy.
+    /// The value that `from` really sends (`None` for silence), and the index of the lie in the
+    /// schedule that chose it. If `from` is Byzantine, all lies are removed from `entries`, and the
+    /// last one replaces its strategy.
     #[inline]
     fn value_sent(
         &self,
-        (from, to): (NodeId, NodeId),
+        from: NodeId,
+        to: NodeId,
         view: &MessageView,
         entries: &mut Vec<usize>,
     ) -> (Option<Value>, Option<usize>) {

@@ -74,7 +74,7 @@ pub(super) enum Deferred {
 }
 
 fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
-    condition.then_some(()).ok_or(otherwise)
+    if condition { Ok(()) } else { Err(otherwise) }
 }
 
 impl Faults {
@@ -110,7 +110,8 @@ impl Faults {
         }
     }
 
-    /// The name of the next message between two nodes. It must be asked for before their first.
+    /// The id of the next message from `from` to `to`. A link is counted only from the first call
+    /// on, so that must come before its first message.
     pub(super) fn next_message(&mut self, from: NodeId, to: NodeId) -> MessageId {
         MessageId { from, to, count: *self.counts.entry((from, to)).or_default() + 1 }
     }
@@ -121,8 +122,8 @@ impl Faults {
         timed.any(ScheduleEntry::is_request)
     }
 
-    /// The stabilisation time so far: when the last crash, restart, loss or delay is over. What
-    /// Byzantine nodes do does not count.
+    /// The global stabilisation time (GST) so far: when the last crash, restart, loss or delay is
+    /// over. What Byzantine nodes do does not count.
     pub fn stable(&self) -> Tick {
         self.stable
     }
@@ -190,7 +191,7 @@ impl Faults {
         Some((*tick, action))
     }
 
-    /// The indices of the entries on a message that would be the next one from one node to another.
+    /// The indices of the entries that would apply to the next message from `from` to `to`.
     #[inline]
     fn on_next(&self, from: NodeId, to: NodeId, key: &MessageKey, now: Tick) -> Vec<usize> {
         let Some(sent) = self.counts.get(&(from, to)) else { return Vec::new() };
@@ -416,7 +417,8 @@ impl Engine {
         Ok(event)
     }
 
-    /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
+    /// From now on `node` counts as faulty: nobody waits for it, and the observer ignores it.
+    /// `counted` says that it was correct until now.
     fn mark_faulty(&mut self, node: NodeId, counted: bool) {
         if let Some(observer) = &mut self.observer {
             observer.honest.retain(|&id| id != node);
@@ -463,8 +465,8 @@ impl Engine {
         require(self.may_send(from), Missed::Unreached)?;
         let slot = self.nodes.forge(from, key, value, fields).ok_or(Missed::NotInjectable)?;
         let view = self.nodes.view(slot);
-        let route = self.route((from, to), &view);
-        let delivery = self.record_send((from, to), (slot, &view), Some((view.value, route)), NONE);
+        let route = self.route(from, to, &view);
+        let delivery = self.record_send(from, to, slot, &view, Some((view.value, route)), NONE);
         self.launch(delivery, route);
         Ok(self.message_event(EventKind::INJECT, delivery, fields))
     }
@@ -509,7 +511,7 @@ impl Engine {
         self.open && next.is_some_and(|it| tick <= it) && self.until.is_none_or(|it| tick < it)
     }
 
-    /// A crashed node changes its state, too, but nobody sees that.
+    /// Takes the next node offline or back online. For a crashed node that is not recorded.
     #[cold]
     pub(super) fn apply_churn(&mut self) {
         let Some((tick, node)) = self.faults.omissions.change() else { return self.halt() };
@@ -528,9 +530,13 @@ impl Engine {
     /// What makes a node crash when it asks for this effect, if anything.
     #[inline]
     pub(super) fn crash_at(&self, from: NodeId, effect: &Effect) -> Option<CrashSource> {
-        let (schedule, adversary) = (&self.faults, &self.adversary);
+        let schedule = &self.faults;
+        let adversary = &self.adversary;
         let possible = !schedule.counts.is_empty() || adversary.crashes();
-        let (&Effect::Send(to, slot), true) = (effect, possible) else { return None };
+        if !possible {
+            return None;
+        }
+        let &Effect::Send(to, slot) = effect else { return None };
         if to == from || !(self.open && self.online(from)) {
             return None;
         }
@@ -604,10 +610,10 @@ impl Engine {
             }
             MessageFault::Duplicate(ticks) => {
                 let slot = self.nodes.duplicate(delivery.slot);
-                let (view, route) =
-                    (self.nodes.view(slot), Route { arrives: route.arrives + ticks, ..*route });
+                let view = self.nodes.view(slot);
+                let route = Route { arrives: route.arrives + ticks, ..*route };
                 let sent = Some((view.value, route));
-                let copy = self.record_send((id.from, id.to), (slot, &view), sent, delivery.cause);
+                let copy = self.record_send(id.from, id.to, slot, &view, sent, delivery.cause);
                 self.faults.delayed.push(copy.number(&self.trace));
                 self.launch(copy, route);
                 Ok(self.message_event(EventKind::DUPLICATE, copy, ""))
@@ -661,7 +667,8 @@ impl Engine {
         event
     }
 
-    /// A message has arrived. If it was delayed, the next rounds may still differ from the past.
+    /// A message has arrived. If a fault had delayed it, the cycle detection of the observer begins
+    /// again.
     pub(super) fn settle_delay(&mut self, message: u32) {
         if self.forget_delay(message) {
             self.forget_history();

@@ -18,7 +18,7 @@ const TWIN_HANDLERS_MAX: usize = 100;
 pub struct Outgoing<'a> {
     /// The current tick.
     pub now: Tick,
-    /// Its name in the schedule.
+    /// The id by which an entry of the schedule can select it.
     pub id: MessageId,
     /// Its key and value.
     pub view: MessageView,
@@ -77,12 +77,13 @@ struct RunningTwin {
     node: NodeId,
     /// Its index among the nodes.
     index: NodeId,
-    /// They are not in the queue, where rounds would wait for them.
+    /// Its timers, each with its due tick. They are not in the queue, where rounds would wait for
+    /// them.
     timers: Vec<(Tick, Timer)>,
 }
 
 impl Hooks {
-    /// `None` if there is neither.
+    /// `None` if there is neither a source nor a supervisor.
     pub(super) fn new(
         source: Option<Box<dyn FaultSource>>,
         supervisor: Option<Box<dyn Supervisor>>,
@@ -122,7 +123,8 @@ impl Engine {
 
     /// Ends the run before this tick, in place of any earlier time limit. No round ends after it.
     pub fn end_before(&mut self, tick: Tick) {
-        (self.until, self.until_ends_rounds) = (Some(tick), true);
+        self.until = Some(tick);
+        self.until_ends_rounds = true;
     }
 
     /// Nodes are told the end of at most so many further rounds.
@@ -175,11 +177,12 @@ impl Engine {
         mut inputs: VecDeque<Input>,
         source: &mut dyn FaultSource,
     ) {
-        let (now, randomness) = (self.now, Randomness::Seed(!self.seed));
+        let now = self.now;
+        let randomness = Randomness::Seed(!self.seed);
         for _ in 0..TWIN_HANDLERS_MAX {
             let Some(input) = inputs.pop_front() else { return };
             let mut effects = Vec::new();
-            self.nodes.handle(twin.index, input, (now, randomness), &mut effects);
+            self.nodes.handle(twin.index, input, now, randomness, &mut effects);
             for effect in effects {
                 match effect {
                     Effect::Send(to, slot) if to == twin.node => {
@@ -187,7 +190,8 @@ impl Engine {
                     }
                     Effect::Send(to, slot) => {
                         let id = self.faults.next_message(twin.node, to);
-                        let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
+                        let view = self.nodes.view(slot);
+                        let message = self.nodes.message(slot);
                         let entries = source.on_twin_send(&Outgoing { now, id, view, message });
                         self.faults.insert(entries);
                         self.nodes.discard(slot);
@@ -206,9 +210,11 @@ impl Engine {
         match (effect, &mut hooks.source) {
             (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
             (&Effect::Send(to, slot), Some(source)) if to != id && self.open => {
-                let (now, faults) = (self.now, &mut self.faults);
+                let now = self.now;
+                let faults = &mut self.faults;
                 let id = faults.next_message(id, to);
-                let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
+                let view = self.nodes.view(slot);
+                let message = self.nodes.message(slot);
                 faults.insert(source.on_send(&Outgoing { now, id, view, message }));
             }
             _ => {}

@@ -16,7 +16,7 @@ use std::fmt;
 pub enum Input {
     /// The run begins.
     Start,
-    /// The message at this index has arrived.
+    /// The message in this slot has arrived.
     Receive(u32),
     /// One of its timers has expired.
     Wake(Timer),
@@ -30,15 +30,17 @@ pub enum Input {
     RoundEnded(Round),
 }
 
-/// Nodes of any protocol, and the messages that nobody has read yet. Each message has an index.
+/// The type-erased nodes of a protocol, and their messages in transit. A message is named by its
+/// `slot`, which is free again once it is received or discarded.
 pub trait AnyNodes: Any {
-    /// Lets a node act at a tick, with a source of randomness. What it asks for is put into
-    /// `effects`, which must be empty.
+    /// Runs the handler of the node `id` for `input`. What it asks for is put into `effects`, which
+    /// must be empty.
     fn handle(
         &mut self,
         id: NodeId,
         input: Input,
-        at: (Tick, Randomness),
+        now: Tick,
+        randomness: Randomness,
         effects: &mut Vec<Effect>,
     );
     /// A node becomes a Byzantine node, or honest.
@@ -116,11 +118,13 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
         &mut self,
         id: NodeId,
         input: Input,
-        at: (Tick, Randomness),
+        now: Tick,
+        randomness: Randomness,
         effects: &mut Vec<Effect>,
     ) {
-        let (node, cx) = (&mut self.nodes[id as usize], &mut self.context);
-        cx.set(at);
+        let node = &mut self.nodes[id as usize];
+        let cx = &mut self.context;
+        cx.set(now, randomness);
         std::mem::swap(&mut cx.effects, effects);
         match input {
             Input::Start => node.start(cx),

@@ -21,7 +21,7 @@ pub struct Observer {
     pub rounds: Round,
     /// Whether the run ends when all honest nodes have decided, rather than when all hold one value.
     pub until_decided: bool,
-    /// How many rounds to go on after that.
+    /// How many more rounds the run has after the nodes have converged or decided.
     pub after: Round,
     /// Whether each round follows from the one before, unless a node has noted chance in it. Then
     /// a state that occurs twice occurs again and again.
@@ -57,7 +57,7 @@ pub struct Observation {
 pub struct Look {
     /// The value that all honest nodes hold for the first time, and the round.
     pub unanimous: Option<(Value, Round)>,
-    /// How long until the next look. Nothing ends the run.
+    /// The ticks until the next look; `None` if the run ends now.
     pub again: Option<Tick>,
 }
 
@@ -78,12 +78,13 @@ impl Observer {
         }
     }
 
-    /// Forgets the past, because it says nothing about the future any more.
+    /// Resets the cycle detection, because a repeated state would not mean a cycle any more.
     pub fn forget_history(&mut self) {
         self.observation.past.clear();
     }
 
-    /// Looks at what all nodes hold at the end of a round.
+    /// Ends a round. `held` has the value of each node by id, and `decided` counts the correct
+    /// nodes that have decided.
     pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
         // Without indices this is a plain copy. Sweeps of large votes depend on that.
         let state: Vec<u8> = if self.honest.len() == held.len() {

@@ -9,7 +9,7 @@ use crate::trace::Trace;
 pub(super) enum Queued {
     /// A message reaches the next step on its way.
     Message(Delivery),
-    /// A node receives a message from itself: its place, and the event that is its cause.
+    /// A node receives a message from itself: the node, the slot, and the event that is its cause.
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
@@ -30,7 +30,7 @@ pub(super) enum DeliveryStep {
 /// A message on its way, without its content.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Delivery {
-    /// Where its content is.
+    /// The slot of its content among the messages in transit.
     pub(super) slot: u32,
     /// How many messages came before it.
     pub(super) sequence: u32,
@@ -43,7 +43,7 @@ pub(super) struct Delivery {
 }
 
 impl Delivery {
-    /// The number of the message.
+    /// Its index in the messages of the trace; see [`Trace::number`].
     pub(super) fn number(&self, trace: &Trace) -> u32 {
         trace.number(self.sequence, self.slot)
     }

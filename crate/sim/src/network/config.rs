@@ -38,7 +38,8 @@ pub struct Regions {
 impl Regions {
     /// The latency from one node to another.
     pub fn between(&self, from: NodeId, to: NodeId) -> Latency {
-        let (row, column) = (self.of[from as usize], self.of[to as usize]);
+        let row = self.of[from as usize];
+        let column = self.of[to as usize];
         self.table[usize::from(row) * self.names.len() + usize::from(column)]
     }
 }

@@ -11,6 +11,14 @@ use crate::rng::{Draws, Purpose};
 use crate::{NodeId, TAMPERED, Tick, Value};
 use rand_distr::{Distribution, LogNormal};
 
+/// Checking a signature takes a normally distributed time.
+const SIGNATURE_MEAN_MS: f64 = 1.0;
+const SIGNATURE_SD_MS: f64 = 0.2;
+/// Checking data takes a least time, and a lognormal time with this median and shape.
+const DATA_CHECK_LEAST_MS: f64 = 4.892_564;
+const DATA_CHECK_MEDIAN_MS: f64 = 0.042_578_5;
+const DATA_CHECK_SIGMA: f64 = 0.495_125_63;
+
 /// The inboxes of all nodes.
 #[derive(Debug)]
 pub(crate) struct Inboxes {
@@ -24,7 +32,7 @@ pub(crate) struct Inboxes {
 
 impl Inboxes {
     pub(super) fn new(seed: u64, nodes: u32, validation: Validation) -> Self {
-        let data_check = LogNormal::new(libm::log(0.042_578_5), 0.495_125_63);
+        let data_check = LogNormal::new(libm::log(DATA_CHECK_MEDIAN_MS), DATA_CHECK_SIGMA);
         let data_check = data_check.expect("a finite deviation");
         Self { seed, validation, data_check, busy: vec![0; nodes as usize] }
     }
@@ -53,11 +61,11 @@ impl Inboxes {
             return 0;
         }
         let mut draws = Draws::new(self.seed, Purpose::VALIDATION, &counters);
-        let signature = normal(1.0, 0.2, &mut draws);
+        let signature = normal(SIGNATURE_MEAN_MS, SIGNATURE_SD_MS, &mut draws);
         if validated == Validated::Signature {
             return ticks(signature);
         }
-        let data = 4.892_564 + self.data_check.sample(&mut draws);
+        let data = DATA_CHECK_LEAST_MS + self.data_check.sample(&mut draws);
         ticks(signature) + ticks(data)
     }
 

@@ -45,9 +45,8 @@ impl GraphBuilder {
 
     /// Adds an edge, and says whether it is new.
     fn connect(&mut self, (one, two): Edge) -> bool {
-        let (Err(in_one), Err(in_two)) = (self.index(one, two), self.index(two, one)) else {
-            return false;
-        };
+        let Err(in_one) = self.index(one, two) else { return false };
+        let Err(in_two) = self.index(two, one) else { return false };
         self.neighbours[one as usize].insert(in_one, two);
         self.neighbours[two as usize].insert(in_two, one);
         true
@@ -199,7 +198,8 @@ pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     seen[n as usize..].fill(true);
     let mut groups = Vec::new();
     for first in 0..n {
-        let (mut group, mut next) = (Vec::new(), vec![first]);
+        let mut group = Vec::new();
+        let mut next = vec![first];
         while let Some(node) = next.pop() {
             if !std::mem::replace(&mut seen[node as usize], true) {
                 group.push(node);

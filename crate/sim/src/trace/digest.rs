@@ -5,12 +5,15 @@
 
 use super::{Event, NONE};
 
-/// The powers of the prime of FNV-1a-64.
+const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
+
+/// The powers of `FNV_PRIME`.
 const POWERS: [u64; 8] = {
     let mut powers = [1_u64; 8];
     let mut power = 1;
     while power < 8 {
-        powers[power] = powers[power - 1].wrapping_mul(0x0000_0100_0000_01b3);
+        powers[power] = powers[power - 1].wrapping_mul(FNV_PRIME);
         power += 1;
     }
     powers
@@ -22,7 +25,7 @@ pub(super) struct Digest(u64);
 
 impl Digest {
     pub(super) fn new() -> Self {
-        Self(0xcbf2_9ce4_8422_2325)
+        Self(FNV_OFFSET_BASIS)
     }
 
     #[inline]
@@ -73,10 +76,13 @@ mod tests {
     #[test]
     fn the_digest_is_that_of_single_bytes() {
         for step in 0..64 {
-            let (time, round) = (u64::MAX >> step, u16::MAX >> (step % 16));
-            let (from, to, subject_id) =
-                (7 << (step % 29), u32::MAX >> (step % 32), step * 1_000_003);
-            let (kind, value) = (EventKind::SEND, step as u8);
+            let time = u64::MAX >> step;
+            let round = u16::MAX >> (step % 16);
+            let from = 7 << (step % 29);
+            let to = u32::MAX >> (step % 32);
+            let subject_id = step * 1_000_003;
+            let kind = EventKind::SEND;
+            let value = step as u8;
             let event = Event { time, kind, from, to, value, round, subject_id };
             let mut bytes = time.to_le_bytes().to_vec();
             bytes.push(kind.0);

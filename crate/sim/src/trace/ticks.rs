@@ -44,7 +44,8 @@ impl Ticks {
 
     /// The index of the first tick for which `before` is false. The ticks must be ascending.
     pub fn partition_point(&self, before: impl Fn(Tick) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.len());
+        let mut low = 0;
+        let mut high = self.len();
         while low < high {
             let middle = low + (high - low) / 2;
             if before(self.at(middle)) { low = middle + 1 } else { high = middle }

@@ -35,8 +35,8 @@ pub struct Sent<'a> {
 }
 
 impl Trace {
-    /// The number of a message: how many there were before it. If only sums are kept, it is the
-    /// place of its content.
+    /// The index of a message in the columns. If all messages are kept, that is `sequence`: how
+    /// many came before it. Otherwise it is its `slot`, so that rows are used again.
     #[inline]
     pub fn number(&self, sequence: u32, slot: u32) -> u32 {
         if self.keeps_all() { sequence } else { slot }
@@ -82,7 +82,8 @@ impl Trace {
     /// A message arrives, is lost or is cut off.
     pub fn end(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
         if self.keeps_all() {
-            let (messages, index) = (&mut self.messages, message as usize);
+            let messages = &mut self.messages;
+            let index = message as usize;
             messages.arrived.set(index, now);
             if outcome == Outcome::Cut {
                 let departed = messages.departed.at(index).min(now);
@@ -112,8 +113,10 @@ impl Trace {
 
     /// A node notices that the report of a path is missing.
     pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
-        let (round, from) = (path.round(), path.sender());
-        let (kind, subject_id) = (EventKind::SILENCE, NONE);
+        let round = path.round();
+        let from = path.sender();
+        let kind = EventKind::SILENCE;
+        let subject_id = NONE;
         let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
         let index = self.push(&event, node, from, NONE, NONE);
         if self.keeps_all() {
@@ -128,7 +131,8 @@ impl Trace {
         now: Tick,
         kind: EventKind,
         node: NodeId,
-        (value, round): (Value, Round),
+        value: Value,
+        round: Round,
         cause: u32,
     ) {
         let tally = &mut self.tally;
@@ -138,7 +142,8 @@ impl Trace {
             EventKind::TOSS => tally.tosses[node as usize] += 1,
             _ => {}
         }
-        let (value, subject_id) = (value.0, NONE);
+        let value = value.0;
+        let subject_id = NONE;
         let event = Event { time: now, kind, from: node, to: NONE, value, round, subject_id };
         self.push(&event, node, NONE, NONE, cause);
     }
@@ -152,7 +157,7 @@ impl Trace {
 
     /// Something happens to a node, or to the network.
     pub fn add_event(&mut self, now: Tick, kind: EventKind, node: NodeId) {
-        self.note(now, kind, node, (NOTHING, 0), NONE);
+        self.note(now, kind, node, NOTHING, 0, NONE);
     }
 
     /// A node reports an event.
@@ -176,7 +181,8 @@ impl Trace {
         while self.messages.from.len() <= number as usize {
             self.messages.lengthen(self.network_columns);
         }
-        let (messages, index) = (&mut self.messages, number as usize);
+        let messages = &mut self.messages;
+        let index = number as usize;
         messages.from[index] = sent.from;
         messages.to[index] = sent.to;
         messages.value[index] = sent.value.map_or(NO_VALUE, |value| value.0);
@@ -221,7 +227,7 @@ impl Trace {
         }
     }
 
-    /// Where a path starts among the hops. It is added unless it equals the last one.
+    /// Interns `path`, and returns where it starts in `hops`. Only the last path is shared.
     fn intern(&mut self, path: &[u16]) -> u32 {
         if self.hops[self.last_path..] != *path {
             self.last_path = self.hops.len();
@@ -243,8 +249,10 @@ impl Trace {
             return self.count_event(time);
         }
         let index = message as usize;
-        let (from, to) = (self.messages.from[index], self.messages.to[index]);
-        let (value, round) = (self.messages.value[index], self.messages.round[index]);
+        let from = self.messages.from[index];
+        let to = self.messages.to[index];
+        let value = self.messages.value[index];
+        let round = self.messages.round[index];
         let reaches = matches!(
             kind,
             EventKind::ARRIVE
@@ -324,7 +332,8 @@ impl Trace {
 
     /// Lets a message arrive this many ticks later.
     pub fn delay(&mut self, message: u32, ticks: Tick) {
-        let (arrived, index) = (&mut self.messages.arrived, message as usize);
+        let arrived = &mut self.messages.arrived;
+        let index = message as usize;
         arrived.set(index, arrived.at(index) + ticks);
     }
 
@@ -341,7 +350,8 @@ impl Trace {
         node: NodeId,
         to: NodeId,
     ) -> u32 {
-        let (value, subject_id) = (NO_VALUE, NONE);
+        let value = NO_VALUE;
+        let subject_id = NONE;
         let event = Event { time, kind, from: node, to, value, round: 0, subject_id };
         self.push(&event, node, to, NONE, NONE)
     }

@@ -28,7 +28,8 @@ impl<const P: usize> BitCounters<P> {
         }
     }
 
-    /// The same for many digits, most of which stay as they are.
+    /// As [`Self::add`], but stops at the first digit without a carry. That is faster for many
+    /// digits.
     #[inline]
     pub(super) fn add_sparse(&mut self, mask: u64) {
         let mut carry = mask;

@@ -186,7 +186,8 @@ impl EigTree {
 impl Votes {
     /// Counts votes; a tie has the answer `tied`.
     fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
-        let (mut attack, mut retreat) = (0_u32, 0);
+        let mut attack = 0_u32;
+        let mut retreat = 0;
         for vote in votes.flatten() {
             if vote == ATTACK { attack += 1 } else { retreat += 1 }
         }

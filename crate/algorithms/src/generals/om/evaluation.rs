@@ -116,7 +116,7 @@ impl Evaluator {
         messages(self.n.into(), self.m.into()).unwrap_or(u128::MAX)
     }
 
-    /// The same for one round. The first is 1.
+    /// How many messages `round` has, silence included. The first round is 1.
     fn messages_in(&self, round: u32) -> u64 {
         (1..=round).map(|hops| u64::from(self.n - hops)).product()
     }
@@ -242,7 +242,8 @@ impl<C: ReportCounter> Walk<'_, C> {
         }
     }
 
-    /// The same, with counters of `DIGITS` bits. `LAST` says that the relays are the last ones.
+    /// [`Self::resolve`] with counters of `DIGITS` bits. `LAST` says that the relays are the last
+    /// ones.
     fn majority<const LAST: bool, const DIGITS: usize>(
         &mut self,
         path: &Path,

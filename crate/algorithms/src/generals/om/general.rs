@@ -25,8 +25,8 @@ impl OralMessage {
 
     /// See [`Node::forge`]. It has no other fields.
     pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
-        let (MessageKey::Path(path), "") = (key, fields) else { return None };
-        Some(Self { path, value })
+        let MessageKey::Path(path) = key else { return None };
+        fields.is_empty().then_some(Self { path, value })
     }
 }
 

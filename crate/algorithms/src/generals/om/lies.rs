@@ -19,7 +19,7 @@ pub(super) struct ReceiverMasks {
 }
 
 impl ReceiverMasks {
-    /// The same messages, to these receivers only.
+    /// Keeps only the messages to the receivers in the mask `to`.
     #[must_use]
     fn among(self, to: u64) -> Self {
         Self { attack: self.attack & to, silence: self.silence & to }
@@ -96,7 +96,8 @@ impl Lies {
                 ReceiverMasks { attack: set_bits(to).map(value).sum(), silence: 0 }
             }
             Choice::ByMessage => {
-                let (key, held) = (MessageKey::Path(path()), if attack { ATTACK } else { RETREAT });
+                let key = MessageKey::Path(path());
+                let held = if attack { ATTACK } else { RETREAT };
                 ReceiverMasks::each(to, |to| self.adversary.strategy_value(&key, to, held))
             }
         }

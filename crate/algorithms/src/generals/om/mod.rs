@@ -115,7 +115,8 @@ impl Protocol for OralMessages {
 
     /// Lamport 1982, Theorem 1.
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        let (n, m) = (u64::from(scenario.n), u64::from(scenario.config::<OmConfig>().m));
+        let n = u64::from(scenario.n);
+        let m = u64::from(scenario.config::<OmConfig>().m);
         let traitors = scenario.faulty.len() as u64;
         vec![
             Condition::at_least("n>=3m+1", n, 3 * m + 1),

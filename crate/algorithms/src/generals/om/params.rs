@@ -91,7 +91,7 @@ pub(super) const PARAMS: &[Param] = &[
 /// Reads the parameters.
 pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     let deepest = members.n.saturating_sub(2);
-    reader.at_most("m", (0, deepest), "n - 2");
+    reader.at_most("m", 0, deepest, "n - 2");
     let m = reader.settings.int("m").map(|m| m as u32);
     Config::new(OmConfig {
         m: m.unwrap_or(deepest.min(members.faulty.len() as u32)),

@@ -56,9 +56,10 @@ pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) 
     judge_last(properties(scenario), &generals, Some(RunEnd::Rest))
 }
 
-/// The same as an answer.
+/// The decisions by name, with their verdicts on agreement and validity.
 pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> Answer {
     let verdicts = judge_decisions(scenario, decisions).verdicts;
-    let (agreement, validity) = (verdicts["agreement"], verdicts["validity"]);
+    let agreement = verdicts["agreement"];
+    let validity = verdicts["validity"];
     Answer { decisions: names(scenario, decisions), agreement, validity }
 }

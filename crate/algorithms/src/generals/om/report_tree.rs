@@ -104,7 +104,7 @@ pub fn report_tree(
     super::config(scenario).filter(|_| node < scenario.n)?;
     let tree = tree_at(scenario, trace, tick, node);
     let votes = tree.resolved_levels();
-    let messages = messages(&tree, trace, (tick, node));
+    let messages = messages(&tree, trace, tick, node);
     let complete = complete(&tree);
     let levels = (0..votes.len()).map(|depth| {
         let heard = &tree.levels()[depth];
@@ -141,7 +141,7 @@ fn flags(flags: impl Iterator<Item = bool>) -> String {
 }
 
 /// The message that came along each path up to `tick`.
-fn messages(tree: &EigTree, trace: &Trace, (tick, node): (Tick, NodeId)) -> Vec<Vec<Option<u32>>> {
+fn messages(tree: &EigTree, trace: &Trace, tick: Tick, node: NodeId) -> Vec<Vec<Option<u32>>> {
     let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
     let events = trace.events();
     let until = events.time.partition_point(|time| time <= tick);

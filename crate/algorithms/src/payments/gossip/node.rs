@@ -44,7 +44,8 @@ pub(crate) trait BlockProducer: Sized {
         node: &mut GossipNode<Self>,
         from: NodeId,
         block: &Rc<Block>,
-        hops: (Round, u32),
+        hop: Round,
+        ttl: u32,
         cx: &mut Context<GossipMessage>,
     );
     /// The blocks arrive that it has asked for.
@@ -157,7 +158,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
                 self.send(&[from], 1, &Content::Pong, cx);
             }
             Content::Pong => self.restore_link(from, cx),
-            Content::Payment(payment, ttl) => self.receive_payment(from, payment, (hop, ttl), cx),
+            Content::Payment(payment, ttl) => self.receive_payment(from, payment, hop, ttl, cx),
             Content::KnownIds(known) if self.gossip.service.has_rounds() => {
                 self.answer(from, &known.ids(), cx);
             }
@@ -169,7 +170,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
                     self.keep(from, payment, cx);
                 }
             }
-            Content::Block(block, ttl) => M::receive(self, from, &block, (hop, ttl), cx),
+            Content::Block(block, ttl) => M::receive(self, from, &block, hop, ttl, cx),
             Content::BlockRequest(id, locator) => {
                 let blocks = self.miner.as_ref().map(|miner| miner.missing(id, &locator));
                 if let Some(blocks) = blocks.filter(|blocks| !blocks.is_empty()) {
@@ -325,7 +326,8 @@ impl<M> GossipNode<M> {
         &mut self,
         from: NodeId,
         payment: Payment,
-        (hop, ttl): (Round, u32),
+        hop: Round,
+        ttl: u32,
         cx: &mut Context<GossipMessage>,
     ) {
         let new = self.keep(from, payment, cx);

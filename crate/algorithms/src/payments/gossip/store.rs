@@ -33,7 +33,7 @@ impl SharedIds {
 pub(crate) struct Store {
     payments: BTreeMap<PaymentId, StoredPayment>,
     order: Vec<PaymentId>,
-    /// The same list for messages.
+    /// The ids of `order`, shared with the messages that list them.
     shared_ids: SharedIds,
     /// The highest known number of each client.
     highest: BTreeMap<NodeId, u32>,
@@ -63,7 +63,7 @@ impl Store {
         &self.order
     }
 
-    /// The same list for messages. It grows with the store.
+    /// The ids as a shared list for messages. It is no copy, so it grows with the store.
     pub(crate) fn shared_ids(&self) -> SharedIds {
         self.shared_ids.clone()
     }

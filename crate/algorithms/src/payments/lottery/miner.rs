@@ -283,7 +283,8 @@ impl PaymentNode {
         &mut self,
         from: NodeId,
         block: &Rc<Block>,
-        (hop, ttl): (Round, u32),
+        hop: Round,
+        ttl: u32,
         cx: &mut Context<GossipMessage>,
     ) {
         let Some(miner) = &self.miner else { return };
@@ -421,10 +422,11 @@ impl BlockProducer for Miner {
         node: &mut PaymentNode,
         from: NodeId,
         block: &Rc<Block>,
-        hops: (Round, u32),
+        hop: Round,
+        ttl: u32,
         cx: &mut Context<GossipMessage>,
     ) {
-        node.receive_block(from, block, hops, cx);
+        node.receive_block(from, block, hop, ttl, cx);
     }
 
     fn receive_missing(

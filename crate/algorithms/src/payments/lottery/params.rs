@@ -93,7 +93,7 @@ pub(crate) const PARAMS: &[Param] = &[
 /// Reads the parameters.
 pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryConfig {
     let Members { n, faulty, .. } = *members;
-    reader.at_most("winners", (1, n), "n");
+    reader.at_most("winners", 1, n, "n");
     let is_private = reader.word("strategy") == "private";
     // The attacker makes the second version of the payment himself.
     if is_private && reader.word("client") != "honest" {
@@ -131,7 +131,8 @@ fn power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) -> Vec<
     let t = faulty.len() as u64;
     match weights[..] {
         [share @ ..=MILLION] if t > 0 && t < n.into() => {
-            let (theirs, others) = (share * (u64::from(n) - t), (MILLION - share) * t);
+            let theirs = share * (u64::from(n) - t);
+            let others = (MILLION - share) * t;
             (0..n).map(|node| if faulty.contains(&node) { theirs } else { others }).collect()
         }
         [..=MILLION] if t == 0 && n > 1 => {

@@ -150,9 +150,11 @@ fn judge_chains(
     let events = trace.events();
     let mut heads: Vec<ValueChange<Head>> = Vec::new();
     // What the merchant has shipped for, and the height of its chain.
-    let (mut shipped, mut height) = (BTreeMap::<PaymentId, Value>::new(), 0_u32);
+    let mut shipped = BTreeMap::<PaymentId, Value>::new();
+    let mut height = 0_u32;
     for (kind, event) in trace.events_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
-        let (node, subject) = (events.node[event], events.subject_id[event]);
+        let node = events.node[event];
+        let subject = events.subject_id[event];
         if kind == ledger::SHIP {
             shipped.insert(subject, Value(events.value[event]));
             continue;

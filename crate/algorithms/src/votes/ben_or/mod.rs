@@ -89,7 +89,8 @@ impl Protocol for BenOr {
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         let ben_or: &BenOrConfig = scenario.config();
-        let (n, f) = (u64::from(scenario.n), u64::from(ben_or.f));
+        let n = u64::from(scenario.n);
+        let f = u64::from(ben_or.f);
         let enough = match ben_or.variant {
             Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
             Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
@@ -112,7 +113,8 @@ type Decisions = Nodes<Value>;
 
 fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
     let name = |value| Alphabet::Letters.name(value).into();
-    let (inputs, variant) = (scenario.inputs.clone(), scenario.config::<BenOrConfig>().variant);
+    let inputs = scenario.inputs.clone();
+    let variant = scenario.config::<BenOrConfig>().variant;
     vec![
         Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
             nodes.agreement(is_over, &name)
@@ -131,7 +133,8 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
 }
 
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
-    let (trace, rounds) = (engine.trace(), scenario.config::<BenOrConfig>().rounds);
+    let trace = engine.trace();
+    let rounds = scenario.config::<BenOrConfig>().rounds;
     let is_last = trace.tally().rounds >= rounds;
     let end = if is_last { RunEnd::Rounds { rounds, chance: true } } else { RunEnd::Rest };
     let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();

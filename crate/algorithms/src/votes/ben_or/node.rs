@@ -23,7 +23,8 @@ struct PhaseMessages {
     senders: Vec<bool>,
 }
 
-/// The thresholds of the course's variant in phase 2: more proposals than that.
+/// In phase 2 of the course's variant, a node adopts or decides a value with more proposals than
+/// this.
 const COURSE_ADOPT: u32 = 5;
 const COURSE_DECIDE: u32 = 15;
 
@@ -41,7 +42,7 @@ pub struct BenOrNode {
     /// The messages for this phase and later ones.
     heard: BTreeMap<(Round, u8), PhaseMessages>,
     decided: Option<Round>,
-    /// Whether it is silent, because it has decided.
+    /// Whether it has stopped sending, because it has decided and no node needs its messages.
     silent: bool,
 }
 
@@ -140,7 +141,8 @@ impl BenOrNode {
             self.conclude(heard, cx);
         }
         let done = self.decided.is_some_and(|decided| self.round > decided);
-        (self.round, self.phase) = (self.round + 1, 1);
+        self.round += 1;
+        self.phase = 1;
         let alone = self.heard.is_empty();
         self.silent = done && alone && self.config.variant != Variant::Course;
         if !self.silent && self.round <= self.config.rounds {

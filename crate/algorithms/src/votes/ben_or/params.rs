@@ -66,7 +66,7 @@ pub(super) fn params() -> Vec<Param> {
 /// Reads the parameters.
 pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     let Members { n, faulty, .. } = *members;
-    reader.at_most("f", (0, n - 1), "n - 1");
+    reader.at_most("f", 0, n - 1, "n - 1");
     let f = reader.settings.int("f").map(|f| f as u32);
     Config::new(BenOrConfig {
         variant: Variant::named(reader.word("variant")),

@@ -70,7 +70,7 @@ struct VoterState {
     /// The round in which its value has changed last.
     changed_in: Round,
     is_crashed: bool,
-    /// Its draw for a tie, without the round.
+    /// Its RNG stream for ties, before the round is mixed in.
     tie_draw: DrawState,
 }
 
@@ -123,7 +123,8 @@ impl BitSet {
         self.insert_if(true, number);
     }
 
-    /// Without a branch, which a random `condition` would make slow.
+    /// Inserts `number` if `condition` holds. It has no branch, which the processor would
+    /// mispredict.
     fn insert_if(&mut self, condition: bool, number: u32) {
         self.0[(number / u64::BITS) as usize] |= u64::from(condition) << (number % u64::BITS);
     }
@@ -394,7 +395,7 @@ impl VoteEvaluation {
 
     fn note(&mut self, kind: EventKind, node: NodeId, value: Value) {
         if let Some(trace) = &mut self.trace {
-            trace.note(self.now, kind, node, (value, self.round), NONE);
+            trace.note(self.now, kind, node, value, self.round, NONE);
         }
     }
 }

@@ -7,14 +7,14 @@ use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{RoundSpan, Trace};
 
-/// A vote among more nodes is evaluated. With this many on a grid, a million messages last for a
-/// thousand rounds.
+/// The most nodes of a vote in the engine; a larger one is evaluated. With this many on a grid, a
+/// million messages last for a thousand rounds.
 pub(super) const SIMULATED_NODES_MAX: u32 = 256;
 
 /// An evaluation in progress.
 pub(super) struct LargeRun {
     vote: VoteEvaluation,
-    /// It is empty: a run with a schedule needs the engine.
+    /// Always empty: a run with a schedule needs the engine.
     faults: Faults,
 }
 

@@ -83,11 +83,14 @@ pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
     UNTIL,
 ];
 
-/// A grid of 64 by 64 needs about 1,000 rounds, and one in a hundred more than 3,000. Liars often
-/// keep a vote from ever settling, and nobody should wait for so many rounds of that.
+/// The default of `rounds`. A grid of 64 by 64 needs about 1,000 rounds, and one in a hundred more
+/// than 3,000. Liars often keep a vote from ever settling, so such a run gets fewer.
 fn default_rounds(members: &Members) -> Round {
-    let without_liars = if members.n > SIMULATED_NODES_MAX { 10_000 } else { 1_000 };
-    if members.faulty.is_empty() { without_liars } else { without_liars / 10 }
+    const SMALL_VOTE: Round = 1_000;
+    const LARGE_VOTE: Round = 10_000;
+    const DIVISOR_WITH_LIARS: Round = 10;
+    let rounds = if members.n > SIMULATED_NODES_MAX { LARGE_VOTE } else { SMALL_VOTE };
+    if members.faulty.is_empty() { rounds } else { rounds / DIVISOR_WITH_LIARS }
 }
 
 /// What faulty voters may do.

@@ -20,6 +20,9 @@ const TURN_ORDER_DRAWS: Purpose = Purpose(9);
 /// The RNG stream with which a node breaks a tie.
 pub(super) const TIE_BREAK_DRAWS: Purpose = Purpose(11);
 
+/// A voter's only timer.
+const ROUND_TIMER: Timer = 0;
+
 /// The value that its sender holds in a round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Vote {
@@ -35,8 +38,8 @@ impl Vote {
 
     /// See [`Node::forge`]. It has no other fields.
     pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
-        let (MessageKey::Step(step), "") = (key, fields) else { return None };
-        Some(Self { step, value })
+        let MessageKey::Step(step) = key else { return None };
+        fields.is_empty().then_some(Self { step, value })
     }
 }
 
@@ -125,7 +128,8 @@ fn constant_lies(scenario: &Scenario) -> bool {
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 
-/// Whether each round without a random tie follows from the one before.
+/// Whether a round without a random tie is determined by the one before. Then a repeated state is a
+/// cycle.
 pub(super) fn repeats(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
@@ -177,13 +181,11 @@ impl Node for Voter {
         cx.hold(self.value, 0);
         self.send_vote(cx);
         let config = &self.config;
-        cx.wake_in(
-            match config.voting.update {
-                Update::Sync => config.slot - 1,
-                Update::InPlace => config.slot * (1 + config.turn),
-            },
-            0,
-        );
+        let until_first_vote = match config.voting.update {
+            Update::Sync => config.slot - 1,
+            Update::InPlace => config.slot * (1 + config.turn),
+        };
+        cx.wake_in(until_first_vote, ROUND_TIMER);
     }
 
     fn receive(&mut self, from: NodeId, vote: Vote, _cx: &mut Context<Vote>) {
@@ -193,22 +195,23 @@ impl Node for Voter {
     }
 
     fn wake(&mut self, _timer: Timer, cx: &mut Context<Vote>) {
-        let (slot, turns) = (self.config.slot, self.config.turns);
+        let slot = self.config.slot;
+        let turns = self.config.turns;
         match self.config.voting.update {
             Update::InPlace => {
                 self.vote(cx);
                 self.send_vote(cx);
-                cx.wake_in(slot * turns, 0);
+                cx.wake_in(slot * turns, ROUND_TIMER);
             }
             Update::Sync if self.counts_next => {
                 self.vote(cx);
                 self.heard.iter_mut().for_each(|heard| *heard = None);
-                cx.wake_in(1, 0);
+                cx.wake_in(1, ROUND_TIMER);
                 self.counts_next = false;
             }
             Update::Sync => {
                 self.send_vote(cx);
-                cx.wake_in(slot - 1, 0);
+                cx.wake_in(slot - 1, ROUND_TIMER);
                 self.counts_next = true;
             }
         }
