@@ -1,5 +1,20 @@
 //! The algorithms that are written in Rust, in one folder for each family of the page. The families
 //! do not import each other; `tests/core/families.rs` checks that.
+//!
+//! Three generals are too few for one traitor:
+//!
+//! ```
+//! use bivouac_algorithms::generals::om::{Generals, OralMessages};
+//! use bivouac_protocol::monitor::Verdict;
+//! use bivouac_protocol::{Registry, run::Run};
+//! use std::sync::LazyLock;
+//!
+//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OralMessages], &[]));
+//!
+//! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
+//! assert_eq!(report.verdict["validity"], Verdict::Violated);
+//! assert_eq!(Generals::of(&report).unwrap().plan, Some("r"));
+//! ```
 
 pub mod generals;
 pub mod payments;

@@ -1,5 +1,20 @@
 //! Analyses of many runs: the checker, assignments, sweeps, and the questions of lessons. Whatever
 //! here reads the text of a scenario takes the [`Registry`] of the protocols.
+//!
+//! The checker finds out how many generals it takes to tolerate one traitor:
+//!
+//! ```
+//! use bivouac_algorithms::generals::om::OralMessages;
+//! use bivouac_analysis::questions::answer;
+//! use bivouac_protocol::Registry;
+//! use std::sync::LazyLock;
+//!
+//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OralMessages], &[]));
+//!
+//! let question = "smallest n where breaks in 100 tries is no";
+//! let found = answer(&REGISTRY, question, "v=2&alg=om&n=3&t=1&m=1").unwrap();
+//! assert_eq!(found.answer, "4");
+//! ```
 
 pub mod assignment;
 pub mod check;

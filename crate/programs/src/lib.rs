@@ -3,6 +3,23 @@
 //! Each node runs its own copy of the program. The program can do what any node can do, so
 //! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
 //! problem that the program must solve, such as consensus (Fischer, Lynch, Paterson 1985).
+//!
+//! Each of two nodes prints its id, and decides its input:
+//!
+//! ```
+//! use bivouac_programs::{OWN_PROGRAM, Output};
+//! use bivouac_protocol::monitor::Verdict;
+//! use bivouac_protocol::{Registry, run::Run};
+//! use std::sync::LazyLock;
+//!
+//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OWN_PROGRAM], &[]));
+//!
+//! let program = "def start(me):\n    print(me.id)\n    me.decide(me.input)\n";
+//! let text = format!("alg=program&n=2&inputs=a,b&py={}", bivouac_scenario::escape(program));
+//! let report = Run::begin(&REGISTRY, &text).unwrap().finish().report();
+//! assert_eq!(report.verdict["agreement"], Verdict::Violated);
+//! assert_eq!(Output::of(&report).unwrap().printed[1].text, "1");
+//! ```
 
 mod content;
 mod host;

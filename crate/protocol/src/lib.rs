@@ -1,6 +1,31 @@
 //! What all algorithms share: the trait [`Protocol`], the [`Scenario`], properties and their
 //! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
 //! [`Registry`], and each protocol adds its own [`Part`] to a report.
+//!
+//! A [monitor](monitor::Monitor) judges each state of a run. Here two nodes decide differently:
+//!
+//! ```
+//! use bivouac_protocol::monitor::{Monitor, Property, Verdict};
+//! use bivouac_protocol::properties::{FaultStatus, Nodes};
+//! use bivouac_sim::Value;
+//!
+//! let agreement = Property::always("agreement", "agreement", |nodes: &Nodes<Value>, is_over| {
+//!     nodes.agreement(is_over, &|value| value.0.to_string())
+//! });
+//! let mut monitor = Monitor::new(vec![agreement]);
+//! let mut nodes = Nodes {
+//!     roles: vec![FaultStatus::Correct; 2],
+//!     values: vec![Some(Value(0)), None],
+//!     has_commander: false,
+//! };
+//! monitor.observe(10, &nodes, None);
+//! assert_eq!(monitor.judgement.verdicts["agreement"], Verdict::Open);
+//!
+//! nodes.values[1] = Some(Value(1));
+//! monitor.observe(20, &nodes, None);
+//! assert_eq!(monitor.judgement.verdicts["agreement"], Verdict::Violated);
+//! assert_eq!(monitor.judgement.failure().unwrap().tick, 20);
+//! ```
 
 mod algorithm;
 pub mod conditions;
@@ -55,8 +80,8 @@ pub trait Protocol: Sync {
     /// them. Nodes have inputs only with `groups::INPUTS`, and lie only with `groups::strategy`.
     fn params(&self) -> Vec<Param>;
 
-    /// Reads its parameters. A value that the table allows, but the nodes do not, is
-    /// refused.
+    /// Reads its parameters. It reports to `reader` each value that the table allows, but its nodes
+    /// do not.
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
     /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
@@ -93,12 +118,13 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
-    /// The value of a key that was not given and follows from others.
+    /// The value of `key` as text, if its default follows from other keys.
     fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
         None
     }
 
-    /// What would be allowed in place of a message to a node that the protocol does not have.
+    /// Checks a message that the schedule names, by its `key` and its receiver. Returns what is
+    /// allowed if the protocol has no such message, and else `None`.
     fn message_error(&self, key: &MessageKey, _to: NodeId, _n: u32, _: &Config) -> Option<Allowed> {
         matches!(key, MessageKey::Path(_))
             .then(|| Allowed::OnlyWith { needs: vec!["alg=om".into()] })
@@ -169,7 +195,7 @@ impl PartialEq for dyn Protocol {
 
 impl Eq for dyn Protocol {}
 
-/// The parameters of one protocol.
+/// The parameters of one protocol, with their type erased. [`Scenario::config`] gets them back.
 #[derive(Clone)]
 pub struct Config(Arc<dyn AnyConfig>);
 
@@ -195,7 +221,7 @@ impl Config {
     }
 }
 
-/// Without the parameters: with them the page would load the names of all types within.
+/// Prints no parameters. Their `Debug` code would make the WebAssembly module larger.
 impl fmt::Debug for Config {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         f.write_str("Config")

@@ -2,6 +2,23 @@
 //!
 //! Each value is checked by the table, then all of them together by a [`ParamReader`]. The caller
 //! brings the algorithms and their parameters; this crate knows none.
+//!
+//! A text is read by a table, and written in its canonical form:
+//!
+//! ```
+//! use bivouac_scenario::params::{ParamTable, groups};
+//! use bivouac_scenario::{Settings, Source};
+//! use std::sync::LazyLock;
+//!
+//! static TABLE: LazyLock<ParamTable> =
+//!     LazyLock::new(|| ParamTable::new(vec![groups::N], &["echo"], vec!["echo"]));
+//!
+//! let mut errors = Vec::new();
+//! let text = "seed=7&n=4&alg=echo&loss=lots";
+//! let settings = Settings::parse(&TABLE, text, Source::File, &mut errors, &mut Vec::new());
+//! assert_eq!(settings.unwrap().canonical(), "v=2&alg=echo&n=4&seed=7");
+//! assert_eq!(errors[0].key, "loss");
+//! ```
 
 mod allowed;
 mod choices;

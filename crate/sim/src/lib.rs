@@ -2,6 +2,81 @@
 //! events have one total order.
 //!
 //! Nothing here depends on a protocol.
+//!
+//! Node 0 sends a value to node 1, which decides it after the delay of the network:
+//!
+//! ```
+//! use bivouac_sim::adversary::{Adversary, Behaviour};
+//! use bivouac_sim::engine::{Engine, Faults, Setup};
+//! use bivouac_sim::fields::MessageKind;
+//! use bivouac_sim::message_key::{MessageKey, StepKey};
+//! use bivouac_sim::network::{Network, NetworkConfig};
+//! use bivouac_sim::node::{Context, Message, Node};
+//! use bivouac_sim::trace::{Record, Trace};
+//! use bivouac_sim::{MILLISECOND, NodeId, Value};
+//!
+//! #[derive(Clone)]
+//! struct Order(Value);
+//!
+//! impl Message for Order {
+//!     fn key(&self) -> MessageKey {
+//!         MessageKey::Step(StepKey { round: 1, phase: 1, from: 0 })
+//!     }
+//!     fn value(&self) -> Value {
+//!         self.0
+//!     }
+//!     fn with_value(&self, value: Value) -> Self {
+//!         Self(value)
+//!     }
+//! }
+//!
+//! struct Member(NodeId);
+//!
+//! impl Node for Member {
+//!     type Message = Order;
+//!
+//!     fn kind_of(_: &Order) -> MessageKind {
+//!         MessageKind::new("order")
+//!     }
+//!     fn start(&mut self, cx: &mut Context<Order>) {
+//!         if self.0 == 0 {
+//!             cx.send(1, Order(Value(1)));
+//!         }
+//!     }
+//!     fn receive(&mut self, _from: NodeId, order: Order, cx: &mut Context<Order>) {
+//!         cx.decide(order.0, 1);
+//!     }
+//! }
+//!
+//! let network = NetworkConfig {
+//!     delay: 5 * MILLISECOND,
+//!     jitter_pm: 0,
+//!     loss: 0,
+//!     miss: 0,
+//!     messengers: None,
+//!     regions: None,
+//!     churn: None,
+//!     validation: None,
+//! };
+//! let seed = 1;
+//! let setup = Setup {
+//!     network: Network::new(&network, 2, seed),
+//!     trace: Trace::new(Record::Everything, 2),
+//!     faults: Faults::default(),
+//!     adversary: Adversary::new(vec![false; 2], Behaviour::Honest, 2, seed),
+//!     seed,
+//!     limit: 100,
+//!     until: None,
+//!     rounds: 0,
+//!     observer: None,
+//!     source: None,
+//!     supervisor: None,
+//! };
+//! let mut engine = Engine::new(setup, vec![Member(0), Member(1)]);
+//! while !engine.advance(100) {}
+//! assert_eq!(engine.trace().tally().decided, [None, Some((Value(1), 1))]);
+//! assert_eq!(engine.now(), 5 * MILLISECOND);
+//! ```
 
 pub mod adversary;
 pub mod engine;
@@ -43,10 +118,11 @@ pub const NOTHING: Value = Value(255);
 /// The value of a message that a faulty node has tampered with.
 pub const TAMPERED: Value = Value(253);
 
-/// The subject that a message or an event is about, by number.
+/// The id of what a message or an event is about, such as a payment or a block. The engine calls
+/// that its subject, and knows only this number.
 pub type SubjectId = u32;
 
-/// The most values that are counted in arrays. Most runs have no others.
+/// Values below this number are counted in fixed arrays, for speed. Most runs have no others.
 pub const VALUES_MAX: u8 = 8;
 
 /// A time in milliseconds.
