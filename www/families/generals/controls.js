@@ -124,7 +124,7 @@ const messengerControls = (valid) => [
 /** @param {Valid} valid @returns {Control[]} */
 export function controls(valid) {
   const { n, m, faulty } = valid;
-  if (m === null) return messengerControls(valid);
+  if (m === undefined) return messengerControls(valid);
   const army = { n, m, traitors: faulty.length, valid };
   return [...armyControls(army), ...treasonControls(army, valid), ruleControl(army, valid)];
 }

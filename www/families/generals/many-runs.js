@@ -14,7 +14,7 @@ export function manyRuns({ m }) {
     values: [0, 0.1, 0.2, 0.3, 0.4, 0.5],
     unit: 'share',
   };
-  if (m === null) {
+  if (m === undefined) {
     const first = { show: 'all=held', keys: ['loss'] };
     return {
       question: t('runs-question-loss'),
