@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { GENESIS, GENESIS_ID } from '../../www/families/payments/chain.js';
+import { tablesOf } from '../../www/families/payments/tables.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
@@ -139,7 +140,8 @@ test('the merchant loses what it shipped if its chain does not hold the payment'
 for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
-    const { blocks, events, header, block_payments: payments } = trace;
+    const { events, header } = trace;
+    const { blocks, block_payments: payments } = tablesOf(trace);
     const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /** The ids from a block down to the first one. @param {number} id */

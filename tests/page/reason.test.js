@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { turnAt } from '../../www/families/votes/turns.js';
+import { tablesOf } from '../../www/families/payments/tables.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { groupBy } from '../../www/trace/binary-search.js';
@@ -286,7 +287,7 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
   );
   for (const { run, text, events, where } of cases) {
     met.note(text);
-    const { blocks } = run.trace;
+    const { blocks } = tablesOf(run.trace);
     /** @param {number | null | undefined} id @returns {number[]} the last block first */
     const chainTo = (id) => {
       const at = blocks.id.indexOf(id ?? -1);

@@ -29,22 +29,6 @@
  */
 /** @typedef {{length: number, node: Column}} Hops */
 /**
- * The versions of payments in messages and blocks: those of a message are contents[start..start +
- * count).
- * @typedef {{length: number, payment: Column, value: Column}} Versions
- */
-/**
- * The payments that clients made. `versions` is 1 or 2; the client itself records the last one.
- * @typedef {{length: number, tick: Column, id: Column, client: Column, counter: Column,
- *   versions: Column, amount_a: Column, balance_a: Column, amount_b: Column, balance_b: Column}} Payments
- */
-/** @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column,
- *   miner: Column, payments: Column, count: Column}} Blocks */
-/**
- * The characters of both hashes of every payment.
- * @typedef {{length: number, letter: Column}} Hashes
- */
-/**
  * The signatures, by message, in the order of signing.
  * @typedef {{length: number, message: Column, node: Column}} Signatures
  */
@@ -57,11 +41,14 @@
  * @typedef {{length: number, start: Column, end: Column}} Texts
  * @typedef {{length: number, byte: Column}} Bytes
  */
-/** @typedef {{header: Header, events: Events, messages: Messages, hops: Hops, contents: Versions,
- *   payments: Payments, blocks: Blocks, block_payments: Versions, hashes: Hashes,
- *   fields: Texts, fields_utf8: Bytes, changes: Changes, change_names: Texts,
- *   change_names_utf8: Bytes, change_values: Texts, change_values_utf8: Bytes,
- *   signatures: Signatures}} Trace */
+/**
+ * The tables that all families share. A family reads its own ones with `readTables`, from `buffer`,
+ * whose columns begin at the byte `start`.
+ * @typedef {{header: Header, buffer: ArrayBuffer, start: number, events: Events,
+ *   messages: Messages, hops: Hops, fields: Texts, fields_utf8: Bytes, changes: Changes,
+ *   change_names: Texts, change_names_utf8: Bytes, change_values: Texts,
+ *   change_values_utf8: Bytes, signatures: Signatures}} Trace
+ */
 
 const MAGIC = 'BIVOUAC1';
 /** The magic word and the length of the header stand before the header. */
@@ -108,21 +95,6 @@ const COLUMNS = {
   change_names_utf8: ['byte'],
   change_values: ['start', 'end'],
   change_values_utf8: ['byte'],
-  contents: ['payment', 'value'],
-  payments: [
-    'tick',
-    'id',
-    'client',
-    'counter',
-    'versions',
-    'amount_a',
-    'balance_a',
-    'amount_b',
-    'balance_b',
-  ],
-  blocks: ['tick', 'id', 'parent', 'height', 'miner', 'payments', 'count'],
-  block_payments: ['payment', 'value'],
-  hashes: ['letter'],
   signatures: ['message', 'node'],
 };
 
@@ -162,13 +134,26 @@ export function decode(buffer) {
   const header = JSON.parse(text(HEADER_START, length));
   if (header.version !== VERSION) throw new Error(`this trace has version ${header.version}`);
   const start = Math.ceil((HEADER_START + length) / 8) * 8;
-  const tables = Object.keys(COLUMNS).map((name) => [name, readTable(buffer, header, start, name)]);
-  return { header, ...Object.fromEntries(tables) };
+  const source = { header, buffer, start };
+  return { ...source, ...readTables(source, COLUMNS) };
 }
 
-/** @param {ArrayBuffer} buffer @param {Header} header @param {number} start of the columns
- * @param {string} name */
-function readTable(buffer, header, start, name) {
+/**
+ * @param {Pick<Trace, 'header' | 'buffer' | 'start'>} trace
+ * @param {Record<string, string[]>} wanted  the names of the columns of each table
+ * @returns {any}  the tables by name; a column that the run does not have is empty
+ */
+export function readTables(trace, wanted) {
+  const tables = Object.entries(wanted).map(([name, keys]) => [name, readTable(trace, name, keys)]);
+  return Object.fromEntries(tables);
+}
+
+/**
+ * @param {Pick<Trace, 'header' | 'buffer' | 'start'>} trace
+ * @param {string} name
+ * @param {string[]} keys  the names of its columns
+ */
+function readTable({ header, buffer, start }, name, keys) {
   const { length = 0, columns = {} } = header.tables?.[name] ?? {};
   /** @param {string} key @returns {Column} */
   function read(key) {
@@ -177,5 +162,5 @@ function readTable(buffer, header, start, name) {
     const Type = ARRAYS[/** @type {keyof typeof ARRAYS} */ (column.type)];
     return new Type(buffer, start + column.offset, length);
   }
-  return { length, ...Object.fromEntries(COLUMNS[name].map((key) => [key, read(key)])) };
+  return { length, ...Object.fromEntries(keys.map((key) => [key, read(key)])) };
 }

@@ -4,6 +4,7 @@
 
 import { upperBound, groupItems, groupBy, lastUpTo } from '../../trace/binary-search.js';
 import { memoizeLast } from '../../trace/memoize.js';
+import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -60,7 +61,7 @@ export function chainOf(trace, kinds) {
   // The chain of a node changes when it grows or when blocks are replaced; one kind of event says
   // which.
   const headList = kinds.events('head', 'reorganise');
-  if (trace.blocks.length === 0 && headList.length === 0) return null;
+  if (tablesOf(trace).blocks.length === 0 && headList.length === 0) return null;
   const nodeCount = header.n - header.clients;
   const { blocks, roots, positions } = growTree(trace);
   const within = ancestry(blocks, roots);
@@ -105,7 +106,8 @@ export function chainOf(trace, kinds) {
  * @param {Trace} trace
  * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
  */
-function growTree({ blocks: table, block_payments: payments }) {
+function growTree(trace) {
+  const { blocks: table, block_payments: payments } = tablesOf(trace);
   const order = Array.from({ length: table.length }, (_, i) => i).sort(
     (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
   );

@@ -4,6 +4,7 @@
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -24,7 +25,8 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  * @returns {Version[]}  the versions of payments in it; a list of ids contains none
  */
 export function carriedBy(trace, id) {
-  const { messages, contents } = trace;
+  const { messages } = trace;
+  const { contents } = tablesOf(trace);
   const type = kindOf(trace, id);
   if (type === 'item') {
     const payment = present(messages.about, id);
@@ -44,7 +46,8 @@ export function carriedBy(trace, id) {
  * @returns {number[]}  the payments that it carries, asks for or announces
  */
 export function paymentsIn(trace, id) {
-  const { messages, contents } = trace;
+  const { messages } = trace;
+  const { contents } = tablesOf(trace);
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const count = messages.count[id] ?? 0;

@@ -12,6 +12,7 @@ import {
 } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
+import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -81,7 +82,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 export function paymentsOf(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
-  const list = Array.from({ length: trace.payments.length }, (_, position) =>
+  const list = Array.from({ length: tablesOf(trace).payments.length }, (_, position) =>
     paymentAt(trace, position),
   );
   const positions = new Map(list.map(({ id, position }) => [id, position]));
@@ -123,7 +124,8 @@ export function paymentsOf(trace, kinds) {
 }
 
 /** @param {Trace} trace @param {number} position @returns {Payment} */
-function paymentAt({ payments: table, hashes }, position) {
+function paymentAt(trace, position) {
+  const { payments: table, hashes } = tablesOf(trace);
   const letters = (/** @type {number} */ value) => {
     const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);

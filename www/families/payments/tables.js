@@ -1,0 +1,49 @@
+// The tables that gossip and lotteries add to a trace: payments, blocks, and the versions of
+// payments in messages. `crate/algorithms/src/payments/columns.rs` writes them.
+
+import { readTables } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+
+/** @import { Column, Trace } from '../../trace/decode.js' */
+
+/**
+ * The versions of payments in messages and blocks: those of a message are contents[start..start +
+ * count).
+ * @typedef {{length: number, payment: Column, value: Column}} Versions
+ */
+/**
+ * The payments that clients made. `versions` is 1 or 2; the client itself records the last one.
+ * @typedef {{length: number, tick: Column, id: Column, client: Column, counter: Column,
+ *   versions: Column, amount_a: Column, balance_a: Column, amount_b: Column, balance_b: Column}} Payments
+ */
+/** @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column,
+ *   miner: Column, payments: Column, count: Column}} Blocks */
+/**
+ * The characters of both hashes of every payment.
+ * @typedef {{length: number, letter: Column}} Hashes
+ */
+/**
+ * @typedef {{contents: Versions, payments: Payments, blocks: Blocks, block_payments: Versions,
+ *   hashes: Hashes}} Tables
+ */
+
+const COLUMNS = {
+  contents: ['payment', 'value'],
+  payments: [
+    'tick',
+    'id',
+    'client',
+    'counter',
+    'versions',
+    'amount_a',
+    'balance_a',
+    'amount_b',
+    'balance_b',
+  ],
+  blocks: ['tick', 'id', 'parent', 'height', 'miner', 'payments', 'count'],
+  block_payments: ['payment', 'value'],
+  hashes: ['letter'],
+};
+
+/** @type {(trace: Trace) => Tables} */
+export const tablesOf = memoizeWeak((/** @type {Trace} */ trace) => readTables(trace, COLUMNS));
