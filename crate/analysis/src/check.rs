@@ -23,10 +23,10 @@ pub use shrink::Shrinker;
 pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
-use bivouac_protocols::program::ProgramConfig;
-use bivouac_protocols::protocol::scenario::{SourceFactory, scenario};
-use bivouac_protocols::protocol::violation::{End, Violation};
-use bivouac_protocols::protocol::{ProtocolRun, Scenario};
+use bivouac_programs::ProgramConfig;
+use bivouac_protocol::scenario::{SourceFactory, scenario};
+use bivouac_protocol::violation::{RunEnd, Violation};
+use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
 use bivouac_sim::engine::Engine;
@@ -161,7 +161,7 @@ impl Checker {
         if !case.schedule.is_empty() {
             settings.put("schedule", ParamValue::Schedule(self.entries(case).join(",")));
         }
-        Scenario::parse(&settings.canonical())
+        Scenario::parse(self.base.registry, &settings.canonical())
     }
 
     fn entries(&self, case: &Case) -> Vec<String> {
@@ -245,7 +245,7 @@ impl Checker {
             scenario.faulty.clone_from(&case.byzantine);
             scenario
         } else {
-            scenario(self.settings(case), &mut Vec::new())
+            scenario(self.base.registry, self.settings(case), &mut Vec::new())
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;
@@ -256,14 +256,14 @@ impl Checker {
 /// Timers that fire early put clocks apart, and the deadline gives nodes no time to make up for that.
 fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
     let is_early = |entry: &_| matches!(entry, &ScheduleEntry::At(_, Action::Timeout(..)));
-    matches!(violation.end, Some(End::Deadline { .. }))
+    matches!(violation.end, Some(RunEnd::Deadline { .. }))
         && engine.faults().outcomes().any(|(entry, _)| is_early(entry))
 }
 
 /// A built-in algorithm has no deadline. Its run may end too soon after the last fault to show that
 /// it does not terminate, so such a run is no counterexample.
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
-    matches!(violation.end, None | Some(End::Cycle { .. }))
+    matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
         || engine.is_open()
         || 2 * engine.faults().stable() <= engine.now()
 }

@@ -10,17 +10,17 @@ mod sample;
 mod sums;
 mod table;
 
-pub use bivouac_protocols::protocol::run_result::RunResult;
+pub use bivouac_protocol::run_result::RunResult;
 pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
-pub use grid::{Block, Cell, Grid};
+pub use grid::{Cell, Grid, SeedBlock};
 pub(crate) use sample::{ERROR, fact, sample_by};
 pub use sample::{RunSet, sample};
 pub use sums::Sums;
 pub use table::{Row, Share, Summary, rows};
 
-use bivouac_protocols::MEASURES;
-use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::report::Measure;
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::report::Measure;
 use bivouac_sim::MILLISECOND;
 
 /// The time of a run's last event, rounded. See [`Grid::has_duration`].
@@ -28,28 +28,28 @@ pub const DURATION: Measure =
     Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
 
 /// The measures of a sweep: the duration, and those of reports.
-pub fn measures() -> impl Iterator<Item = &'static Measure> {
-    std::iter::once(&DURATION).chain(MEASURES.iter())
+pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
+    std::iter::once(&DURATION).chain(&registry.measures)
 }
 
 /// The result of each run of a block, in the order of its seeds; `None` for a run that is
 /// impossible, because its text is no scenario or it costs too much. Runs that can be evaluated
 /// without an engine are, unless the grid needs their duration.
-pub fn results(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
+pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
     results_by(result, grid, block)
 }
 
-/// The same by the engine alone. Tests compare both.
+/// As [`results`], but every run takes the engine. Tests compare both.
 #[doc(hidden)]
-pub fn results_by_engine(grid: &Grid, block: &Block) -> Vec<Option<RunResult>> {
+pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     results_by(RunResult::by_engine, grid, block)
 }
 
 fn results_by(
     result: impl Fn(Scenario) -> Option<RunResult>,
     grid: &Grid,
-    block: &Block,
+    block: &SeedBlock,
 ) -> Vec<Option<RunResult>> {
     let scenarios = grid.scenarios(block.cell, block.seeds.clone());
     let measured = |scenario: Scenario| {

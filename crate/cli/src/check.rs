@@ -1,6 +1,6 @@
 //! `bivouac check`: searches for a run that violates a property, on all cores.
 
-use crate::input::{self, Input};
+use crate::input::{self, InputArguments};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
 use crate::sentences::{self, filled, visible};
@@ -8,7 +8,7 @@ use crate::style::{BAD, BOLD, paint};
 use crate::threads::Threads;
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, CheckResult, Checker, ModelReport, Origin, Series};
-use bivouac::{InputError, NodeFields, Notice, Source, milliseconds, preview};
+use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
@@ -37,9 +37,9 @@ const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct CheckArguments {
     #[command(flatten)]
-    input: Input,
+    input: InputArguments,
     /// How many random runs are tried at most.
     #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: u32,
@@ -62,23 +62,24 @@ pub(crate) struct Arguments {
     #[arg(long)]
     verbose: bool,
     /// What to print: sentences for people, or one line of JSON for each file.
-    #[arg(long, value_enum, default_value_t = Format::Text)]
-    format: Format,
+    #[arg(long, value_enum, default_value_t = CheckFormat::Text)]
+    format: CheckFormat,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Format {
+enum CheckFormat {
     Text,
     Json,
 }
 
 /// Checks each program, or the one scenario. Returns the highest exit code.
-pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
     arguments.threads.start()?;
     // A second Ctrl+C ends the process.
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
     flag::register(SIGINT, INTERRUPTED.clone())?;
-    let (mut out, mut worst) = (anstream::stdout(), 0);
+    let mut out = anstream::stdout();
+    let mut worst = 0;
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
@@ -98,7 +99,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
             }
         };
         line["file"] = file.into();
-        if let Format::Json = arguments.format {
+        if let CheckFormat::Json = arguments.format {
             writeln!(out, "{line}")?;
         } else if let Some(text) = line["text"].as_str() {
             let (result, rest) = text.split_once('\n').unwrap_or((text, ""));
@@ -115,9 +116,12 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
     Ok(worst)
 }
 
-fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
+fn check_one(
+    input: &InputArguments,
+    arguments: &CheckArguments,
+) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
-    let mut notices = preview(&check::complete(&text), Source::File).notices;
+    let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
     let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost);
     // Nodes that cannot reach each other explain a violation without faults.
@@ -130,12 +134,12 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text).and_then(|checker| report(&checker, arguments));
+    let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(&checker, arguments));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
 }
 
 /// The liars of random runs know more lies. So nothing holds before those runs have passed, too.
-fn report(checker: &Checker, arguments: &Arguments) -> Result<CheckReport, Vec<InputError>> {
+fn report(checker: &Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
     let of_all = arguments.exhaustive.then(|| search_all(checker, arguments).conclude(0));
     let of_all = of_all.transpose()?;
     if let Some(report) = of_all.clone().filter(|it| it.result != CheckResult::Holds) {
@@ -147,10 +151,11 @@ fn report(checker: &Checker, arguments: &Arguments) -> Result<CheckReport, Vec<I
     }
 }
 
-fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
-    let Arguments { timers, repeats, memory: megabytes, .. } = *arguments;
+fn search_all(checker: &Checker, arguments: &CheckArguments) -> Exhaustive {
+    let CheckArguments { timers, repeats, memory: megabytes, .. } = *arguments;
     let options = Options { timers, repeats, megabytes, ..Options::DEFAULT };
-    let (mut search, bar) = (Exhaustive::new(checker, options), ProgressBar::new_spinner());
+    let mut search = Exhaustive::new(checker, options);
+    let bar = ProgressBar::new_spinner();
     while !search.advance(100) {
         bar.set_message(filled("exhaustive", "states", &json!(search.progress())));
         if INTERRUPTED.load(Relaxed) {
@@ -178,7 +183,8 @@ fn search(checker: &Checker, runs: u32) -> (u32, Option<Origin>) {
     };
     // The bridge hands out the series in order.
     let findings = Series::all(runs).enumerate().par_bridge().filter_map(finding);
-    let (finding, tried) = (findings.min_by_key(Origin::run), bar.position() as u32);
+    let finding = findings.min_by_key(Origin::run);
+    let tried = bar.position() as u32;
     bar.finish_and_clear();
     (tried, finding)
 }
@@ -235,7 +241,8 @@ fn model(model: &ModelReport, verbose: bool) -> String {
         let codes = codes.iter().filter(|(_, applies)| *applies);
         codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>()
     };
-    let (trusted, inputs) = (!model.trusted.is_empty(), model.inputs.is_some());
+    let trusted = !model.trusted.is_empty();
+    let inputs = model.inputs.is_some();
     let first = line(&[("model", true), ("trusted", trusted), ("inputs", inputs)]).join(" ");
     let details = line(&[
         ("problem", model.problem.is_some()),

@@ -6,6 +6,7 @@ use crate::output::{EXIT_VIOLATED, Output, invalid_input};
 use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
 use crate::{check, progress};
+use bivouac::REGISTRY;
 use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
 use clap::ValueEnum;
 use rayon::prelude::*;
@@ -26,7 +27,7 @@ const FILE_MAX: u64 = 1 << 20;
 
 /// What to grade.
 #[derive(clap::Args)]
-pub(crate) struct Arguments {
+pub(crate) struct GradeArguments {
     /// A TOML file, or one of floodset, double-spend and raft-election.
     assignment: String,
     /// The programs in Python.
@@ -36,8 +37,8 @@ pub(crate) struct Arguments {
     #[arg(long)]
     case: Option<usize>,
     /// What to print.
-    #[arg(long, value_enum, default_value_t = Format::Table)]
-    format: Format,
+    #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
+    format: GradeFormat,
     /// Write to this file.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -46,7 +47,7 @@ pub(crate) struct Arguments {
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Format {
+enum GradeFormat {
     /// The counterexamples, then a table of points.
     Table,
     /// One row for each submission.
@@ -58,7 +59,7 @@ enum Format {
 }
 
 /// A case with its number, from 1.
-type Case<'a> = (usize, &'a AssignmentCase);
+type NumberedCase<'a> = (usize, &'a AssignmentCase);
 
 /// A submission with its results.
 struct Submission<'a> {
@@ -75,16 +76,19 @@ struct GradedCase<'a> {
 }
 
 /// Grades all submissions. Returns the exit code.
-pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     let assignment = read_assignment(&arguments.assignment)?;
     let all = (1..).zip(&assignment.cases);
-    let cases: Vec<Case> =
+    let cases: Vec<NumberedCase> =
         all.filter(|(number, _)| arguments.case.is_none_or(|it| it == *number)).collect();
-    if let (Some(number), []) = (arguments.case, &cases[..]) {
+    if let Some(number) = arguments.case
+        && cases.is_empty()
+    {
         let count = assignment.cases.len();
         return Err(invalid_input(format!("--case {number}: the cases are 1 to {count}.")));
     }
-    if let (Format::Gradescope, count @ 2..) = (arguments.format, arguments.submissions.len()) {
+    let count = arguments.submissions.len();
+    if arguments.format == GradeFormat::Gradescope && count > 1 {
         let error = format!("--format gradescope takes one submission, not {count}.");
         return Err(invalid_input(error));
     }
@@ -92,10 +96,10 @@ pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
     arguments.threads.start()?;
     let submissions = grade_all(&arguments.submissions, &cases);
     let write = match arguments.format {
-        Format::Table => formats::table,
-        Format::Csv => formats::csv,
-        Format::Json => formats::json,
-        Format::Gradescope => formats::gradescope,
+        GradeFormat::Table => formats::table,
+        GradeFormat::Csv => formats::csv,
+        GradeFormat::Json => formats::json,
+        GradeFormat::Gradescope => formats::gradescope,
     };
     write(&submissions, &mut out)?;
     out.finish()?;
@@ -114,7 +118,7 @@ fn read_assignment(name: &str) -> io::Result<Assignment> {
     let source = source.map_err(|error| {
         invalid_input(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
-    Assignment::read(&source).map_err(|wrong| {
+    Assignment::read(&REGISTRY, &source).map_err(|wrong| {
         let sentence = visible(&sentences::error(&wrong.error));
         invalid_input(format!("{name}:{}: {sentence}", wrong.line))
     })
@@ -132,7 +136,7 @@ fn read_submission(path: &Path) -> io::Result<String> {
     fs::read_to_string(path)
 }
 
-fn grade_all<'a>(paths: &[PathBuf], cases: &[Case<'a>]) -> Vec<Submission<'a>> {
+fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
     let count = (paths.len() * cases.len()) as u64;
     let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
     let submission = |path: &PathBuf| {
@@ -146,11 +150,11 @@ fn grade_all<'a>(paths: &[PathBuf], cases: &[Case<'a>]) -> Vec<Submission<'a>> {
 }
 
 /// Even a bug of Bivouac that a submission triggers costs only this case.
-fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
+fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> GradedCase<'a> {
     let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
-            let mut grader = Grader::new(case, &program);
+            let mut grader = Grader::new(&REGISTRY, case, &program);
             while !grader.advance(u32::MAX) {}
             let grade = grader.grade();
             (feedback(case, &grade), grade)

@@ -4,11 +4,10 @@
 use crate::output::{file_error, invalid_input};
 use crate::{list, sentences};
 use bivouac::check::complete;
-use bivouac::protocols::PARAMS;
 use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape, nearest};
-use bivouac::{InputError, Notice, Preview, Scenario, Source, plain_text};
+use bivouac::{InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{self, BufRead};
@@ -19,7 +18,7 @@ const DEFAULT_N: &str = "n=4";
 
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
-pub(crate) struct Input {
+pub(crate) struct InputArguments {
     /// Settings such as alg=om n=7 delay=10ms loss=5%. First may come a name of `bivouac
     /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
     ///
@@ -28,7 +27,7 @@ pub(crate) struct Input {
     words: Vec<String>,
 }
 
-impl Input {
+impl InputArguments {
     /// Whether the scenarios are the lines of standard input.
     pub(crate) fn is_list(&self) -> bool {
         self.words[0] == "-"
@@ -68,7 +67,7 @@ impl Input {
             .fold(self.display(scenario), |all, word| all + " " + &for_shell(word))
     }
 
-    /// The same for a line of a list.
+    /// The scenario of `line` of a list, with the settings of the command line.
     pub(crate) fn text_of_line(&self, line: &str) -> io::Result<String> {
         combined(line, self.words[1..].iter().map(String::as_str))
     }
@@ -78,13 +77,13 @@ impl Input {
     pub(crate) fn display(&self, scenario: &str) -> String {
         let pairs = scenario.split('&');
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
-            let short = |pair: &str| match PARAMS.role(key(pair)) {
+            let short = |pair: &str| match REGISTRY.params.role(key(pair)) {
                 Some(Role::Code) => format!("{}=…", key(pair)),
                 _ => pair.into(),
             };
             return pairs.map(short).collect::<Vec<_>>().join("&");
         };
-        let is_shown = |key| key != "py" && PARAMS.role(key) != Some(Role::Text);
+        let is_shown = |key| key != "py" && REGISTRY.params.role(key) != Some(Role::Text);
         let words = [file.as_str()].into_iter().chain(pairs.filter(|pair| is_shown(key(pair))));
         words.map(for_shell).collect::<Vec<_>>().join(" ")
     }
@@ -127,7 +126,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     }
     let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
     // A program of the library has a number of nodes in its first line.
-    let completed = complete(&text);
+    let completed = complete(&REGISTRY, &text);
     let n = completed.split('&').find(|pair| key(pair) == "n").unwrap_or(DEFAULT_N);
     Ok(if has(&text, "n") { text } else { format!("{text}&{n}") })
 }
@@ -171,21 +170,22 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     if settings.is_empty() {
         return text.into();
     }
-    let plain = plain_text(text);
+    let plain = plain_text(&REGISTRY, text);
     if plain != text {
         let notices = lost_notices(text).filter(|notice| !is_error(notice));
         notices.for_each(|notice| eprintln!("bivouac: {}", sentences::notice(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
-    let is_stale =
-        |key| has(settings, key) || PARAMS.all().iter().any(|it| it.key == key && is_hash(it));
+    let is_stale = |key| {
+        has(settings, key) || REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it))
+    };
     let unchanged = plain.split('&').filter(|pair| !pair.is_empty() && !is_stale(key(pair)));
     unchanged.chain([settings]).collect::<Vec<_>>().join("&")
 }
 
 /// The notices about a text that its plain text does not have.
 pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
-    let notices = Scenario::read(text, Source::File).notices.into_iter();
+    let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
 }
 
@@ -227,7 +227,8 @@ fn without_faulty(preview: &Preview) -> Option<Notice> {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };
     let key = "strategy";
-    let needs: Vec<_> = PARAMS.all().iter().filter(makes_faulty).map(|it| it.key).collect();
+    let needs: Vec<_> =
+        REGISTRY.params.all().iter().filter(makes_faulty).map(|it| it.key).collect();
     (is_given(&key) && !needs.iter().any(is_given))
         .then(|| Notice::Unused { key, needs: needs.into_iter().map(String::from).collect() })
 }
@@ -298,7 +299,8 @@ pub(crate) type Line = Result<String, InputError>;
 /// The input cannot be read.
 pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
     let limit = bivouac::TEXT_MAX;
-    let (mut buffer, mut length) = (Vec::new(), 0);
+    let mut buffer = Vec::new();
+    let mut length = 0;
     loop {
         let chunk = input.fill_buf()?;
         if chunk.is_empty() && length == 0 {
@@ -309,7 +311,8 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
         let capacity = (limit + ADDRESS_MAX).saturating_sub(length);
         buffer.extend_from_slice(&text[..text.len().min(capacity)]);
         length += text.len();
-        let (ended, used) = (end.is_some() || chunk.is_empty(), text.len());
+        let ended = end.is_some() || chunk.is_empty();
+        let used = text.len();
         input.consume(used + usize::from(end.is_some()));
         if ended {
             let long = buffer.len() < length;
@@ -327,7 +330,8 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
 fn decode(bytes: Vec<u8>) -> Line {
     let text = String::from_utf8(bytes);
     text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {
-        let (bytes, at) = (error.as_bytes(), error.utf8_error().valid_up_to());
+        let bytes = error.as_bytes();
+        let at = error.utf8_error().valid_up_to();
         let got = String::from_utf8_lossy(&bytes[at.saturating_sub(BEFORE)..]).into_owned();
         InputError::new(Reason::Unreadable, SCENARIO, &got, Allowed::Utf8)
     })

@@ -7,10 +7,11 @@ use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Origin, Series, Shrinker};
-use bivouac::protocols::{om, program};
+use bivouac::generals::om;
+use bivouac::programs;
 use bivouac::questions;
 use bivouac::trace::{Record, encode::encode};
-use bivouac::{Run, Scenario, Source, sweep};
+use bivouac::{REGISTRY, Run, Scenario, Source, sweep};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -48,7 +49,7 @@ enum Work {
 }
 
 /// The result of a step.
-pub(crate) enum Step {
+pub(crate) enum SliceResult {
     /// How far the work has come.
     Progress(JsValue),
     /// The work is over, and this is the answer.
@@ -67,7 +68,8 @@ impl Session {
             Request::Run { text } => return self.begin_run(&text),
             Request::Check { text, from, to } => {
                 self.stop();
-                let (checker, series) = (self.checker(text)?, Series::new(from..to));
+                let checker = self.checker(text)?;
+                let series = Series::new(from..to);
                 self.work = Some(Work::Check { checker, series });
                 return Ok(None);
             }
@@ -81,15 +83,15 @@ impl Session {
                 self.work = Some(Work::CheckAll { search, runs });
                 return Ok(None);
             }
-            Request::Assignments {} => to_js(&assignment::shipped()),
-            Request::Assignment { source } => to_js(&Assignment::read(&source)),
+            Request::Assignments {} => to_js(&assignment::shipped(&REGISTRY)),
+            Request::Assignment { source } => to_js(&Assignment::read(&REGISTRY, &source)),
             Request::Grade { source, case, program } => {
                 return self.begin_grade(&source, case, &program);
             }
             Request::Describe {} => to_js(&bivouac::describe()),
             Request::Parse { text, file } => {
                 let source = if file { Source::File } else { Source::Link };
-                to_js(&bivouac::preview(&text, source))
+                to_js(&bivouac::preview(&REGISTRY, &text, source))
             }
             Request::ReportTree { tick, node } => {
                 let run = self.run()?;
@@ -97,19 +99,21 @@ impl Session {
                 to_js(&tree.ok_or_else(no_general)?)
             }
             Request::ProgramCall { tick, node } => {
-                to_js(&program::last_call(self.run()?.scenario(), tick as u64, node))
+                to_js(&programs::last_call(self.run()?.scenario(), tick as u64, node))
             }
             Request::Cells { text, axes } => {
-                let grid = sweep::Grid::new(&text, &axes, 1)?;
+                let grid = sweep::Grid::new(&REGISTRY, &text, &axes, 1)?;
                 to_js(&grid.cells().iter().map(sweep::Cell::text).collect::<Vec<_>>())
             }
             Request::Sample { text, fact, from, to } => {
-                to_js(&sweep::sample(&text, &fact, from.into()..to.into()))
+                to_js(&sweep::sample(&REGISTRY, &text, &fact, from.into()..to.into()))
             }
             Request::RunSet { text, fact, marked, runs } => {
-                to_js(&sweep::RunSet::new(&text, &fact, marked, runs))
+                to_js(&sweep::RunSet::new(&REGISTRY, &text, &fact, marked, runs))
             }
-            Request::Question { question, text } => to_js(&questions::answer(&question, &text)?),
+            Request::Question { question, text } => {
+                to_js(&questions::answer(&REGISTRY, &question, &text)?)
+            }
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
                 to_js(&seed.to_string())
@@ -120,7 +124,7 @@ impl Session {
     fn begin_run(&mut self, text: &str) -> Result<Option<JsValue>, Failure> {
         // The last run is removed before, so that two traces are never in memory together.
         *self = Self::new();
-        self.run = Some(Run::of(Scenario::parse(text)?, Record::Everything)?);
+        self.run = Some(Run::of(Scenario::parse(&REGISTRY, text)?, Record::Everything)?);
         self.work = Some(Work::Run);
         Ok(None)
     }
@@ -128,7 +132,7 @@ impl Session {
     fn checker(&mut self, text: String) -> Result<Rc<Checker>, Failure> {
         let checker = match self.checker.take() {
             Some((last, checker)) if last == text => checker,
-            _ => Rc::new(Checker::new(&text)?),
+            _ => Rc::new(Checker::new(&REGISTRY, &text)?),
         };
         self.checker = Some((text, Rc::clone(&checker)));
         Ok(checker)
@@ -143,7 +147,8 @@ impl Session {
         self.stop();
         let checker = self.checker(text)?;
         let Some(found) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
-        let (shrinker, runs) = (Shrinker::new(&checker, checker.case(&found).0), found.run() + 1);
+        let shrinker = Shrinker::new(&checker, checker.case(&found).0);
+        let runs = found.run() + 1;
         let shrinker = shrinker.ok_or_else(|| Failure::misuse("this run violates nothing"))?;
         self.work = Some(Work::Shrink { checker, shrinker: Box::new(shrinker), runs });
         Ok(None)
@@ -156,9 +161,9 @@ impl Session {
         program: &str,
     ) -> Result<Option<JsValue>, Failure> {
         self.stop();
-        let cases = Assignment::read(source).map_err(|wrong| wrong.error)?.cases;
+        let cases = Assignment::read(&REGISTRY, source).map_err(|wrong| wrong.error)?.cases;
         let case = cases.get(index).ok_or_else(|| Failure::misuse("there is no such case"))?;
-        self.work = Some(Work::Grade(Box::new(Grader::new(case, program))));
+        self.work = Some(Work::Grade(Box::new(Grader::new(&REGISTRY, case, program))));
         Ok(None)
     }
 
@@ -168,7 +173,7 @@ impl Session {
     }
 
     /// Handles at most `amount` events of a run, or does about as much work of a search.
-    pub(crate) fn advance(&mut self, amount: u32) -> Result<Step, Failure> {
+    pub(crate) fn advance(&mut self, amount: u32) -> Result<SliceResult, Failure> {
         let (progress, done) = match &mut self.work {
             Some(Work::Run) => {
                 let run = self.run()?;
@@ -195,11 +200,11 @@ impl Session {
             }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };
-        if done { self.finish() } else { Ok(Step::Progress(progress)) }
+        if done { self.finish() } else { Ok(SliceResult::Progress(progress)) }
     }
 
-    fn finish(&mut self) -> Result<Step, Failure> {
-        Ok(Step::Done(match self.work.take() {
+    fn finish(&mut self) -> Result<SliceResult, Failure> {
+        Ok(SliceResult::Done(match self.work.take() {
             Some(Work::Check { series, .. }) => to_js(&series),
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)

@@ -3,6 +3,7 @@
 
 use super::AssignmentCase;
 use crate::check::{CheckReport, CheckResult, Checker, Origin, Shrinker};
+use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
 
@@ -65,7 +66,7 @@ impl Grade {
 
 impl Grader {
     /// Begins to grade a program, which may be any text.
-    pub fn new(case: &AssignmentCase, program: &str) -> Self {
+    pub fn new(registry: &'static Registry, case: &AssignmentCase, program: &str) -> Self {
         let program = bivouac_interpreter::source_text(program);
         let checker = if program.len() > PROGRAM_MAX {
             Err(vec![InputError::too_long("py", program.len(), PROGRAM_MAX)])
@@ -74,7 +75,7 @@ impl Grader {
             let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
             Err(vec![InputError::value("py", "", allowed)])
         } else {
-            Checker::new(&format!("{}&py={}", case.scenario, escape(&program)))
+            Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
         };
         Self { case: case.clone(), checker, runs: 0, steps: 0, shrinker: None }
     }
@@ -94,7 +95,8 @@ impl Grader {
     }
 
     fn try_one(&mut self) -> bool {
-        let (Ok(checker), budget) = (&self.checker, self.budget()) else { return true };
+        let Ok(checker) = &self.checker else { return true };
+        let budget = self.budget();
         if let Some(shrinker) = &mut self.shrinker {
             // A counterexample that is too slow to shrink stays longer.
             return checker.steps() > self.steps + budget / 2 || shrinker.advance(checker, 1);
@@ -103,7 +105,8 @@ impl Grader {
             return true;
         }
         let (case, violation) = checker.case(&Origin::fresh(self.runs));
-        (self.runs, self.steps) = (self.runs + 1, checker.steps());
+        self.runs += 1;
+        self.steps = checker.steps();
         if violation.is_some() {
             let shrinker = Shrinker::new(checker, case);
             self.shrinker = Some(shrinker.expect("a run follows from its schedule"));

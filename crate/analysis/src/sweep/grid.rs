@@ -1,8 +1,9 @@
 //! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
 
 use crate::plain_text;
-use bivouac_protocols::protocol::monitor::Name;
-use bivouac_protocols::protocol::{Algorithm, Scenario, Speed};
+use bivouac_protocol::Registry;
+use bivouac_protocol::monitor::Name;
+use bivouac_protocol::{Algorithm, Scenario, Speed};
 use bivouac_scenario::{Allowed, InputError, ParamType, Source};
 use bivouac_sim::rng::{Purpose, draw};
 use std::collections::BTreeSet;
@@ -12,6 +13,8 @@ use std::sync::OnceLock;
 /// What is swept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
+    /// The protocols that its cells may name.
+    pub(crate) registry: &'static Registry,
     /// The scenario, in which each cell replaces the keys that vary.
     scenario: String,
     /// The keys that vary, with their values; keys that vary together share an axis.
@@ -51,7 +54,7 @@ struct Known {
 
 /// A piece of work: some seeds of one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Block {
+pub struct SeedBlock {
     /// The cell's number.
     pub cell: usize,
     /// The numbers of the seeds.
@@ -71,10 +74,16 @@ impl Grid {
     ///
     /// # Errors
     /// An axis that is malformed, or too many cells or seeds.
-    pub fn new(scenario: &str, axes: &[String], seeds: u64) -> Result<Self, InputError> {
+    pub fn new(
+        registry: &'static Registry,
+        scenario: &str,
+        axes: &[String],
+        seeds: u64,
+    ) -> Result<Self, InputError> {
         let axes = axes.iter().map(|axis| read_axis(axis)).collect::<Result<Vec<_>, _>>()?;
-        let scenario = plain_text(scenario);
-        Self { scenario, axes, seeds, needs_duration: false, cells: Vec::new() }.with_cells()
+        let scenario = plain_text(registry, scenario);
+        Self { registry, scenario, axes, seeds, needs_duration: false, cells: Vec::new() }
+            .with_cells()
     }
 
     fn with_cells(mut self) -> Result<Self, InputError> {
@@ -143,7 +152,7 @@ impl Grid {
     }
 
     /// All the work, in order.
-    pub fn blocks(&self) -> impl Iterator<Item = Block> + '_ {
+    pub fn blocks(&self) -> impl Iterator<Item = SeedBlock> + '_ {
         (0..self.block_count()).map(|number| self.block(number))
     }
 
@@ -153,11 +162,11 @@ impl Grid {
     }
 
     /// The block with this number, below their count.
-    pub fn block(&self, number: u64) -> Block {
+    pub fn block(&self, number: u64) -> SeedBlock {
         let each = self.seeds.div_ceil(BLOCK);
         let start = number % each * BLOCK;
         let seeds = start..(start + BLOCK).min(self.seeds);
-        Block { cell: (number / each) as usize, seeds }
+        SeedBlock { cell: (number / each) as usize, seeds }
     }
 
     /// The scenarios of a cell's runs with these numbers; `None` for a run whose text is not valid.
@@ -171,7 +180,7 @@ impl Grid {
         let model = self.read(cell);
         seeds.map(move |index| {
             let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
-            again.or_else(|| Scenario::parse(&self.text(cell, index)).ok())
+            again.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
         })
     }
 
@@ -195,7 +204,11 @@ impl Grid {
     /// The scenario of a cell with its own seed, if it is valid. One that is not has properties
     /// too, because it may be valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        let reading = Scenario::read(&pairs(&self.scenario, &cell.values).join("&"), Source::File);
+        let reading = Scenario::read(
+            self.registry,
+            &pairs(&self.scenario, &cell.values).join("&"),
+            Source::File,
+        );
         let is_valid = reading.errors.is_empty();
         cell.known.get_or_init(|| {
             let scenario = reading.scenario.as_ref();
@@ -264,7 +277,9 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
 /// Splits a text where no bracket or parenthesis is open; `None` if one is never closed or opened.
 /// Those in a quoted text within them do not count.
 fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
-    let (mut pieces, mut depth, mut is_quoted) = (vec![String::new()], 0_usize, false);
+    let mut pieces = vec![String::new()];
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
     for character in text.chars() {
         match character {
             '\'' if depth > 0 => is_quoted = !is_quoted,
@@ -283,7 +298,8 @@ fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
 
 fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
     let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
-    let (low, high) = (read(low)?, read(high)?);
+    let low = read(low)?;
+    let high = read(high)?;
     match high.checked_sub(low) {
         None => Err(Allowed::Axis),
         Some(steps) if steps >= CELLS_MAX as u64 => Err(TOO_MANY),
@@ -294,10 +310,11 @@ fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::REGISTRY;
 
     fn grid(axes: &[&str], seeds: u64) -> Result<Grid, InputError> {
         let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
-        Grid::new("v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
+        Grid::new(&REGISTRY, "v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
     }
 
     #[test]
@@ -328,9 +345,9 @@ mod tests {
     #[test]
     fn blocks_cover_every_seed_of_every_cell_once() {
         let grid = grid(&["t=0..2"], 130).expect("a valid grid");
-        let blocks: Vec<Block> = grid.blocks().collect();
+        let blocks: Vec<SeedBlock> = grid.blocks().collect();
         assert_eq!(blocks.len(), 9);
-        assert_eq!(blocks[2], Block { cell: 0, seeds: 128..130 });
+        assert_eq!(blocks[2], SeedBlock { cell: 0, seeds: 128..130 });
         assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
     }
 
@@ -349,8 +366,8 @@ mod tests {
             "v=2&alg=lottery&n=8&t=1&faulty=random",
             "v=2&alg=om&n=3&t=4",
         ] {
-            let grid = Grid::new(text, &[], 40).expect("a grid");
-            let read = |index| Scenario::parse(&grid.text(&grid.cells()[0], index)).ok();
+            let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
+            let read = |index| Scenario::parse(&REGISTRY, &grid.text(&grid.cells()[0], index)).ok();
             let each: Vec<_> = (0..40).map(read).collect();
             assert_eq!(each.iter().any(Option::is_some), !text.ends_with("t=4"), "{text}");
             assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), each, "{text}");
@@ -363,7 +380,8 @@ mod tests {
         let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
         let checked = "alg=om&n=4&t=1&seed=8";
         let checked = format!("v=2&c={}&{checked}", bivouac_scenario::checksum(checked));
-        let (mut cells, mut invalid) = (0, 0);
+        let mut cells = 0;
+        let mut invalid = 0;
         for (text, axes) in [
             ("v=2&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
             ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,02,7,x", "strategy=flip,nothing"]),
@@ -375,16 +393,17 @@ mod tests {
             ("nonsense", vec!["n=4..5"]),
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
-            let grid = Grid::new(text, &axes, 3).expect("a grid");
+            let grid = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
             assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
             for (index, cell) in grid.cells().iter().enumerate() {
-                let (whole, plain) = pair_by_pair(&plain_text(text), &cell.values);
-                let seed = Scenario::parse(&whole).map_or(1, |scenario| scenario.seed);
+                let (whole, plain) = pair_by_pair(&plain_text(&REGISTRY, text), &cell.values);
+                let seed = Scenario::parse(&REGISTRY, &whole).map_or(1, |scenario| scenario.seed);
                 let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));
                 let texts: Vec<String> = (0..3).map(run).collect();
-                let read: Vec<_> = texts.iter().map(|text| Scenario::parse(text).ok()).collect();
+                let read: Vec<_> =
+                    texts.iter().map(|text| Scenario::parse(&REGISTRY, text).ok()).collect();
                 // The order of the two questions must not matter.
-                let again = Grid::new(text, &axes, 3).expect("a grid");
+                let again = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
                 assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
                 assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");

@@ -3,8 +3,8 @@
 use super::grid::Grid;
 use super::measures;
 use super::sums::{Histogram, Sums};
-use bivouac_protocols::protocol::monitor::Verdict;
-use bivouac_protocols::protocol::report::Measure;
+use bivouac_protocol::monitor::Verdict;
+use bivouac_protocol::report::Measure;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -117,8 +117,10 @@ impl Share {
     }
 
     pub(crate) fn with_interval(count: u64, of: u64) -> Self {
-        let (n, share) = (of as f64, count as f64 / of as f64);
-        let (middle, variance) = (share + Z * Z / (2.0 * n), share * (1.0 - share) / n);
+        let n = of as f64;
+        let share = count as f64 / of as f64;
+        let middle = share + Z * Z / (2.0 * n);
+        let variance = share * (1.0 - share) / n;
         let reach = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
         let whole = 1.0 + Z * Z / n;
         let low = if count == 0 { 0.0 } else { (middle - reach) / whole };
@@ -153,13 +155,17 @@ impl Summary {
 }
 
 /// The measures that some run has, with their histograms.
-fn histograms(sums: &Sums) -> impl Iterator<Item = (&'static Measure, &Histogram)> {
-    measures().filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
+fn histograms<'a>(
+    grid: &Grid,
+    sums: &'a Sums,
+) -> impl Iterator<Item = (&'static Measure, &'a Histogram)> {
+    measures(grid.registry).filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
 }
 
 /// The name of a measure that is a value, and its histogram by letter.
 fn by_letter(
-    (measure, histogram): (&Measure, &Histogram),
+    measure: &Measure,
+    histogram: &Histogram,
 ) -> Option<(&'static str, BTreeMap<&'static str, u64>)> {
     let counts = histogram.iter().map(|(&number, &count)| Some((measure.letter(number)?, count)));
     Some((measure.name, counts.collect::<Option<_>>()?))
@@ -180,11 +186,13 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             verdicts: Share::all(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
-            measures: histograms(sum)
+            measures: histograms(grid, sum)
                 .filter(|(measure, _)| !measure.is_value())
                 .map(|(measure, histogram)| (measure.name.into(), Summary::of(histogram)))
                 .collect(),
-            values: histograms(sum).filter_map(by_letter).collect(),
+            values: histograms(grid, sum)
+                .filter_map(|(measure, histogram)| by_letter(measure, histogram))
+                .collect(),
         })
         .collect()
 }

@@ -9,7 +9,7 @@ use crate::trace::Trace;
 pub(super) enum Queued {
     /// A message reaches the next step on its way.
     Message(Delivery),
-    /// A node receives a message from itself: its place, and the event that is its cause.
+    /// A node receives a message from itself: the node, the slot, and the event that is its cause.
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
@@ -17,7 +17,7 @@ pub(super) enum Queued {
 
 /// The steps of a message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum DeliveryStep {
     Depart,
     Arrive,
     Lose,
@@ -30,20 +30,20 @@ pub(super) enum Step {
 /// A message on its way, without its content.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Delivery {
-    /// Where its content is.
+    /// The slot of its content among the messages in transit.
     pub(super) slot: u32,
     /// How many messages came before it.
     pub(super) sequence: u32,
     /// The event that is the cause of its next step.
     pub(super) cause: u32,
     /// Its next step.
-    pub(super) step: Step,
+    pub(super) step: DeliveryStep,
     /// Whether it gets lost.
     pub(super) lost: bool,
 }
 
 impl Delivery {
-    /// The number of the message.
+    /// Its index in the messages of the trace; see [`Trace::number`].
     pub(super) fn number(&self, trace: &Trace) -> u32 {
         trace.number(self.sequence, self.slot)
     }

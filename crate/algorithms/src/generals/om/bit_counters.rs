@@ -1,0 +1,116 @@
+//! Sixty-four small counters in a few words. Bit i of each word is a binary digit of counter i, so
+//! one addition of a mask counts in all of them at once.
+
+/// Counters with `P` binary digits. The lowest digit is first.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct BitCounters<const P: usize>([u64; P]);
+
+impl<const P: usize> BitCounters<P> {
+    /// A counter with at least this value is full, see [`Self::full`].
+    const HALF: u64 = 1 << (P - 1);
+
+    /// All counters have this value.
+    pub(super) fn all(count: u64) -> Self {
+        Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
+    }
+
+    /// Counters that are full after `need` votes. At most `HALF - 1` votes may follow.
+    pub(super) fn full_with(need: u32) -> Self {
+        Self::all(Self::HALF - u64::from(need).min(Self::HALF))
+    }
+
+    /// Adds one to the counters in the mask.
+    #[inline]
+    pub(super) fn add(&mut self, mask: u64) {
+        let mut carry = mask;
+        for digit in &mut self.0 {
+            (*digit, carry) = (*digit ^ carry, *digit & carry);
+        }
+    }
+
+    /// As [`Self::add`], but stops at the first digit without a carry. That is faster for many
+    /// digits.
+    #[inline]
+    pub(super) fn add_sparse(&mut self, mask: u64) {
+        let mut carry = mask;
+        for digit in &mut self.0 {
+            if carry == 0 {
+                return;
+            }
+            (*digit, carry) = (*digit ^ carry, *digit & carry);
+        }
+    }
+
+    /// The counters that have reached `HALF`.
+    #[inline]
+    pub(super) fn full(&self) -> u64 {
+        self.0[P - 1]
+    }
+
+    /// The counters that are not full, but can be after this many more votes.
+    #[inline]
+    pub(super) fn undecided(&self, votes: u32) -> u64 {
+        self.at_least(Self::HALF as u32 - votes) & !self.full()
+    }
+
+    /// The counters that are at least `need`, which must be below `2 * HALF`.
+    #[inline]
+    fn at_least(&self, need: u32) -> u64 {
+        let digits = self.0.iter().enumerate();
+        // Without a branch, because `need` changes from path to path.
+        digits.fold(u64::MAX, |reached, (index, digit)| {
+            let zero = u64::from(need >> index & 1).wrapping_sub(1);
+            (reached & digit) | ((reached | digit) & zero)
+        })
+    }
+
+    /// The value of one counter.
+    pub(super) fn count(&self, index: u32) -> u64 {
+        let digits = self.0.iter().enumerate();
+        digits.map(|(digit, word)| (word >> index & 1) << digit).sum()
+    }
+}
+
+/// The indices of the bits that are set, ascending.
+pub(super) fn set_bits(mut mask: u64) -> impl Iterator<Item = u32> {
+    std::iter::from_fn(move || {
+        let index = (mask != 0).then(|| mask.trailing_zeros())?;
+        mask &= mask - 1;
+        Some(index)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_counter_counts_its_own_votes() {
+        let masks = [0b1011_u64, 0b0110, u64::MAX, 1 << 63, 0b1010];
+        let mut counters = BitCounters::<4>::all(2);
+        for mask in masks {
+            counters.add(mask);
+        }
+        for index in 0..64 {
+            let votes = masks.iter().filter(|&mask| mask >> index & 1 == 1).count() as u64;
+            assert_eq!(counters.count(index), 2 + votes);
+            assert_eq!(counters.full() >> index & 1 == 1, 2 + votes >= 8);
+            for need in 0..16 {
+                let reached = counters.at_least(need) >> index & 1 == 1;
+                assert_eq!(reached, 2 + votes >= u64::from(need));
+            }
+        }
+        assert_eq!(set_bits(0b1001_0010).collect::<Vec<_>>(), [1, 4, 7]);
+    }
+
+    #[test]
+    fn a_counter_is_full_after_as_many_votes_as_it_needs() {
+        for need in 0..=9 {
+            let mut counters = BitCounters::<4>::full_with(need);
+            for votes in 0..=7 {
+                assert_eq!(counters.full() & 1 == 1, votes >= need, "{votes} of {need}");
+                counters.add(1);
+            }
+        }
+    }
+}
