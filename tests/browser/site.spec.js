@@ -78,11 +78,11 @@ test('the page says so each time that it cannot download a part', async ({ page 
   await expect(page.locator('#panel table').first()).toBeVisible();
   await page.route('**/assets/*.js', (route) => route.abort());
   const notice = page.locator('.notice[data-code=NO_MODULE]');
-  await page.locator('#tab-diagram').click();
+  await page.locator('#tab-many-runs').click();
   await notice.getByRole('button').click();
   await page.locator('#tab-details').click();
   await expect(page.locator('#panel table').first()).toBeVisible();
-  await page.locator('#tab-diagram').click();
+  await page.locator('#tab-many-runs').click();
   await expect(notice).toContainText('Reload the page');
 });
 

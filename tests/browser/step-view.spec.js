@@ -80,14 +80,14 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
   ])) {
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
-      ['three-generals.3', '.world'],
+      ['three-generals.3', '.world > canvas'],
       ['three-generals.4', '#step-view .inbox'],
       ['oral-messages.3', '#step-view .inbox'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
-      // A phone shows one picture at a time.
-      if (width < height) await page.locator('.pictures label').last().click();
+      // A narrow stage shows one picture at a time.
+      await page.locator('.pictures label').last().click();
       await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
   }
