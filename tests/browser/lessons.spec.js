@@ -246,3 +246,32 @@ test('in a frame of any size, the run and the text of a lesson do not overlap', 
   await page.locator('[data-answer=a]').click();
   await expect(page.locator('[data-action=lesson-play]')).toBeVisible();
 });
+
+test('the reader lets two proposers of Paxos outbid each other', async ({ page }) => {
+  await page.goto('./#lesson=paxos.6');
+  const position = page.locator('#timeline [aria-valuetext]');
+  await expect(position).toHaveAttribute('aria-valuetext', /^8 ms/);
+  await page.locator('[data-timeout="2"]').click();
+  await expect(page.locator('.outcome')).toContainText('Not yet', { timeout: 30_000 });
+  await expect(page.locator('[data-timeout="0"]')).toBeDisabled();
+  await page.locator('#timeline').getByRole('button', { name: 'To the start' }).click();
+  while (parseFloat((await position.getAttribute('aria-valuetext')) ?? '') < 18)
+    await page.locator('#timeline').getByRole('button', { name: 'Next event' }).click();
+  await page.locator('[data-timeout="0"]').click();
+  await page.locator('[data-action="to-end"]').click();
+  await expect(page.locator('.outcome')).toContainText('Goal reached');
+});
+
+test('the lying primary of PBFT gives up after three tries', async ({ page }) => {
+  await page.goto('./#lesson=pbft.6');
+  const lies = page.locator('.lies .answer');
+  await expect(lies).toHaveCount(6);
+  await lies.nth(1).click();
+  await expect(lies.nth(1)).toContainText('B');
+  await expect(page.locator('.outcome')).toContainText('Try 2 more');
+  await lies.nth(2).click();
+  await expect(page.locator('.outcome')).toContainText('Try one more');
+  await lies.nth(5).click();
+  await page.locator('[data-action="to-end"]').click();
+  await expect(page.locator('.outcome')).toContainText('It cannot be done');
+});

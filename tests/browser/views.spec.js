@@ -108,3 +108,28 @@ test('Share shows the digest of the run', async ({ page }) => {
   await page.keyboard.press('s');
   await expect(page.getByRole('dialog')).toContainText(`Digest of the run: ${digest}`);
 });
+
+test('in a wide frame, time runs from left to right, and the diagram scrolls that way', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1000, height: 500 });
+  await page.goto(`./embed.html?view=spacetime#${SEVEN}`);
+  const canvas = page.locator('.spacetime canvas');
+  await expect(canvas).toHaveAttribute('data-from', /./);
+  await page.getByRole('button', { name: 'To the start' }).click();
+  await expect(canvas).toHaveAttribute('data-from', '0');
+  const before = await canvas.boundingBox();
+  await page.locator('.canvas-scroll').evaluate((box) => box.scrollBy(600, 0));
+  await expect(canvas).not.toHaveAttribute('data-from', '0');
+  expect(await canvas.boundingBox()).toEqual(before);
+});
+
+test('the reader of a program puts space-time on the stage, and a link keeps that', async ({
+  page,
+}) => {
+  await page.goto('./#v=2&alg=pbft&n=4');
+  await page.locator('[data-layout="spacetime"]').click();
+  await expect(page).toHaveURL(/layout=spacetime/);
+  await page.reload();
+  await expect(page.locator('[data-layout="spacetime"]')).toHaveAttribute('aria-pressed', 'true');
+});

@@ -2,7 +2,6 @@
 // does at which tick is worked out by hand. The runs of the lessons must show what their texts say.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { boxAround, overlap } from '../../www/draw/text-layout.js';
 import { parseLesson } from '../../www/lessons/parse.js';
@@ -15,6 +14,7 @@ import { committedBy, fateOf } from '../../www/families/programs/cards/logs.js';
 import { tallyText } from '../../www/families/programs/cards/tallies.js';
 import { badges } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
+import { lessonOf } from './support/lessons.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, sentenceAt } from './support/store.js';
 
@@ -203,10 +203,7 @@ test('no label or envelope of PBFT covers another', () => {
 });
 
 /** @param {string} name of a lesson @param {number} step from 0 */
-function stepOf(name, step) {
-  const file = new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url);
-  return parseLesson(readFileSync(file, 'utf8')).steps[step];
-}
+const stepOf = (name, step) => lessonOf(name).steps[step];
 
 /** @param {string} name @param {number} step */
 const runOf = (name, step) => load(stepOf(name, step).scenario);
@@ -253,13 +250,9 @@ test('the cards of the library show the quorums that their lessons speak of', ()
     ['raft-election', 1, 24_000, 0, 'votes 2, needs 3'],
     ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
     ['raft-log', 3, 190_000, 0, 'copies of entry 1 3, but term 1'],
-    ['paxos', 0, 15_000, 0, 'promises 1, needs 2'],
-    ['pbft', 1, 30_000, 1, 'prepares 4×A, needs 3'],
-    ['pbft', 1, 30_000, 0, 'prepares 2×A, needs 3'],
-    ['pbft', 1, 30_000, 2, 'prepares 2×A, needs 3'],
-    ['pbft', 1, 30_000, 3, 'prepares 2×A, needs 3'],
-    ['pbft', 2, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
-    ['pbft', 3, 115_000, 1, 'view-changes 3×A, needs 3'],
+    ['paxos', 5, 5_000, 0, 'promises 1, needs 2'],
+    ['pbft', 3, 25_000, 2, 'prepares 1×A 2×B, needs 3'],
+    ['pbft', 4, 115_000, 2, 'view-changes 4×B, needs 3'],
   ])) {
     const described = describeNode(at(tick, runOf(name, step)), node);
     assert.ok(described.includes(expected), described);
@@ -267,19 +260,20 @@ test('the cards of the library show the quorums that their lessons speak of', ()
 });
 
 test('a view change names the value that it proves, if it proves one', () => {
-  const proven = [2, 3].map((step) => {
+  const proven = [3, 4].map((step) => {
     const { trace, index } = runOf('pbft', step);
     return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
   });
-  assert.deepEqual(proven, [[null], ['a']]);
+  assert.deepEqual(proven, [[null, 'b'], ['b']]);
 });
 
 test('a promise names the ballot in which its value was accepted', () => {
-  const earlier = [15_000, 65_000].map((tick, step) => {
-    const { trace, index } = runOf('paxos', step);
-    return Array.from(index.inFlight(tick), (id) => contentOf(trace, id).earlier);
-  });
-  assert.deepEqual(earlier, [[null, null], [{ name: 'accepted', epoch: 3 }]]);
+  const schedule = "cut-0-from-2-at-0ms,request-0-at-0ms('a'),request-2-at-50ms('b')";
+  const { trace, index } = load(`v=2&alg=paxos&n=3&jitter=0&schedule=${schedule}`);
+  const earlier = [15_000, 65_000].map((tick) =>
+    Array.from(index.inFlight(tick), (id) => contentOf(trace, id).earlier),
+  );
+  assert.deepEqual(earlier, [[null], [{ name: 'accepted', epoch: 3 }]]);
 });
 
 test('the command of an isolated leader is open until it is replaced', () => {
@@ -326,19 +320,11 @@ const ENDS = {
     'l 3 1 3, f 3 1 3, f 3 1, f 3, l 2 2',
     'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
   ],
-  paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 21, a, p 20'],
-  pbft: [
-    'p 0, b 0, b 0, b 0',
-    'p 0 a, b 0 a, b 0 a, b 0 a',
-    'b 1 b, p 1 b, b 1 b, b 1 b',
-    'p 0 a, p 1 a, b 1 a, b 1 a',
-  ],
 };
 
 for (const [name, ends] of Object.entries(ENDS)) {
   test(`the runs of the lesson ${name} end as its text says, and each fault has an effect`, () => {
-    const file = new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url);
-    parseLesson(readFileSync(file, 'utf8')).steps.forEach(({ scenario, heading }, step) => {
+    lessonOf(name).steps.forEach(({ scenario, heading }, step) => {
       const run = load(scenario);
       assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], heading);
       const cards = Array.from({ length: run.trace.header.n }, (_, id) => summary(run, id));

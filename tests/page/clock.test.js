@@ -7,14 +7,19 @@ import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
 import { play } from './support/player.js';
 
 test('with reduced motion, the picture changes only every 800 ms', () => {
+  const ms = 12_000;
   /** @type {string[]} */
   const shown = [];
   play('v=2&alg=om&n=7&t=2&rule=flat', {
-    ms: 4200,
+    ms,
     reducedMotion: true,
     onFrame: (store) => shown.push(`${store.state().now} ${store.state().entry}`),
   });
-  assert.equal(new Set(shown).size, 6, 'the start and five steps in four seconds');
+  const frame = ms / shown.length;
+  const changes = [...shown.keys()].filter((i) => i > 0 && shown[i] !== shown[i - 1]);
+  assert.ok(changes.length >= 5, `${changes.length} changes`);
+  for (let i = 1; i < changes.length; i++)
+    assert.ok((changes[i] - changes[i - 1] + 1) * frame >= 800, `frame ${changes[i]}`);
 });
 
 test('while it plays, at most one sentence in a second and a half is read aloud', () => {

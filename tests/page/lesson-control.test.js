@@ -2,7 +2,6 @@
 // has left.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -16,9 +15,8 @@ import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { createComputeRuns } from '../../www/store/commands/worlds.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { ask, describe, parse, run } from './support/core.js';
+import { lessonOf, lessonText } from './support/lessons.js';
 import { createDocuments } from '../../www/platform/documents.js';
-
-const TEXT = new URL('../../www/content/lessons/en/three-generals.md', import.meta.url);
 
 /** An open lesson, whose engine answers when the test says so.
  * @param {(notify: () => void) => void} [schedule] */
@@ -31,7 +29,7 @@ function openLesson(schedule = () => {}) {
   });
   /** @type {string[]} */
   const opened = [];
-  const lesson = parseLesson(readFileSync(TEXT, 'utf8'));
+  const lesson = lessonOf('three-generals');
   const go = (/** @type {number} */ step) =>
     store.dispatch({
       type: 'lesson',
@@ -123,7 +121,7 @@ test('a reader who goes to the end before the answer came stays there', async ()
 });
 
 test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {
-  const text = readFileSync(new URL('lottery.md', TEXT), 'utf8');
+  const text = lessonText('lottery');
   /** @param {number} step @param {boolean} reducesMotion */
   async function plays(step, reducesMotion) {
     let isPlaying = false;
@@ -162,8 +160,7 @@ function lessonPage() {
     ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
   });
   const progress = createProgress(createDocuments(null));
-  const loadLesson = async (/** @type {string} */ name) =>
-    parseLesson(readFileSync(new URL(`${name}.md`, TEXT), 'utf8'));
+  const loadLesson = async (/** @type {string} */ name) => lessonOf(name);
   const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion: () => true });
   const control = createControl(store, { commands, progress, opener, names: [], firstRun: '' });
   async function settle() {

@@ -2,36 +2,29 @@
 // about their runs. lessons.test.js checks the answers that the core computes.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
-import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { changedLesson } from '../../www/store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { parseTime } from '../../www/trace/time.js';
 import { ask, run } from './support/core.js';
+import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
 import { load, sentenceAt } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
 import { cardOf } from '../../www/families/programs/cards/content.js';
 import { versionLetter } from '../../www/families/payments/names.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
-/** @param {string} name */
-const textOf = (name, language = 'en') =>
-  readFileSync(
-    new URL(`../../www/content/lessons/${language}/${name}.md`, import.meta.url),
-    'utf8',
-  );
 /** @param {string} name @param {number} step from 0 */
-const scenarioOf = (name, step) => parseLesson(textOf(name)).steps[step].scenario;
+const scenarioOf = (name, step) => lessonOf(name).steps[step].scenario;
 /** @param {string | null} text */
 const measuresOf = (text) => run(text ?? '').report.measures;
 
 /** @param {string} name of a lesson @param {number[]} numbers that it has in every language */
 function assertStates(name, ...numbers) {
   for (const language of Object.keys(LANGUAGES)) {
-    const prose = textOf(name, language).replace(/^::.*$|`.*?`/gm, '');
+    const prose = lessonText(name, language).replace(/^::.*$|`.*?`/gm, '');
     const found = prose.replace(/(\d)[,.](\d{3})/g, '$1$2').match(/\d+/g) ?? [];
     for (const number of numbers)
       assert.ok(found.map(Number).includes(number), `${language}/${name} lacks ${number}`);
@@ -76,7 +69,7 @@ test('there is no formula for runs that do not meet its assumptions', () => {
 });
 
 test('the merchant needs three confirmations, by the runs and by the formula', () => {
-  const { goal, scenario } = parseLesson(textOf('attacks')).steps[2];
+  const { goal, scenario } = lessonOf('attacks').steps[2];
   for (const confirmations of [2, 3]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
     assert.equal(found.answer, confirmations === 3 ? 'yes' : 'no');
@@ -104,12 +97,11 @@ const runOf = (name, step) => load(withoutMoment(scenarioOf(name, step)).plain);
 /** The ticks at which the remarks of a step begin. @param {string} name @param {number} step */
 function momentsOf(name, step) {
   const { ticks } = runOf(name, step).trace.header;
-  return parseLesson(textOf(name)).steps[step].remarks.map(({ from }) => from ?? ticks);
+  return lessonOf(name).steps[step].remarks.map(({ from }) => from ?? ticks);
 }
 
 test('each remark is shown at some moment of a run of its step', () => {
-  const files = readdirSync(new URL('../../www/content/lessons/en/', import.meta.url));
-  const steps = files.flatMap((file) => parseLesson(textOf(file.slice(0, -3))).steps);
+  const steps = lessonNames().flatMap((name) => lessonOf(name).steps);
   for (const { scenario, show, remarks, question, heading } of steps) {
     const { plain } = withoutMoment(scenario);
     const texts = show.worlds.map((world) => worldScenario(plain, world));
@@ -183,7 +175,7 @@ test('the merchant ships, and the run of the double spend stops at the reversal'
 
 test('while a remark is read, the block tree already shows what it tells', () => {
   const run = runOf('attacks', 0);
-  const { remarks, show } = parseLesson(textOf('attacks')).steps[0];
+  const { remarks, show } = lessonOf('attacks').steps[0];
   const lesson = changedLesson(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
   const shown = momentsOf('attacks', 0).map(
@@ -226,7 +218,7 @@ test('the neighbours hold the values that the remarks name, and the student can 
 });
 
 test('seven liars are the fewest that keep 25 neighbours apart in half of the runs', () => {
-  const { goal, scenario } = parseLesson(textOf('neighbours')).steps[5];
+  const { goal, scenario } = lessonOf('neighbours').steps[5];
   const reached = [3, 4, 5, 6, 7].map((t) => ask(goal?.want ?? '', withParams(scenario, { t })));
   assert.equal(reached.map(({ answer }) => answer).join(), 'no,no,no,no,yes');
 });
@@ -261,7 +253,7 @@ test('the generals decide what the remarks say', () => {
 
 test('a node of Raft leads when a remark on it says so', () => {
   const found = ['raft-election', 'raft-log'].flatMap((name) =>
-    parseLesson(textOf(name)).steps.flatMap(({ remarks, scenario }, step) =>
+    lessonOf(name).steps.flatMap(({ remarks, scenario }, step) =>
       remarks
         .filter(({ node, text }) => node !== null && /leads|elected|make node/.test(text))
         .map(({ node, from, text }) => {
@@ -289,7 +281,7 @@ test('two of four nodes of Raft never elect a leader, and three of five do', () 
 });
 
 test('the liar of the first program withholds the message that the remark names', () => {
-  const { question, scenario } = parseLesson(textOf('own-rule')).steps[0];
+  const { question, scenario } = lessonOf('own-rule').steps[0];
   const { report } = run(ask(question?.ask ?? '', scenario).scenario ?? '');
   assert.equal(paramsOf(report.scenario).schedule, 'drop-0-to-1-msg-1');
   assert.deepEqual(report.decisions.slice(1), ['a', 'b', 'b']);

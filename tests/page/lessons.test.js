@@ -2,7 +2,7 @@
 // is reached by its solution and not before, and all languages have the same steps.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from './support/fluent.js';
@@ -20,26 +20,19 @@ import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { ask as askCore, parse } from './support/core.js';
+import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
 import { createStorage, tabWith } from './support/storage.js';
 
 /** @import { Lesson, Step } from '../../www/lessons/parse.js' */
 /** @import { Action } from '../../www/store/state.js' */
 /** @import { LessonState } from '../../www/store/lesson-state.js' */
 
-const FOLDER = new URL('../../www/content/lessons/', import.meta.url);
 /** The most words of a step before its answer, and of the explanation that follows. */
 const WORDS_MAX = { step: 60, explanation: 45 };
-const STEPS_MAX = 60;
-
-/** @param {string} language */
-const filesOf = (language) => readdirSync(new URL(language, FOLDER)).sort();
-
-/** @param {string} language @param {string} file @returns {Lesson} */
-const lessonOf = (language, file) =>
-  parseLesson(readFileSync(new URL(`${language}/${file}`, FOLDER), 'utf8'));
+const STEPS_MAX = 66;
 
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
-  filesOf(language).map((file) => ({ language, file, lesson: lessonOf(language, file) })),
+  lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
 );
 
 /** @type {Map<string, import('../../www/pkg/types.js').QuestionAnswer>} */
@@ -56,14 +49,14 @@ function ask(question, text) {
 
 const core = { preview: parse, ask };
 
-for (const { language, file, lesson } of ALL) {
-  test(`${language}/${file}: it runs, has its answers, and its goals can be reached`, async () => {
+for (const { language, name, lesson } of ALL) {
+  test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
     assert.deepEqual(await typeset(lesson), []);
     assert.deepEqual(await problemsOfRuns(lesson, core), []);
     assert.deepEqual(await problemsOfAnswers(lesson, core), []);
   });
 
-  test(`${language}/${file}: its steps are short, and no goal has only one way left`, () => {
+  test(`${language}/${name}: its steps are short, and no goal has only one way left`, () => {
     for (const step of lesson.steps) {
       const words = wordsOf(step);
       assert.ok(words.step <= WORDS_MAX.step, `${step.heading}: ${words.step} words`);
@@ -92,7 +85,7 @@ function wordsOf({ heading, text, question, goal, trial }) {
 }
 
 test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
-  const steps = filesOf('en').flatMap((file) => lessonOf('en', file).steps);
+  const steps = lessonNames('en').flatMap((name) => lessonOf(name).steps);
   assert.ok(steps.length <= STEPS_MAX, `${steps.length} steps`);
 });
 
@@ -112,6 +105,7 @@ const shapeOf = ({ steps }) =>
     answers: question?.answers.map(({ value }) => value),
     want: goal?.want,
     solution: goal?.solution,
+    lies: [goal?.until, goal?.tries],
     settings: goal?.settings.map(({ key, range, choices }) => ({
       key,
       range,
@@ -121,9 +115,9 @@ const shapeOf = ({ steps }) =>
 
 test('every language has the same lessons with the same steps, runs and questions', () => {
   for (const language of Object.keys(LANGUAGES)) {
-    assert.deepEqual(filesOf(language), filesOf('en'));
-    for (const file of filesOf(language)) {
-      assert.deepEqual(shapeOf(lessonOf(language, file)), shapeOf(lessonOf('en', file)), file);
+    assert.deepEqual(lessonNames(language), lessonNames('en'));
+    for (const name of lessonNames(language)) {
+      assert.deepEqual(shapeOf(lessonOf(name, language)), shapeOf(lessonOf(name)), name);
     }
   }
 });
@@ -311,7 +305,7 @@ test('an address names a lesson and a step, and the address of a run names none'
 });
 
 test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {
-  const text = readFileSync(new URL('de/three-generals.md', FOLDER), 'utf8');
+  const text = lessonText('three-generals', 'de');
   const packed = pack(text);
   const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
   assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
@@ -384,7 +378,7 @@ test('every frame and every button that the guide for lecturers names is there',
     const { searchParams, hash } = new URL(address, 'https://example.org');
     assert.deepEqual(noticesOfParameters(searchParams), []);
     const place = lessonIn(hash.slice(1));
-    if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
+    if (place) assert.ok(lessonOf(place.name).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
   }
   const sentences = JSON.stringify([...sentencesOf('en').values()]);

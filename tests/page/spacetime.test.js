@@ -1,44 +1,47 @@
-// The space-time view of real runs: heights lead back to their moments, every message has an arrow,
-// 100,000 messages are counted instead, and the causes of a decision are marked.
+// The space-time diagram of real runs, in the panel and on the stage: places lead back to their
+// moments, every message has an arrow, 100,000 messages are counted instead, and phases have names.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { decode } from '../../www/trace/decode.js';
 import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { drawSpacetime, lineOf, messagesIn } from '../../www/views/spacetime/draw.js';
+import { lineOf, messagesIn, pointOn } from '../../www/views/spacetime/arrows.js';
+import { drawSpacetime, hitTest, nodePoint } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
-import { nextMessage, hitTest } from '../../www/views/spacetime/view.js';
-import { run } from './support/core.js';
+import { phasesOf } from '../../www/views/spacetime/phases.js';
+import { nextMessage } from '../../www/views/spacetime/view.js';
+import * as stage from './support/stage.js';
+import { load } from './support/store.js';
 
 /** @import { TimeScaleKind } from '../../www/trace/time-scale.js' */
 
 const SIZE = { width: 520, height: 700 };
+const WIDE = { width: 900, height: 500 };
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 const VOTE = 'v=2&alg=neighbours&n=9&graph=random&t=2&strategy=silent&loss=0.2';
 
 /** @param {string} text */
 function sceneOf(text) {
-  const trace = decode(run(text).buffer);
+  const run = load(text);
   return {
-    trace,
-    index: indexTrace(trace),
-    now: trace.header.ticks,
+    run,
+    trace: run.trace,
+    index: run.index,
+    now: run.trace.header.ticks,
     selection: null,
     hover: null,
   };
 }
 
-/** @param {ReturnType<typeof sceneOf>} scene @param {TimeScaleKind} by @param {number} [zoom] */
-const whole = (scene, by, zoom = zoomToFit(scene, SIZE, by)) =>
-  layOutSpacetime(scene, SIZE, { by, zoom, scrolled: 0 });
+/** @param {ReturnType<typeof sceneOf>} scene @param {TimeScaleKind} by */
+const whole = ({ run }, by, size = SIZE, zoom = zoomToFit(run, size, by)) =>
+  layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
 
 /** @param {Parameters<typeof drawSpacetime>[1]} scene
  * @param {Parameters<typeof drawSpacetime>[2]} layout */
 function draw(scene, layout) {
-  const { pen, tree } = svgPen(SIZE, LIGHT);
+  const { pen, tree } = svgPen(layout.size, LIGHT);
   drawSpacetime(pen, scene, layout);
   return serialize(tree);
 }
@@ -74,30 +77,48 @@ test('by events every tick with a row is one step', () => {
   );
 });
 
-test('if the whole run is visible, every message has an arrow that goes downward', () => {
-  const scene = sceneOf(SEVEN);
-  for (const by of TIME_SCALES) {
-    const layout = whole(scene, by);
-    const ids = messagesIn(scene, layout) ?? [];
-    assert.deepEqual(
-      [...ids].sort((a, b) => a - b),
-      Array.from({ length: 156 }, (_, id) => id),
-    );
-    for (const id of ids) {
-      const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
-      assert.ok(y2 > y1 && x1 !== x2);
-      assert.ok([x1, x2].every((x) => x > layout.left && x < SIZE.width));
+for (const { size, time, lanes } of /** @type {const} */ ([
+  { size: SIZE, time: 'y', lanes: 'x' },
+  { size: WIDE, time: 'x', lanes: 'y' },
+])) {
+  test(`in ${size.width} x ${size.height}, every message has an arrow along ${time}`, () => {
+    const scene = sceneOf(SEVEN);
+    for (const by of TIME_SCALES) {
+      const layout = whole(scene, by, size);
+      const ids = messagesIn(scene, layout) ?? [];
+      assert.deepEqual(
+        [...ids].sort((a, b) => a - b),
+        Array.from({ length: 156 }, (_, id) => id),
+      );
+      for (const id of ids) {
+        const { start, end } = lineOf(scene, layout, id);
+        assert.ok(end[time] > start[time] && end[lanes] !== start[lanes]);
+        assert.ok([start, end].every(({ x, y }) => x < size.width && y < size.height));
+      }
+      const text = draw(scene, layout);
+      assert.equal(text.match(/data-message=/g)?.length, 156);
+      assert.doesNotMatch(text, /NaN|undefined|Infinity/);
     }
-    const text = draw(scene, layout);
-    assert.equal(text.match(/data-message=/g)?.length, 156);
-    assert.doesNotMatch(text, /NaN|undefined|Infinity/);
-  }
-});
+  });
+
+  test(`in ${size.width} x ${size.height}, arrows and nodes are found where they are`, () => {
+    const scene = sceneOf(SEVEN);
+    const layout = whole(scene, 'events', size, 1);
+    for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
+      const points = [0.3, 0.5, 0.7].map((share) => pointOn(lineOf(scene, layout, id), share));
+      assert.ok(
+        points.some((point) => hitTest(scene, layout, point)?.id === id),
+        String(id),
+      );
+    }
+    assert.deepEqual(hitTest(scene, layout, nodePoint(layout, 4)), { kind: 'node', id: 4 });
+  });
+}
 
 test('only what is in the window is drawn', () => {
   const scene = sceneOf(SEVEN);
   const { messages } = scene.trace;
-  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
+  const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
   const seen = new Set(messagesIn(scene, layout));
   for (let id = 0; id < messages.length; id++) {
     const inside = messages.departed[id] <= layout.until && messages.arrived[id] > layout.from;
@@ -113,7 +134,7 @@ test('100,000 messages are counted, and drawn as arrows after zooming in', () =>
   assert.equal(messagesIn(scene, layout), null);
   const text = draw(scene, layout);
   assert.match(text, /About [\d,]{7} messages, too many to draw/);
-  const close = messagesIn(scene, whole(scene, 'events', 0));
+  const close = messagesIn(scene, whole(scene, 'events', SIZE, 0));
   assert.ok(close && close.length < 100);
 });
 
@@ -126,14 +147,15 @@ test('a message that is on its way at the end is not crossed out', () => {
 
 test('lies, silence and loss are marked', () => {
   const lies = sceneOf(SEVEN);
-  assert.match(draw(lies, whole(lies, 'time')), new RegExp(`${LIGHT.violated}"[^>]*dasharray`));
+  const dashed = draw(lies, whole(lies, 'time')).match(/stroke-dasharray/g);
+  assert.equal(dashed?.length, lies.index.lies.length);
   const lossy = sceneOf(VOTE);
   const { header, messages } = lossy.trace;
   const count = (/** @type {string} */ name) =>
     Array.from(messages.outcome).filter((outcome) => header.outcomes[outcome] === name).length;
   assert.ok(count('lost') > 0 && count('withheld') > 0);
   const layout = layOutSpacetime(
-    lossy,
+    lossy.run,
     { width: 520, height: 4000 },
     { by: 'time', zoom: -1, scrolled: 0 },
   );
@@ -144,17 +166,8 @@ test('lies, silence and loss are marked', () => {
   assert.ok(silent.slice(0, 50).every((id) => drawn.has(id)));
 });
 
-test('arrows and nodes are found where they are drawn, and keys move between arrows', () => {
+test('keys move from arrow to arrow', () => {
   const scene = sceneOf(SEVEN);
-  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
-  for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
-    const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
-    const found = [0.3, 0.5, 0.7].map(
-      (u) => hitTest(scene, layout, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
-    );
-    assert.ok(found.includes(id), String(id));
-  }
-  assert.deepEqual(hitTest(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
   const start = nextMessage({ ...scene, now: 0 }, 1);
   assert.equal(start, 0);
   const walk = [Number(start)];
@@ -167,16 +180,56 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
   assert.equal(back, walk[154]);
 });
 
-test('a message with a kind has a label once it is sent, and equal labels do not crowd', () => {
-  const py = `def start(me):
-    if me.id == 0: me.broadcast(kind='ping')
-def receive(me, message):
-    if me.id == 3: me.send(0, kind='pong')`;
-  const scene = sceneOf(`v=2&alg=program&n=4&py=${encodeURIComponent(py)}`);
-  const labels = (/** @type {number} */ tick) =>
-    draw({ ...scene, now: tick }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
-  assert.deepEqual(labels(0), ['ping']);
-  assert.deepEqual(labels(scene.now), ['ping', 'pong']);
+const PBFT = 'v=2&alg=pbft&n=4&jitter=0&inputs=a,a,a,a';
+
+/** @param {string} text @param {number} now @param {{ width: number, height: number }} [size] */
+const onStage = (text, now, size) =>
+  stage.draw(stage.sceneAt(load(text), { now, stage: { layout: 'spacetime' } }), size);
+
+/** The halo of a text is hidden from readers, and is left out.
+ * @param {string} svg @returns {string[]} */
+const textsIn = (svg) =>
+  Array.from(svg.matchAll(/(?<!aria-hidden="true")>([^<]+)<\/text>/g), ([, text]) => text);
+
+test('PBFT has the three phases of its paper, also if delays vary', () => {
+  const phases = phasesOf(load(PBFT)).map(({ name, from, until }) => [name, from, until]);
+  assert.deepEqual(phases, [
+    ['pre-prepare', 0, 10_000],
+    ['prepare', 10_000, 20_000],
+    ['commit', 20_000, 30_000],
+  ]);
+  assert.deepEqual(
+    phasesOf(load(PBFT.replace('jitter=0', 'jitter=0.2'))).map(({ name }) => name),
+    ['pre-prepare', 'prepare', 'commit'],
+  );
+});
+
+test('the stage shows only the past, with the tally of each node', () => {
+  const shown = (/** @type {number} */ now) =>
+    textsIn(onStage(PBFT, now).text).filter((text) => /prepare$|commit|×|decides/.test(text));
+  assert.deepEqual(shown(5_000), ['pre-prepare']);
+  // Each backup has its own prepare and that of the primary.
+  assert.deepEqual(shown(15_000), ['pre-prepare', 'prepare', '2×A', '2×A', '2×A']);
+  assert.equal(shown(30_000).filter((text) => text === 'decides A').length, 4);
+  assert.equal(onStage(PBFT, 5_000).text.match(/data-message=/g)?.length, 6);
+});
+
+test('on the stage, the window of a long run follows the playhead, and the nodes stay', () => {
+  const text = 'v=2&alg=raft&n=5&until=2s';
+  const { trace, index } = load(text);
+  const frames = [0.3, 0.6, 0.9].map((share) => {
+    const now = trace.messages.departed[Math.floor(share * trace.messages.length)] + 1;
+    const frame = onStage(text, now, { width: 390, height: 300 });
+    for (const id of index.inFlight(now)) assert.ok(frame.text.includes(`data-message="${id}"`));
+    assert.ok(!frame.text.includes('data-message="0"'));
+    assert.doesNotMatch(frame.text, /NaN|undefined|Infinity/);
+    return frame;
+  });
+  assert.deepEqual(frames[0].layout.nodes, frames[2].layout.nodes);
+});
+
+test('a link cannot put space-time on a stage that has no button for the way back', () => {
+  assert.equal(onStage(SEVEN, 0).isSpacetime, false);
 });
 
 test('the steps of a counterexample happen at the height of their sentences', () => {
@@ -188,9 +241,9 @@ test('the steps of a counterexample happen at the height of their sentences', ()
     { ...step, tick: departed[1], message: 1, top: 150 },
     { ...step, tick: arrived[0], message: 0, top: 400 },
   ];
-  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
+  const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
   const [first, second] = [0, 1].map((id) => lineOf(scene, layout, id));
-  assert.deepEqual([first.y1, second.y1, first.y2], [100, 150, 400]);
+  assert.deepEqual([first.start.y, second.start.y, first.end.y], [100, 150, 400]);
   assert.equal(Math.round(layout.moment(400)), arrived[0]);
   assert.doesNotMatch(draw(scene, layout), /NaN|undefined|Infinity/);
 });

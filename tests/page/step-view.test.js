@@ -3,13 +3,11 @@
 // texts.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { treePicture } from '../../www/families/generals/tree.js';
 import { readLesson } from '../../www/lessons/check.js';
-import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { storyOf } from '../../www/views/story/shown.js';
 import { changedLesson, SHOW_ALL } from '../../www/store/lesson-state.js';
@@ -21,15 +19,13 @@ import { arrowsOf } from '../../www/families/generals/camps/arrows.js';
 import { hasSameInbox } from '../../www/families/generals/worlds/parts.js';
 import { violationIn } from '../../www/views/worlds.js';
 import { ask, parse, reportTree } from './support/core.js';
+import { lessonOf } from './support/lessons.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, sentenceAt } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @param {string} name */
-const stepsOf = (name) =>
-  parseLesson(
-    readFileSync(new URL(`../../www/content/lessons/en/${name}.md`, import.meta.url), 'utf8'),
-  ).steps;
+const stepsOf = (name) => lessonOf(name).steps;
 
 const [, , RULES] = stepsOf('three-generals');
 const [, SEVEN, GROWING, FLAT, SIX, PAIRS] = stepsOf('oral-messages');

@@ -6,6 +6,7 @@ import { t } from '../i18n/index.js';
 import { isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/link.js';
+import { groupBy } from '../trace/binary-search.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -28,19 +29,35 @@ import { THEMES } from './theme.js';
 
 /** These algorithms have a button of their own. */
 const MAIN = ['om', 'neighbours', 'lottery'];
-/** These are the first in the menu of the others. */
-const FAMOUS = ['raft', 'paxos', 'pbft'];
+/** The groups in the menu of the others. An algorithm that is in none comes last. */
+const GROUPS = {
+  replication: ['raft', 'paxos', 'pbft'],
+  liars: [
+    'signed-messages',
+    'dolev-strong',
+    'eig',
+    'phase-king',
+    'consistency',
+    'reliable-broadcast',
+  ],
+  crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
+};
+const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
 /** "Write your own" leads to these. */
 const OWN = ['program', 'missing-line'];
 
 /** The first example of each algorithm whose family the page has, in the order of the header. */
-const OPENINGS = [...new Set([...MAIN, ...FAMOUS, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
+const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
   .filter((name) => !OWN.includes(name))
   .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? [])
   .filter(({ family }) => family in FAMILIES);
 
 /** The scenario that the page shows if nobody asks for another one. */
 export const FIRST_RUN = OPENINGS[0].text;
+
+/** @param {Example} example @returns {string} */
+const groupOf = ({ algorithm }) =>
+  Object.entries(GROUPS).find(([, names]) => names.includes(algorithm))?.[0] ?? 'rest';
 
 /** @param {string} current the name of an algorithm @param {Commands} commands */
 function algorithms(current, { openRun }) {
@@ -52,9 +69,13 @@ function algorithms(current, { openRun }) {
   const others = OPENINGS.filter((example) => !isMain(example));
   const label = html`<span class="wide-only">${t('header-others')}</span>
     <span class="narrow-only">${t('header-others.short')}</span>${icons.chevron}`;
+  const groups = [...groupBy(others, groupOf)].map(
+    ([name, examples]) =>
+      html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(button)}`,
+  );
   const isCurrent = others.some(({ algorithm }) => algorithm === current);
   return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(button)}
-    ${menu({ id: 'algorithms', label, isCurrent }, others.map(button))}</nav>`;
+    ${menu({ id: 'algorithms', label, isCurrent }, groups)}</nav>`;
 }
 
 /** @param {string} name @param {unknown} choices @param {(value: string) => void} choose */

@@ -158,6 +158,7 @@ async function problemOfGoal(goal, scenario, core) {
   if (settings.length > 0 && !isWithinReach(goal))
     return t('lesson-problem-out-of-reach', { solution });
   if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
+  if (goal.tries) return null;
   const solved = await core.ask(want, withSettings(scenario, paramsOf(solution)));
   if (solved.answer === 'yes') return null;
   return t('lesson-problem-not-reached', { solution });

@@ -1,7 +1,7 @@
 // What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
-import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
+import { listOf, paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { current } from '../store/history.js';
 import { typeset } from '../markdown/parse.js';
@@ -163,6 +163,14 @@ async function attempt(store, commands, step, { value }) {
   store.dispatch({ type: 'lesson', change: { attempts, ...(isLast ? end : {}) } });
 }
 
+/** Counts a try of a goal, unless the reader has had these lies before.
+ * @param {LessonState['attempts']} attempts @param {Record<string, string>} settings */
+function withAttempt(attempts, { schedule }) {
+  const value = listOf(schedule).sort().join();
+  const isNew = value !== '' && attempts.every((one) => one.value !== value);
+  return isNew ? [...attempts, { value, fails: [] }] : attempts;
+}
+
 /** @param {State} state @param {readonly string[]} names @returns {string | null} */
 function nextLesson(state, names) {
   const index = names.indexOf(state.lesson?.name ?? '');
@@ -237,7 +245,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     await showAnswer(found.scenario ?? changed, found.runs);
     if (hasMovedOn(tried)) return;
-    update({ runSets: found.runs, answer: found.answer, phase: isReached ? 'playing' : 'trying' });
+    const attempts = withAttempt(state().attempts, settings);
+    const isOver = isReached || attempts.length >= (goal.tries || Infinity);
+    const phase = isOver ? 'playing' : 'trying';
+    update({ runSets: found.runs, answer: found.answer, attempts, phase });
   }
 
   /** Finds out whether what the reader did at the nodes reaches the goal. Its run plays meanwhile.
@@ -253,12 +264,14 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update(found.answer === 'yes' ? { answer: found.answer } : { phase: 'trying' });
   }
 
-  /** The solution of a goal, or in a trial the next choice that was not tried. */
+  /** The solution of a goal, its end if it has none, or in a trial the next untried choice. */
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
     if (next) return attempt(store, commands, step(), next);
-    return change(paramsOf(step().goal?.solution ?? ''));
+    if (!step().goal?.tries) return change(paramsOf(step().goal?.solution ?? ''));
+    update({ answer: 'no' });
+    return finishStep(store, opener, progress);
   }
 
   store.subscribe((now, before) => {

@@ -15,17 +15,19 @@ import { lieIn, listOf } from '../trace/scenario.js';
 /** @import { State } from '../store/state.js' */
 /** @import { MessageGroup, PendingMessage } from '../store/fault-schedule.js' */
 /** @import { LessonControl } from './control.js' */
+/** @import { Goal } from './parse.js' */
 
 /** @param {Store} store @param {LessonControl} control
- * @returns {(state: State) => unknown} the messages, and how many lies there are */
+ * @returns {(state: State, goal: Goal) => unknown} the messages, and how many lies there are */
 export function createLies(store, control) {
   /** The buttons stay while the next run is computed. @type {Run | null} */
   let run = null;
 
-  /** @param {string[]} lies @param {PendingMessage} message */
-  function flip(lies, { target, says, isChosen }) {
+  /** @param {Run} now @param {string[]} lies @param {PendingMessage} message */
+  function flip({ trace: { header } }, lies, { target, says, isChosen }) {
+    const opposite = header.values.find((value) => value !== says) ?? says;
     const others = lies.filter((lie) => lieIn(lie)?.target !== target);
-    const next = isChosen ? others : [...others, lieEntry(target, says === 'a' ? 'r' : 'a')];
+    const next = isChosen ? others : [...others, lieEntry(target, opposite)];
     control.change({ schedule: next.join(',') });
   }
 
@@ -36,7 +38,7 @@ export function createLies(store, control) {
     const buttons = group.lines.map((line) => {
       const label = html`<span>${name(line.to)}</span> ${valueLabel(header, header.values.indexOf(line.says))}`;
       return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
-        flip(lies, line),
+        flip(now, lies, line),
       );
     });
     return html`<fieldset class="lie-form">
@@ -44,13 +46,15 @@ export function createLies(store, control) {
       <ul class="answers">${buttons}</ul></fieldset>`;
   }
 
-  return (state) => {
+  return (state, { until = Infinity }) => {
     run = (state.phase === 'ready' ? store.run() : null) ?? run;
     if (!run || !state.lesson) return nothing;
     const now = run;
     const { settings } = state.lesson;
     const lies = listOf(settings.schedule);
-    const groups = now.trace.header.faulty.flatMap((node) => pendingMessages(now, node, 0));
+    const groups = now.trace.header.faulty
+      .flatMap((node) => pendingMessages(now, node, 0))
+      .filter(({ tick }) => tick <= until);
     return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };

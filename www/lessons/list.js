@@ -5,12 +5,21 @@ import { html } from 'lit';
 import { language, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
+import { withPrograms } from './programs.js';
 
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
 const FILES = /** @type {Record<string, () => Promise<string>>} */ (
   import.meta.glob('../content/lessons/*/*.md', { query: '?raw', import: 'default' })
+);
+
+const PROGRAMS = /** @type {Record<string, string>} */ (
+  import.meta.glob('../content/lesson-programs/*.py', {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  })
 );
 
 /** @param {string} tag of a language @param {string} name */
@@ -39,8 +48,10 @@ export const SUCCESSORS = new Map([
 ]);
 
 /** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
-export const loadLesson = async (name) =>
-  parseLesson(await (fileOf(language, name) ?? fileOf('en', name))());
+export async function loadLesson(name) {
+  const text = await (fileOf(language, name) ?? fileOf('en', name))();
+  return parseLesson(withPrograms(text, (file) => PROGRAMS[`../content/lesson-programs/${file}`]));
+}
 
 /** @param {Progress} progress @param {(name: string) => void} open */
 export async function lessonList(progress, open) {

@@ -198,19 +198,25 @@ const choices = ({ key, choices: all }, now, control) =>
   )}</ul>`;
 
 /** @param {Goal} goal @param {LessonState} lesson @param {boolean} tried */
-function goalStatus({ reached }, { phase, problem }, tried) {
-  if (phase === 'done') return outcome(true, t('lesson-reached'), drawText(reached));
+function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tried) {
+  const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
+  if (phase === 'done') return outcome(true, title, drawText(reached));
   if (phase === 'checking')
     return html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
   if (phase !== 'trying' || !tried) return nothing;
-  return html`<p class="outcome outcome-wrong">${problem || t('lesson-not-yet')}</p>`;
+  const advice = tries
+    ? t('lesson-tries', { count: tries - attempts.length })
+    : t('lesson-not-yet');
+  return html`<p class="outcome outcome-wrong">${problem || advice}</p>`;
 }
 
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
  * @param {LessonControl} control @param {unknown} tools its program, or the buttons for faults */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview, opened } = store.state();
-  const tried = Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
+  // While its run plays, the reader may still act at the nodes.
+  const hasActed = opened?.from === 'faults' && hasEnded(store.state());
+  const tried = Object.keys(lesson.settings).length > 0 || hasActed;
   const now = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
@@ -315,7 +321,7 @@ export const mount = defineView(({ el, store }, control) => {
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
-    const program = goal?.against ? lies(state) : programPart(step, lesson, control);
+    const program = goal?.against ? lies(state, goal) : programPart(step, lesson, control);
     const tools = [invitesActions(state) ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');

@@ -5,7 +5,8 @@ import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { lineOf, readMarkdown } from '../markdown/parse.js';
 import { readSource, shortened } from '../markdown/source.js';
-import { SHOW_ALL } from '../store/lesson-state.js';
+import { ACTING_PARTS, SHOW_ALL } from '../store/lesson-state.js';
+import { parseTime } from '../trace/time.js';
 import { remarkOf, withDirective } from './show.js';
 import { numberIn, stepsOf } from './tasks.js';
 
@@ -58,6 +59,8 @@ import { numberIn, stepsOf } from './tasks.js';
  * @property {RootContent[]} reached shown when the goal is reached
  * @property {string} against the verdict that the reader breaks by choosing the traitors' lies;
  *   empty where settings are changed
+ * @property {number} [until] the last tick whose messages the reader can make lies
+ * @property {number} [tries] the goal cannot be reached, and the step ends after so many tries
  */
 /**
  * The reader tries every choice in all worlds of the step.
@@ -157,15 +160,7 @@ function addToStep(step, node, report) {
   } else if (node.name === 'goal' && node.type === 'containerDirective') {
     step.goal = goalOf(node, step.show, report);
   } else if (node.name === 'lies' && node.type === 'containerDirective') {
-    const against = attribute(node, 'against', report);
-    step.goal = {
-      ...textsOf(node),
-      against,
-      want: `${against} is violated`,
-      solution: attribute(node, 'solution', report),
-      settings: [],
-      line: lineOf(node),
-    };
+    step.goal = liesOf(node, report);
   } else {
     report(
       node,
@@ -241,7 +236,7 @@ function markedChoicesIn(node, report) {
 /** @param {ContainerDirective} node @param {Show} show @param {Report} report @returns {Goal} */
 function goalOf(node, show, report) {
   const settings = settingsOf(choicesIn(node, report));
-  if (settings.length === 0 && !show.parts.includes('actions'))
+  if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
     report(node, t('lesson-problem-settings'));
   const end = node.children.findIndex(({ type }) => type === 'thematicBreak');
   if (end < 0) report(node, t('lesson-problem-reached'));
@@ -253,6 +248,26 @@ function goalOf(node, show, report) {
     settings,
     reached: node.children.slice(end + 1),
     against: '',
+  };
+}
+
+/** @param {ContainerDirective} node @param {Report} report @returns {Goal} */
+function liesOf(node, report) {
+  const against = attribute(node, 'against', report);
+  const tries = numberAttribute(node, 'tries', report);
+  const got = node.attributes?.until;
+  const until = got ? parseTime(got) : Infinity;
+  if (until === null)
+    report(node, t('lesson-problem-value', { name: 'until', got, allowed: '0ms, 1.5s, …' }));
+  return {
+    ...textsOf(node),
+    against,
+    want: `${against} is violated`,
+    solution: tries > 0 ? '' : attribute(node, 'solution', report),
+    settings: [],
+    line: lineOf(node),
+    until: until ?? Infinity,
+    tries,
   };
 }
 

@@ -12,13 +12,16 @@ import * as worlds from '../views/worlds.js';
 /** @import { FamilyView } from '../store/family.js' */
 /** @import { State } from '../store/state.js' */
 
+/** The stage itself draws these views. */
+const ON_STAGE = ['stage', 'spacetime'];
+
 /** A diagram of the whole run would answer an open question. @param {State} state */
 function chosenView(state) {
   const { lesson, family } = state;
   if (!lesson) return '';
   const { view, worlds: all } = lesson.show;
   if (all.length > 0) return 'worlds';
-  if (view !== 'stage' && lesson.phase !== 'asking') return view;
+  if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
   return family?.beside?.(state) ? 'beside' : '';
 }
 

@@ -31,6 +31,8 @@
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm
  * @property {Question[]} [questions] that “How it works” answers
  * @property {FamilyView} [toolbar] over the stage
+ * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] what that diagram
+ *   shows beside the values
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual
  * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the end

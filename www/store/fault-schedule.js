@@ -1,6 +1,7 @@
 // Edits the faults of a run: its schedule, and who is faulty from the start. An edit keeps what
 // happened before the playhead, and drops later faults.
 
+import { programKindOf } from '../trace/fields.js';
 import { keysOf, lieIn, withoutLies, withoutParams, withParams } from '../trace/scenario.js';
 import { tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
@@ -193,6 +194,8 @@ export function setLies(moment, node, targets, value) {
 /**
  * @typedef {object} MessageGroup messages about the same subject
  * @property {string} key
+ * @property {number} tick at which the first is sent
+ * @property {Set<string>} kinds that a program has given to them
  * @property {number} round
  * @property {number} phase
  * @property {number[]} path the nodes that pass it on, from the origin to the sender
@@ -204,7 +207,8 @@ export function setLies(moment, node, targets, value) {
  * @param {Run} run @param {number} node @param {number} tick
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function pendingMessages({ trace: { header, messages, hops }, index, report }, node, tick) {
+export function pendingMessages({ trace, index, report }, node, tick) {
+  const { header, messages, hops } = trace;
   const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
@@ -221,8 +225,19 @@ export function pendingMessages({ trace: { header, messages, hops }, index, repo
         ? `via-${key}`
         : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
     const target = `${node}-to-${to}-${which}`;
-    const group = groups.get(key) ?? { key, round, phase, path, lines: [] };
+    /** @type {MessageGroup} */
+    const empty = {
+      key,
+      tick: messages.queued[id],
+      kinds: new Set(),
+      round,
+      phase,
+      path,
+      lines: [],
+    };
+    const group = groups.get(key) ?? empty;
     group.lines.push({ target, to, says, isChosen: chosen.has(target) });
+    if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));
     groups.set(key, group);
   }
   return [...groups.values()].sort((a, b) => a.round - b.round || a.phase - b.phase);

@@ -36,7 +36,7 @@ import { listenerOf } from '../trace/run.js';
  */
 
 /** What a step hides unless it asks for it. */
-export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'diagram'];
+export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'diagram'];
 
 /** A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
  * because a comment may answer the question. @type {Show} */
@@ -92,10 +92,13 @@ const OPENING = Object.freeze({
 /** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
-/** Whether a step lets the reader crash a node and the like. A question must be answered first.
+/** With these parts, the reader acts at the nodes: in any way, or only at their timers. */
+export const ACTING_PARTS = ['actions', 'timeouts'];
+
+/** Whether a step lets the reader act at the nodes now. A question must be answered first.
  * @param {Pick<State, 'lesson'>} state */
 export const invitesActions = ({ lesson }) =>
-  lesson?.phase !== 'asking' && stepShows({ lesson }, 'actions');
+  lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
 
 /**
  * The node that a step follows: the selected one, or else the one that it names. It is never

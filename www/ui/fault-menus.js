@@ -15,7 +15,7 @@ import {
   setLies,
   toggleFaulty,
 } from '../store/fault-schedule.js';
-import { invitesActions } from '../store/lesson-state.js';
+import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
@@ -103,7 +103,8 @@ export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
 }
 
 /** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
-export function subjectOf({ trace: { header, hops }, index }, { path, round, phase }) {
+export function subjectOf({ trace: { header, hops }, index }, { path, round, phase, kinds }) {
+  if (kinds.size > 0) return [...kinds].join(', ');
   const { name } = nodeNamesOf(header);
   if (hops.length === 0) {
     const hasPhases = index.votes.phases > 1;
@@ -210,6 +211,22 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
     ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
 }
 
+/** @param {Menu} menu @param {number} node */
+function canTimeOut({ run: { trace, index }, now, isOver }, node) {
+  if (isOver || index.faults.crashed(now, node) || !hasTimers(trace)) return false;
+  return !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
+}
+
+/** One button for each node. None moves while the run plays. @param {Menu} menu */
+function timeoutButtons(menu) {
+  const button = (/** @type {number} */ node) => html`<button data-timeout=${node}
+    ?disabled=${!canTimeOut(menu, node)}
+    @click=${() => menu.openEdited(addFault(menu, { kind: 'timeout', node }))}
+    >${capitalize(menu.name(node))}</button>`;
+  const buttons = [...Array(menu.valid.n).keys()].map(button);
+  return section('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
+}
+
 /** The faults of a node that take one click, as far as they have an effect now. Each has its own
  * place in the list, so that a button with the focus does not become an unrelated one.
  * @param {Menu} menu @param {number} node */
@@ -218,14 +235,12 @@ function nodeButtons(menu, node) {
   const { trace } = run;
   const { faults } = run.index;
   const isUp = !faults.crashed(now, node);
-  const isRunning = isUp && !isOver;
-  const hasTimer = !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
   const isAlone = faults.groups(now).some((group) => group.length === 1 && group[0] === node);
   const takesRequests = Boolean(trace.header.program?.request);
   /** @type {(Fault | false)[]} */
   const possible = [
     isUp ? !isOver && { kind: 'crash', node } : { kind: 'restart', node },
-    isRunning && hasTimers(trace) && hasTimer && { kind: 'timeout', node },
+    canTimeOut(menu, node) && { kind: 'timeout', node },
     !isOver && !isAlone && { kind: 'isolate', node },
     faults.partitioned(now) && { kind: 'heal' },
     isUp && takesRequests && { kind: 'request', node, value: nextCommand(menu) },
@@ -267,13 +282,14 @@ export function nodeFaultMenu(state, store, run, node, commands) {
   return section('node', t('fault-title'), body);
 }
 
-/** The buttons for the selected node, in a step of a lesson that invites them.
+/** The buttons of a step that invites them: for the selected node, or for all timers.
  * @type {Mount<Pick<Commands, 'openEdited'>>} */
 export const lessonActions = defineView(({ store }, commands) => ({
   reads: ['lesson', 'selection', 'now', store.run],
   render(state) {
     const run = store.run();
     const menu = run && invitesActions(state) && menuOf(state, store, run, commands);
+    if (menu && stepShows(state, 'timeouts')) return timeoutButtons(menu);
     if (!menu || state.selection?.kind !== 'node') return nothing;
     const node = state.selection.id;
     const row = html`<div class="fault-row">${nodeButtons(menu, node)}</div>`;

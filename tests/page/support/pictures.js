@@ -31,7 +31,7 @@ function spacetimePicture(store, size) {
   const run = /** @type {Run} */ (store.run());
   const { now } = store.state();
   const whole = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled: 0 });
-  const scrolled = whole.y(now) - size.height / 2;
+  const scrolled = whole.along(now) - size.height / 2;
   const layout = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled });
   return { size, draw: (pen) => drawSpacetime(pen, spacetime.sceneOf(store, run), layout) };
 }

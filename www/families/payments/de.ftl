@@ -376,7 +376,6 @@ stage-nodes =
         [one] { $count } Knoten
        *[other] { $count } Knoten
     }
-stage-layout = Blöcke oder Netz
 stage-layout-blocks = Blöcke
     .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
 stage-layout-network = Netz

@@ -396,7 +396,6 @@ stage-nodes =
         [one] { $count } node
        *[other] { $count } nodes
     }
-stage-layout = Blocks or network
 stage-layout-blocks = Blocks
     .title = The block tree: which chain is the longest, and who mines where?
 stage-layout-network = Network

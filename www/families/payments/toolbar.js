@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, inputValue } from '../../ui/view.js';
+import { layoutChoice } from '../../views/stage/layout-choice.js';
 import { paymentName } from './names.js';
 import { readersOf, showsBlockTree } from './readers.js';
 
@@ -10,19 +11,6 @@ import { readersOf, showsBlockTree } from './readers.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /** @typedef {(change: StageOptions) => void} Choose */
-
-/** A lottery is shown as its block tree or as its network.
- * @param {boolean} isTree @param {Choose} choose */
-function layoutButtons(isTree, choose) {
-  const buttons = ['blocks', 'network'].map(
-    (layout) => html`<button class="layout-choice" data-layout=${layout}
-      aria-pressed=${isTree === (layout === 'blocks')} title=${t(`stage-layout-${layout}.title`)}
-      @click=${() => choose({ layout: layout === 'blocks' ? undefined : layout })}
-      >${t(`stage-layout-${layout}`)}</button>`,
-  );
-  return html`<div class="layouts" role="group"
-    aria-label=${t('stage-layout')}>${buttons}</div>`;
-}
 
 /** @param {Run} run @param {StageOptions} options @param {Choose} choose */
 function paymentMenu(run, { follow }, choose) {
@@ -51,6 +39,6 @@ export const mount = defineView(({ store }) => ({
       store.dispatch({ type: 'stage', options: { ...options, ...change } });
     const isTree = showsBlockTree({ ...run, options });
     return html`<div class="stage-tools">${isTree ? nothing : paymentMenu(run, options, choose)}</div>
-      ${readersOf(run).chain ? layoutButtons(isTree, choose) : nothing}`;
+      ${readersOf(run).chain ? layoutChoice(store, 'blocks', 'network') : nothing}`;
   },
 }));

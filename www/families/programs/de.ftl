@@ -45,6 +45,11 @@ stage-timer = Restzeit
     .named = Restzeit bis { $name }
 stage-no-answers = keine
 stage-lost-or-withheld = verloren oder verschwiegen
+stage-layout-nodes = Knoten
+    .title = Die Knoten mit ihren Zuständen, jetzt
+stage-layout-spacetime = Raum-Zeit
+    .title = Eine Linie je Knoten und ein Pfeil je bisheriger Nachricht
+spacetime-decides = entscheidet { $value }
 
 story-leader =
     { CAPITALIZE($node) } führt{ $epoch ->

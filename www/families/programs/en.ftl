@@ -47,6 +47,11 @@ stage-timer = time left
     .named = time left until { $name }
 stage-no-answers = none
 stage-lost-or-withheld = lost or withheld
+stage-layout-nodes = Nodes
+    .title = The nodes with their states, now
+stage-layout-spacetime = Space-time
+    .title = A line for each node, and an arrow for each message so far
+spacetime-decides = decides { $value }
 
 ## The story and events
 

@@ -11,7 +11,9 @@ import { cards, describeCard } from './cards/skin.js';
 import { controls } from './controls.js';
 import * as logTable from './log-table.js';
 import { manyRuns } from './many-runs.js';
+import { spacetime } from './spacetime.js';
 import { story } from './story.js';
+import * as toolbar from './toolbar.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
@@ -28,6 +30,8 @@ export default {
   controls,
   skin: (scene, size) => (layOut(scene, size) ? cards : dots),
   describe: (scene, node) => [...describeCard(scene, node), ...describeValues(scene, node)],
+  spacetime,
+  toolbar: toolbar.mount,
   story,
   details: {
     // A replicated log is about its entries, not about values and decisions.

@@ -17,6 +17,7 @@ fault-in-transit = Nachrichten unterwegs
 fault-over =
     Nach diesem Zeitpunkt geschieht nichts mehr. Gehe in der Zeit zurück, um etwas zu ändern.
 fault-intro = Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.
+fault-timeouts = Einen Timer jetzt ablaufen lassen
 fault-title = Diesen Lauf ändern
 fault-no-value = Diese Nachricht hat keinen Wert, den du ändern könntest.
 fault-go-to-sending = Zum Zeitpunkt, an dem sie gesendet wurde

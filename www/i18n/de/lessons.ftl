@@ -25,6 +25,12 @@ lesson-wrong = Nicht richtig
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
+lesson-unreached = Es geht nicht
+lesson-tries =
+    So geht es nicht. Versuche noch { $count ->
+        [one] eine andere Wahl
+       *[other] { $count } andere
+    }.
 lesson-checking = Diese Einstellungen werden geprüft …
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
 lesson-program = Das Programm

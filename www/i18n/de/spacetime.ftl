@@ -1,7 +1,6 @@
 ## Space-time.
 
-spacetime-title =
-    Raum-Zeit: eine Linie je Knoten, ein Pfeil je Nachricht, die Zeit von oben nach unten
+spacetime-title = Raum-Zeit: eine Linie je Knoten und ein Pfeil je Nachricht
 spacetime-by = Zeit zeigen in
 spacetime-scale =
     .events = Ereignissen
@@ -20,7 +19,8 @@ spacetime-too-many =
     Etwa { $seen } { $seen ->
         [one] Nachricht
        *[other] Nachrichten
-    }, zu viele zum Zeichnen. Vergrößere, um Pfeile zu sehen.
+    }, zu viele zum Zeichnen.
+spacetime-zoom-advice = Vergrößere, um Pfeile zu sehen.
 spacetime-lanes =
     Etwa { $seen } { $seen ->
         [one] Nachricht
@@ -33,6 +33,9 @@ spacetime-failures =
     .missed = verpasst, Empfänger offline
     .rejected = nicht gültig
 spacetime-lie = müsste { $held } sagen, sagt { $value }
+spacetime-tally = was ein Knoten gezählt hat, mit seiner Stimme
+    .short = gezählt, mit der eigenen
+spacetime-quorum = genug
 spacetime-round = Runde { $round }
 spacetime-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf, keine Nachrichten.

@@ -14,6 +14,7 @@ stage-node =
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
+stage-layout = Bild
 stage-lost = verloren
 stage-byzantine = byzantinisch
 stage-crashed = ausgefallen

@@ -18,6 +18,7 @@ fault-in-transit = Messages on their way
     .more = and { $count } more
 fault-over = Nothing happens after this moment. Go back in time to change something.
 fault-intro = The change begins at the moment shown. Earlier events do not change.
+fault-timeouts = Let a timer expire now
 fault-title = Change this run
 fault-no-value = This message has no value that you could change.
 fault-go-to-sending = Go to the moment when it was sent

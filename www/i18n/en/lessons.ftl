@@ -25,6 +25,12 @@ lesson-wrong = Not correct
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
+lesson-unreached = It cannot be done
+lesson-tries =
+    That does not work. Try { $count ->
+        [one] one more choice
+       *[other] { $count } more choices
+    }.
 lesson-checking = Checking these settings …
 lesson-not-yet = Not yet. Watch what goes wrong.
 lesson-program = The program

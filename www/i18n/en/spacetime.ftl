@@ -1,7 +1,6 @@
 ## Space-time.
 
-spacetime-title =
-    Space-time: one line for each node, one arrow for each message, time from top to bottom
+spacetime-title = Space-time: one line for each node, and one arrow for each message
 spacetime-by = Show time in
 spacetime-scale =
     .events = events
@@ -20,7 +19,8 @@ spacetime-too-many =
     About { $seen } { $seen ->
         [one] message
        *[other] messages
-    }, too many to draw. Zoom in to see arrows.
+    }, too many to draw.
+spacetime-zoom-advice = Zoom in to see arrows.
 spacetime-lanes =
     About { $seen } { $seen ->
         [one] message
@@ -33,5 +33,8 @@ spacetime-failures =
     .missed = missed, its receiver is offline
     .rejected = not valid
 spacetime-lie = should say { $held }, says { $value }
+spacetime-tally = what a node has counted, with its own vote
+    .short = counted, with its own
+spacetime-quorum = enough
 spacetime-round = round { $round }
 spacetime-no-messages = So large a run records only the values of the nodes, and no messages.

@@ -10,6 +10,7 @@ stage-node =
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
+stage-layout = Picture
 stage-lost = lost
 stage-byzantine = Byzantine
 stage-crashed = crashed

@@ -1,104 +1,146 @@
-// Places the space-time diagram: one lane for each node, and time downward. The whole run may be
-// much higher than the panel, so only the visible window is laid out.
+// Places the space-time diagram, with one lane for each node. Time runs from left to right where the
+// picture is wider than high, and else downward. So places are given *along* time and *across* the
+// lanes, in px. The whole run may be much longer than the picture, so only a window is laid out.
 
 import { stretched, timeScaleOf } from '../../trace/time-scale.js';
+import { phasesOf } from './phases.js';
 
-/** @import { Size } from '../../draw/pen.js' */
-/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Box, Point, Size } from '../../draw/pen.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { TimeScaleKind } from '../../trace/time-scale.js' */
-/** @import { Index } from '../../trace/trace-index.js' */
 /** @import { Step } from './steps.js' */
 
+/** @typedef {{ start: number, end: number }} Span */
+/** @typedef {ReturnType<typeof layOutSpacetime>} SpacetimeLayout */
 /**
- * @typedef {Object} SpacetimeLayout
- * @property {Size} size
- * @property {number} head    the height of the row of nodes
- * @property {number} foot    of the line of words
- * @property {number} left    where the lanes begin; before them stand the rounds' names
- * @property {number} lane    the width of a lane
- * @property {(node: number) => number} x
- * @property {(tick: number) => number} y   in the window, below 0 or beyond its size too
- * @property {(tick: number) => number} firstY  of a tick's first step; `y` is that of its last
- * @property {(y: number) => number} moment
- * @property {number} from    the first visible tick
- * @property {number} until   the last one
- * @property {(Step & { y: number })[]} steps of a counterexample
- * @property {number} tall    the height of the whole run
- */
-/**
- * @typedef {Object} LayoutRequest
+ * @typedef {object} LayoutRequest
  * @property {TimeScaleKind} by
- * @property {number} zoom      powers of two
- * @property {number} scrolled  how much of the whole lies above the window
- * @property {(Step & { top: number })[]} [steps] with the places of their sentences in the whole.
- *   They take the place of `by` and `zoom`.
+ * @property {number} zoom in powers of two
+ * @property {number} scrolled how much of the whole run lies before the window, in px
+ * @property {number} [foot] the height that stays free for a caption
+ * @property {(Step & { top: number })[]} [steps] of a counterexample, with the places of their
+ *   sentences. They replace `by` and `zoom`, and time runs downward beside them.
  */
 
-/** The height of a step without zoom. The scale "time" has one step, and the run is twice as high
- * as the panel. @type {Record<TimeScaleKind, (room: number) => number>} */
-const STEP = { events: () => 15, rounds: () => 300, time: (available) => 2 * available };
-const HEAD = 54;
-const FOOT = 44;
-const PAD = 18;
-const RIGHT = 12;
 export const ZOOM_MAX = 7;
+/** The length of a step without zoom. The scale "time" has one step, which is twice as long as the
+ * window.
+ * @type {Record<TimeScaleKind, (window: number) => number>} */
+export const STEP = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
+/** The height of a row of the names of phases, at scale 1. */
+export const NAME_ROW = 15;
+/** How many such rows lie above and below lanes that run from left to right. */
+export const NAME_ROWS = { above: 2, below: 1 };
+const FOOT = 44;
+const WINDOW_MIN = 60;
+const LANE_MAX = 140;
+/** The nodes stand in the head, before time begins. The names of phases or rounds stand in the
+ * gutter, before the lanes. The padding lies before the first tick and after the last one. */
+const DOWNWARD = { head: 54, padding: 18, gutter: 60, narrowGutter: 44, phaseGutter: 88, end: 12 };
+const SIDEWAYS = { head: 46, padding: 36 };
+/** A picture is narrow below this width. */
+const NARROW = 420;
+/** Marks and texts grow when the lanes and the picture are wider than this, up to `most` times. */
+const SCALE = { lane: 70, width: 620, most: 1.4 };
 
-/**
- * @param {{trace: Trace, index: Index}} run
- * @param {Size} size
- * @param {LayoutRequest} request
- * @returns {SpacetimeLayout}
- */
-export function layOutSpacetime(run, size, { by, zoom, scrolled, steps = [] }) {
-  const { n } = run.trace.header;
-  const marks = steps.map(({ tick, top }) => ({ tick, height: top - HEAD - PAD }));
-  const isStory = steps.length > 0;
-  const scale = isStory ? stretched(timeScaleOf(run, 'events'), marks, PAD) : timeScaleOf(run, by);
-  const available = windowHeight(size);
-  const height = scale.length * (isStory ? 1 : STEP[by](available) * 2 ** zoom);
-  const tall = Math.max(available, height + 2 * PAD);
-  const unit = isStory ? 1 : (tall - 2 * PAD) / scale.length;
-  const above = Math.min(Math.max(scrolled, 0), tall - available);
-  const left = size.width < 420 ? 44 : 60;
-  const lane = (size.width - left - RIGHT) / n;
-  const moment = (/** @type {number} */ y) =>
-    Math.min(Math.max(scale.moment((y - HEAD - PAD + above) / unit), 0), run.trace.header.ticks);
-  const y = (/** @type {number} */ tick) => HEAD + PAD - above + scale.height(tick) * unit;
-  const placed = steps.map((step) => ({ ...step, y: step.top - above }));
+/** @param {number} value @param {number} least @param {number} most */
+export const clamp = (value, least, most) => Math.min(Math.max(value, least), most);
+
+/** @param {Run} run @param {Size} size @param {number} foot */
+function downwardAxes(run, size, foot) {
+  const roundGutter = size.width < NARROW ? DOWNWARD.narrowGutter : DOWNWARD.gutter;
+  const gutter = phasesOf(run).length > 0 ? DOWNWARD.phaseGutter : roundGutter;
   return {
-    size,
-    head: HEAD,
-    foot: FOOT,
-    left,
-    lane,
-    tall,
-    moment,
-    steps: placed,
-    x: (node) => left + lane * (node + 0.5),
-    y,
-    firstY: (tick) => placed.find((step) => step.tick === tick)?.y ?? y(tick),
-    from: moment(HEAD),
-    until: moment(size.height - FOOT),
+    time: { start: DOWNWARD.head, end: size.height - foot },
+    lanes: { start: gutter, end: size.width - DOWNWARD.end },
+    padding: DOWNWARD.padding,
+    scale: 1,
   };
 }
 
-/**
- * @param {{trace: Trace, index: Index}} run
- * @param {Size} size
- * @param {TimeScaleKind} by
- * @returns {number}  the greatest zoom at which the whole run is visible
- */
-export function zoomToFit(run, size, by) {
-  const available = windowHeight(size);
-  return Math.min(
-    0,
-    Math.floor(
-      Math.log2((available - 2 * PAD) / (timeScaleOf(run, by).length * STEP[by](available))),
-    ),
-  );
+/** @param {Run} run @param {Size} size @param {number} foot */
+function sidewaysAxes(run, size, foot) {
+  const { n } = run.trace.header;
+  const fit = Math.min(size.height / (n + 1) / SCALE.lane, size.width / SCALE.width);
+  const scale = clamp(fit, 1, SCALE.most);
+  const top = scale * NAME_ROW * NAME_ROWS.above;
+  const bottom = size.height - foot - scale * NAME_ROW * NAME_ROWS.below;
+  const unused = Math.max(0, bottom - top - n * LANE_MAX);
+  return {
+    time: { start: scale * SIDEWAYS.head, end: size.width },
+    lanes: { start: top + unused / 2, end: bottom - unused / 2 },
+    padding: scale * SIDEWAYS.padding,
+    scale,
+  };
 }
 
-/** @param {Size} size @returns {number} the height of the visible part, in px */
-export function windowHeight(size) {
-  return Math.max(size.height - HEAD - FOOT, 60);
+/** @param {Run} run @param {Size} size @param {LayoutRequest} request */
+export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, steps = [] }) {
+  const { n, ticks } = run.trace.header;
+  const hasSteps = steps.length > 0;
+  const isSideways = size.width > size.height && !hasSteps;
+  const axes = (isSideways ? sidewaysAxes : downwardAxes)(run, size, foot);
+  const { time, lanes, padding } = axes;
+  const window = Math.max(time.end - time.start, WINDOW_MIN);
+  const marks = steps.map(({ tick, top }) => ({ tick, height: top - time.start - padding }));
+  const timeScale = hasSteps
+    ? stretched(timeScaleOf(run, 'events'), marks, padding)
+    : timeScaleOf(run, by);
+  const step = hasSteps ? 1 : STEP[by](window) * 2 ** zoom;
+  const length = Math.max(window, timeScale.length * step + 2 * padding);
+  const unit = hasSteps ? 1 : (length - 2 * padding) / timeScale.length;
+  const before = clamp(scrolled, 0, length - window);
+  const origin = time.start + padding - before;
+  const lane = (lanes.end - lanes.start) / n;
+  const placed = steps.map((one) => ({ ...one, along: one.top - before }));
+  const along = (/** @type {number} */ tick) => origin + timeScale.height(tick) * unit;
+  const moment = (/** @type {number} */ at) =>
+    clamp(timeScale.moment((at - origin) / unit), 0, ticks);
+  return {
+    ...axes,
+    size,
+    foot,
+    isSideways,
+    /** The width of a lane. */
+    lane,
+    /** The lengths of the visible part and of the whole run. */
+    window,
+    length,
+    steps: placed,
+    across: (/** @type {number} */ node) => lanes.start + lane * (node + 0.5),
+    /** The place of a tick. It may lie outside the window. */
+    along,
+    /** A tick may have several steps. This is the place of the first, and `along` of the last. */
+    firstAlong: (/** @type {number} */ tick) =>
+      placed.find((one) => one.tick === tick)?.along ?? along(tick),
+    moment,
+    /** The first visible tick and the last one. */
+    from: moment(time.start),
+    until: moment(time.end),
+  };
+}
+
+/** @param {SpacetimeLayout} layout @param {number} along @param {number} across @returns {Point} */
+export const pointAt = ({ isSideways }, along, across) =>
+  isSideways ? { x: along, y: across } : { x: across, y: along };
+
+/** The inverse of `pointAt`. @param {SpacetimeLayout} layout @param {Point} point */
+export const placeOf = ({ isSideways }, { x, y }) =>
+  isSideways ? { along: x, across: y } : { along: y, across: x };
+
+/** @param {SpacetimeLayout} layout @param {Span} along @param {Span} across @returns {Box} */
+export function boxAt(layout, along, across) {
+  const { x, y } = pointAt(layout, along.start, across.start);
+  const far = pointAt(layout, along.end, across.end);
+  return { x, y, width: far.x - x, height: far.y - y };
+}
+
+/**
+ * @param {Run} run @param {Size} size @param {TimeScaleKind} by
+ * @returns {number} the greatest zoom at which the whole run is visible
+ */
+export function zoomToFit(run, size, by) {
+  const { window, padding } = layOutSpacetime(run, size, { by, zoom: 0, scrolled: 0 });
+  const unzoomed = timeScaleOf(run, by).length * STEP[by](window);
+  return Math.min(0, Math.floor(Math.log2((window - 2 * padding) / unzoomed)));
 }

@@ -1,4 +1,4 @@
-// The space-time view: a canvas that stays in place while a tall empty box scrolls under it, so
+// The space-time view: a canvas that stays in place while a long empty box scrolls under it, so
 // that a run of any length scrolls like a page. A counterexample has its steps beside it.
 
 import { html, nothing } from 'lit';
@@ -6,31 +6,34 @@ import { t } from '../../i18n/index.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
-import { drawSpacetime, lineOf, messagesIn } from './draw.js';
-import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
+import { drawSpacetime, hitTest } from './draw.js';
+import { layOutSpacetime, placeOf, ZOOM_MAX, zoomToFit } from './layout.js';
 import { heading, stepList, stepsOf } from './steps.js';
 
-/** @import { Target, State } from '../../store/state.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
-/** @import { Line, SpacetimeScene } from './draw.js' */
 /** @import { LayoutRequest, SpacetimeLayout } from './layout.js' */
+/** @import { SpacetimeScene } from './scene.js' */
 
 /** @typedef {Pick<LayoutRequest, 'by' | 'zoom'>} Scale */
 
 /** Stands for the size of the box until the diagram is painted. */
 const FIRST_SIZE = { width: 900, height: 1200 };
-/** Browsers cannot scroll a much taller box. In a longer run, time moves faster than the scroll
+/** Browsers cannot scroll a much longer box. In a longer run, time moves faster than the scroll
  * bar. */
-const SCROLL_HEIGHT_MAX = 8_000_000;
+const SCROLL_LENGTH_MAX = 8_000_000;
+/** The box scrolls when the playhead leaves this part of the window. */
+const IN_SIGHT = { start: 0.08, end: 0.85 };
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 export function sceneOf(store, run) {
   const { now, selection, hover } = store.state();
   const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
   return {
+    run,
     trace: run.trace,
     index: run.index,
     now,
@@ -62,30 +65,39 @@ function tools({ by, zoom }, least, set) {
  * moves than the scroll bar.
  * @param {Element} box @param {Run} run @param {State} state @param {Scale} scale */
 function viewportOf(box, run, state, scale) {
-  const width = box.lastElementChild?.clientWidth ?? 0;
-  const size = { width, height: Math.max(box.clientHeight, 1) };
   const items = box.querySelectorAll('li');
   const steps = stepsOf(state, run).map((step, i) => ({
     ...step,
     top: items[i].offsetTop + items[i].offsetHeight / 2,
   }));
-  const { tall } = layOutSpacetime(run, size, { ...scale, steps, scrolled: 0 });
-  const visible = windowHeight(size);
-  const scrollable = Math.min(tall, SCROLL_HEIGHT_MAX);
-  const stretch = scrollable > visible ? (tall - visible) / (scrollable - visible) : 1;
-  const layout = layOutSpacetime(run, size, { ...scale, steps, scrolled: box.scrollTop * stretch });
+  const beside = box.querySelector('.story')?.clientWidth ?? 0;
+  const size = { width: box.clientWidth - beside, height: Math.max(box.clientHeight, 1) };
+  const whole = layOutSpacetime(run, size, { ...scale, steps, scrolled: 0 });
+  const { length, window, isSideways } = whole;
+  const offset = isSideways ? 'scrollLeft' : 'scrollTop';
+  const scrollable = Math.min(length, SCROLL_LENGTH_MAX);
+  const stretch = scrollable > window ? (length - window) / (scrollable - window) : 1;
+  const layout = layOutSpacetime(run, size, { ...scale, steps, scrolled: box[offset] * stretch });
   return {
     layout,
-    scrollHeight: scrollable + size.height - visible,
+    /** How far the box can scroll. */
+    overflow: scrollable - window,
     /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
      * scrolls only if the tick is not visible. */
     scrollTo(tick, position) {
       const step = layout.steps.find((one) => one.isCurrent && one.tick === tick);
-      const y = (step?.y ?? layout.y(tick)) - layout.head;
-      if (position === undefined && y > visible * 0.08 && y < visible * 0.85) return;
-      box.scrollTop += (y - visible * (position ?? 0.5)) / stretch;
+      const share = ((step?.along ?? layout.along(tick)) - layout.time.start) / window;
+      if (position === undefined && share > IN_SIGHT.start && share < IN_SIGHT.end) return;
+      box[offset] += ((share - (position ?? 0.5)) * window) / stretch;
     },
   };
+}
+
+/** Gives the empty box around the canvas the length of the whole run.
+ * @param {HTMLElement} whole @param {ReturnType<typeof viewportOf>} viewport */
+function resize({ style }, { layout: { size, isSideways }, overflow }) {
+  style.setProperty('inline-size', isSideways ? `${size.width + overflow}px` : '');
+  style.setProperty('block-size', isSideways ? '' : `${size.height + overflow}px`);
 }
 
 /** Scrolls with the playhead.
@@ -138,15 +150,15 @@ export const mount = defineView((host) => {
   function targetAt({ target, offsetX, offsetY }) {
     const run = store.run();
     if (!run || !painted || target !== query('canvas')) return null;
-    return hitTest(sceneOf(store, run), painted, offsetX, offsetY);
+    return hitTest(sceneOf(store, run), painted, { x: offsetX, y: offsetY });
   }
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = targetAt(event);
     if (hit) store.dispatch({ type: 'select', target: hit });
-    else if (painted && event.offsetY > painted.head) {
-      store.dispatch({ type: 'seek', now: painted.moment(event.offsetY) });
-    }
+    if (hit || !painted) return;
+    const { along } = placeOf(painted, { x: event.offsetX, y: event.offsetY });
+    if (along > painted.time.start) store.dispatch({ type: 'seek', now: painted.moment(along) });
   }
 
   trackHover(host, targetAt);
@@ -162,17 +174,18 @@ export const mount = defineView((host) => {
         ${report ? heading(steps, report) : tools(scale, run ? leastZoom(run) : 0, setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && report ? stepList(store, steps, run) : nothing}
-          <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"
+          <div class="canvas-whole"><canvas class="canvas-view" role="img" tabindex="0"
             aria-label="${t('spacetime-title')}. ${t('spacetime-keys')}"
             @click=${onClick} @keydown=${onKey}></canvas></div></div></div>`;
     },
     updated(state, previous) {
       const run = store.run();
       if (!run?.trace.header.has_messages || box().clientWidth < 40) return;
-      query('.canvas-tall').style.setProperty('block-size', `${viewport(run).scrollHeight}px`);
+      resize(query('.canvas-whole'), viewport(run));
       follow(viewport(run), state, previous, isHovered(box()));
       const { layout } = viewport(run);
       const scene = sceneOf(store, run);
+      query('canvas').style.setProperty('inline-size', `${layout.size.width}px`);
       paint(query('canvas'), {
         size: layout.size,
         draw: (pen) => drawSpacetime(pen, scene, layout),
@@ -182,38 +195,6 @@ export const mount = defineView((host) => {
     },
   };
 });
-
-const REACH = 7;
-
-/**
- * @param {SpacetimeScene} scene
- * @param {SpacetimeLayout} layout
- * @param {number} x
- * @param {number} y
- * @returns {Target | null}
- */
-export function hitTest(scene, layout, x, y) {
-  const { n } = scene.trace.header;
-  if (y < layout.head) {
-    const node = Math.floor((x - layout.left) / layout.lane);
-    return node >= 0 && node < n ? { kind: 'node', id: node } : null;
-  }
-  let best = REACH;
-  let found = null;
-  for (const id of messagesIn(scene, layout) ?? []) {
-    const distance = distanceTo(lineOf(scene, layout, id), x, y);
-    if (distance < best) [best, found] = [distance, id];
-  }
-  return found === null ? null : { kind: 'message', id: found };
-}
-
-/** @param {Line} line @param {number} x @param {number} y @returns {number} */
-function distanceTo({ x1, y1, x2, y2 }, x, y) {
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const u = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
-  const along = Math.min(Math.max(u, 0), 1);
-  return Math.hypot(x1 + along * dx - x, y1 + along * dy - y);
-}
 
 /**
  * The message that was sent before or after the selected one, or after the playhead if none is

@@ -5,6 +5,7 @@ import { cross } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
+import { spacetime } from '../spacetime/skin.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
 import { drawLinks } from './links.js';
@@ -22,7 +23,7 @@ const REACH = { message: 9, node: 20 };
 
 /** @param {Scene} scene @param {Size} size @returns {Arrangement} */
 export function layOut(scene, size) {
-  const skin = scene.run.family.skin(scene, size);
+  const skin = scene.isSpacetime ? spacetime : scene.run.family.skin(scene, size);
   return { skin, layout: skin.layOut(scene, size) };
 }
 

@@ -62,6 +62,13 @@ import { shownEntry } from '../story/shown.js';
  *   message carries, if that is not simply its value
  */
 
+/** A lesson can put space-time on the stage. So can the reader, if the family has the buttons.
+ * @param {Run} run @param {State} state */
+function showsSpacetime({ trace, family }, { lesson, stage }) {
+  const isChosen = stage.layout === 'spacetime' && Boolean(family.spacetime);
+  return trace.header.has_messages && (isChosen || lesson?.show.view === 'spacetime');
+}
+
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
   const { now, selection, hover } = state;
@@ -76,13 +83,14 @@ export function sceneOf(run, state) {
     names: namesIn(run.trace.header),
     paused: !state.playing,
     options: state.stage,
+    isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
     /** The node that the story is about now. */
     remarked: entry?.node ?? null,
     /** The tick of that entry of the story. The picture must not be older. */
     remarkedAt: entry?.tick ?? 0,
     hasIds: stepShows(state, 'ids'),
-    invitesActions: invitesActions(state),
+    invitesActions: invitesActions(state) && stepShows(state, 'actions'),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
   };

@@ -33,7 +33,6 @@ export const mount = defineView((host) => {
     if (scene) {
       const [width, height] = [canvas.clientWidth || 1, canvas.clientHeight || 1];
       frame = frameOf(scene, layoutOf(scene, { width, height }));
-      canvas.toggleAttribute('data-tall', !frame.skin.detailed);
       paintCanvas(canvas, pictureOf(frame));
     } else canvas.width = 0;
     // Browser tests and benchmarks compare this with the trace.
@@ -68,8 +67,9 @@ function layoutCache() {
   /** @type {{inputs: unknown[], arrangement: ReturnType<typeof layOut>} | undefined} */
   let last;
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
-    const { run, options, hasIds, followedNode } = scene;
-    const inputs = [run, options.layout, hasIds, followedNode, size.width, size.height];
+    const { run, options, isSpacetime, hasIds, followedNode } = scene;
+    const { width, height } = size;
+    const inputs = [run, options.layout, isSpacetime, hasIds, followedNode, width, height];
     if (!last?.inputs.every((input, i) => input === inputs[i]))
       last = { inputs, arrangement: layOut(scene, size) };
     return last.arrangement;
@@ -138,5 +138,7 @@ export function picture(store, size) {
 /** The toolbar over the stage is the family's.
  * @type {import('../../store/family.js').FamilyView} */
 export const toolbar = switchView((state, store) =>
-  stepShows(state, 'tools') ? store.run()?.family.toolbar : null,
+  stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime'
+    ? store.run()?.family.toolbar
+    : null,
 );

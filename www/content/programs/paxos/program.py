@@ -79,8 +79,8 @@ def handle_accept(me, message):
 
 def handle_accepted(me, message):
     # A value is chosen when a majority has accepted it in the same ballot.
-    acceptors = me.acceptors.setdefault(message.ballot, set())
-    acceptors.add(message.sender)
+    acceptors = me.acceptors.setdefault(message.ballot, {})
+    acceptors[message.sender] = message.value
     if len(acceptors) > me.n // 2:
         me.chosen = True
         me.decide(message.value)

@@ -130,7 +130,7 @@ def show(me):
         if me.phase in (kind, 'commit'):
             state[kind + 's'] = {message.sender: message.value
                                  for message in received(me, kind, me.view)}
-    return {**state, 'accepted': me.accepted}
+    return state
 
 def invariant_committed_value_stays(nodes):
     # A value is committed when each quorum has an honest replica that is prepared for it in one

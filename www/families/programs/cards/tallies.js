@@ -14,10 +14,16 @@ import { CARD } from './layout.js';
 const INNER = CARD.width - 2 * CARD.padding;
 const SIZE = 11.5;
 
-/** @param {Tally} tally @returns {string} such as "2×A 1×B, needs 3" */
-export function tallyText({ values, count, quorum, entry }) {
+/** @param {Tally} tally @returns {string} such as "2×A 1×B", or "3" for answers without a value */
+export function countText({ values, count }) {
   const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
-  const counted = values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
+  return values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
+}
+
+/** @param {Tally} tally @returns {string} such as "2×A 1×B, needs 3" */
+export function tallyText(tally) {
+  const { count, quorum, entry } = tally;
+  const counted = countText(tally);
   if (quorum !== null && count >= quorum && entry?.earlier && !entry.isCommitted)
     return t('stage-quorum.earlier', { counted, epoch: entry.earlier });
   if (quorum !== null) return t('stage-quorum', { counted, quorum });

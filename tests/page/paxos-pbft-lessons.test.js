@@ -1,0 +1,180 @@
+// The lessons on Paxos and PBFT: the space-time diagram shows what each remark tells, at its moment.
+// The expected notes were worked out by hand, from the rule of each step and its faults.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LANGUAGES } from '../../www/i18n/catalogs.js';
+import { lieEntry, pendingMessages } from '../../www/store/fault-schedule.js';
+import { withoutMoment, withParams } from '../../www/trace/scenario.js';
+import { MS } from '../../www/trace/time.js';
+import { phasesOf } from '../../www/views/spacetime/phases.js';
+import { ask } from './support/core.js';
+import { lessonOf, lessonText } from './support/lessons.js';
+import { load } from './support/store.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+const STEPS_MAX = 6;
+const TERMS_MAX = 2;
+
+/** @param {string} name @param {number} step from 1 */
+const scenarioOf = (name, step) => withoutMoment(lessonOf(name).steps[step - 1].scenario).plain;
+
+/** What stands on the lifeline of a node at a moment. A star marks a quorum.
+ * @param {Run} run @param {number} node @param {number} ms */
+function noteOf(run, node, ms) {
+  const [note] = run.family.spacetime?.notesOf(run, node, ms * MS, ms * MS) ?? [];
+  const tally = note?.tally && note.tally.text + (note.tally.isReached ? '*' : '');
+  return [tally, ...(note?.captions.map(({ text }) => text) ?? [])].filter(Boolean).join(', ');
+}
+
+/** For each step: the decisions of the nodes, and notes as milliseconds, node and text.
+ * @type {Record<string, { decisions: string, notes: [number, number, string][] }[]>} */
+const TOLD = {
+  paxos: [
+    { decisions: '---', notes: [[10, 0, '1×A 1×B 1×C']] },
+    {
+      decisions: 'aab',
+      notes: [
+        [20, 2, '1×A'],
+        [30, 2, '1×A 1×B, wants B, accepted B'],
+        [40, 1, '1×A 2×B*, accepted B'],
+        [50, 2, '2×B*, decides B'],
+      ],
+    },
+    {
+      decisions: 'aaa',
+      notes: [
+        [30, 1, '2×A*, accepted A, decides A'],
+        [50, 2, 'wants B'],
+        [70, 2, '2×A*, accepted A, decides A'],
+      ],
+    },
+    {
+      decisions: 'aab',
+      notes: [
+        [20, 0, 'accepted A'],
+        [30, 1, '2×A*, accepted A, decides A'],
+        [30, 2, 'accepted B'],
+        [40, 1, '1×A 2×B*, accepted B'],
+      ],
+    },
+    {
+      decisions: '-bb',
+      notes: [
+        [10, 1, 'promised 3'],
+        [20, 1, 'promised 5'],
+        [30, 1, '1×A'],
+        [40, 1, '2×B*, accepted B, decides B'],
+        [50, 0, '1×B'],
+      ],
+    },
+    { decisions: 'aaa', notes: [[10, 1, 'promised 3']] },
+  ],
+  pbft: [
+    { decisions: '-abb', notes: [[0, 0, 'primary']] },
+    {
+      decisions: '--bb',
+      notes: [
+        [20, 1, '2×A 2×B'],
+        [20, 2, '1×A 3×B*, decides B'],
+        [20, 3, '1×A 3×B*, decides B'],
+      ],
+    },
+    {
+      decisions: '-aab',
+      notes: [
+        [20, 1, '2×A 1×B'],
+        [20, 2, '1×A 2×B'],
+        [20, 3, '1×A 3×B*, decides B'],
+        [100, 1, 'primary'],
+        [130, 2, '3×A*, decides A'],
+      ],
+    },
+    {
+      decisions: '-aaa',
+      notes: [
+        [20, 1, '2×A 1×B'],
+        [20, 2, '1×A 2×B'],
+        [20, 3, '1×A 3×B*, prepared B'],
+        [110, 1, '3*'],
+        [130, 3, '4×A*, prepared A'],
+      ],
+    },
+    {
+      decisions: 'bbbb',
+      notes: [
+        [20, 0, '4×B*, prepared B'],
+        [30, 2, ''],
+        [30, 3, '4×B*, decides B'],
+        [100, 1, 'primary, wants A'],
+        [110, 1, '4×B*'],
+      ],
+    },
+    { decisions: '-aaa', notes: [] },
+  ],
+};
+
+for (const [name, steps] of Object.entries(TOLD)) {
+  steps.forEach(({ decisions, notes }, index) => {
+    test(`step ${index + 1} of ${name} shows what its remarks tell`, () => {
+      const text = scenarioOf(name, index + 1);
+      const run = load(text);
+      const { byzantine } = run.trace.header;
+      const decided = run.report.decisions.map((one, node) =>
+        byzantine.includes(node) ? '-' : (one ?? '-'),
+      );
+      assert.equal(decided.join(''), decisions, text);
+      const shown = notes.map(([ms, node]) => [ms, node, noteOf(run, node, ms)]);
+      assert.deepEqual(shown, notes, text);
+      assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], text);
+    });
+  });
+
+  test(`${name} has few steps, few new terms in each, and one step in which the reader acts`, () => {
+    for (const language of Object.keys(LANGUAGES)) {
+      const lesson = lessonOf(name, language);
+      assert.ok(lesson.steps.length <= STEPS_MAX);
+      assert.equal(lesson.steps.filter(({ goal }) => goal).length, 1);
+      for (const step of lessonText(name, language).split(/^## /m))
+        assert.ok((step.match(/\*\*.+?\*\*/g) ?? []).length <= TERMS_MAX, step);
+    }
+  });
+}
+
+test('the new primary hears the votes A, A and B', () => {
+  const { trace, index } = load(scenarioOf('pbft', 3));
+  const sent = index.inFlight(105 * MS).map((id) => [trace.messages.from[id], id]);
+  const votes = new Map(sent.map(([node, id]) => [node, trace.messages.value[id]]));
+  assert.equal([...votes.values()].map((value) => trace.header.values[value]).join(), 'a,a,b');
+});
+
+test('whoever follows the advice prevents a decision, and each prepare has a higher ballot', () => {
+  const { goal } = lessonOf('paxos').steps[5];
+  // The prepare of node 2 arrives after 18 ms, and its promises after 28 ms.
+  for (let ms = 18.5; ms < 28; ms++) {
+    const schedule = `request-0-at-0ms('a'),timeout-2-at-8ms,timeout-0-at-${ms}ms`;
+    const text = withParams(scenarioOf('paxos', 6), { schedule });
+    assert.equal(ask(goal?.want ?? '', text).answer, 'yes', text);
+    const names = phasesOf(load(text)).map(({ name }) => name);
+    const prepares = names.filter((name) => name.startsWith('prepare'));
+    assert.deepEqual(prepares, ['prepare 3', 'prepare 5', 'prepare 6']);
+  }
+});
+
+test('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
+  const { goal } = lessonOf('pbft').steps[5];
+  const plain = scenarioOf('pbft', 6);
+  const targets = pendingMessages(load(plain), 0, 0)
+    .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
+    .flatMap(({ lines }) => lines.map(({ target }) => target));
+  const choices = 2 ** targets.length;
+  for (const language of Object.keys(LANGUAGES))
+    assert.ok(lessonText('pbft', language).includes(` ${choices} `));
+  for (let choice = 0; choice < choices; choice++) {
+    const lies = targets.filter((_, bit) => choice & (1 << bit));
+    const text = withParams(plain, { schedule: lies.map((target) => lieEntry(target, 'b')) });
+    const [, ...decisions] = load(text).report.decisions;
+    assert.ok(decisions[0] && decisions.every((one) => one === decisions[0]), text);
+  }
+});

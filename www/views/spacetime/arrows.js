@@ -1,0 +1,258 @@
+// The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies are
+// dashed, lost messages end in a cross, and withheld ones are dotted.
+
+import { cross, glyph } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { boxAround, overlap } from '../../draw/text-layout.js';
+import { messageLabel, valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { programKindOf } from '../../trace/fields.js';
+import { valueName } from '../../trace/votes.js';
+import { boxAt, clamp, placeOf, pointAt } from './layout.js';
+import { focused, lastDrawn } from './scene.js';
+
+/** @import { Box, Pen, Point } from '../../draw/pen.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
+/** @import { SpacetimeScene } from './scene.js' */
+
+/** @typedef {{ start: Point, end: Point }} Line */
+
+/** With more arrows in the window, nobody could tell them apart. */
+export const ARROWS_MAX = 700;
+/** Narrower lanes have no lifeline and no arrows. */
+export const LANE_MIN = 3;
+/** With more arrows, they are thin. With more than `FEW`, they do not grow with the picture. */
+const MANY = 150;
+const FEW = 40;
+const WITHHELD_MAX = 200;
+const LABELS_MAX = 24;
+/** Equal labels of kinds are at least this far apart in time, in px. */
+const REPEAT_MIN = 90;
+const OPACITY = { future: 0.22, unrelated: 0.4, failed: 0.45 };
+const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
+/** The share of its way at which a message is crossed out: one that is lost, one that has reached a
+ * node which does not take it, and one that was withheld. */
+const END = { lost: 0.3, other: 0.9, withheld: 0.82 };
+/** How far apart two arrows with the same ends and different values lie, in px. */
+const TWIN_GAP = 5;
+
+/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @returns {number} about how many messages are in flight in the window */
+export const countIn = (scene, layout) =>
+  Math.max(
+    0,
+    scene.index.counts(lastDrawn(scene, layout)).departed - scene.index.counts(layout.from).arrived,
+  );
+
+/**
+ * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @returns {number[] | null} the messages to draw as arrows; null where they are too many
+ */
+export function messagesIn(scene, layout) {
+  if (countIn(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
+  const ids = scene.index.inFlightDuring(layout.from, lastDrawn(scene, layout));
+  return ids.length > ARROWS_MAX ? null : ids;
+}
+
+/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {number} id
+ * @returns {Line} from the sender's lifeline to the receiver's */
+export function lineOf({ trace }, layout, id) {
+  const { messages } = trace;
+  const departed = messages.departed[id];
+  const arrived = messages.arrived[id];
+  // One tick may have several steps. A message leaves or arrives at the one that tells of it.
+  const stepAt = (/** @type {number} */ tick) =>
+    layout.steps.find((step) => step.message === id && step.tick === tick)?.along;
+  const start = stepAt(departed) ?? layout.along(departed);
+  const beyond = isUnfinished(trace, id) ? layout.padding : 0;
+  const end = stepAt(arrived) ?? layout.firstAlong(arrived) + beyond;
+  return {
+    start: pointAt(layout, start, layout.across(messages.from[id])),
+    end: pointAt(layout, end, layout.across(messages.to[id])),
+  };
+}
+
+/** @param {Line} line @param {number} share of its length @returns {Point} */
+export const pointOn = ({ start, end }, share) => ({
+  x: start.x + share * (end.x - start.x),
+  y: start.y + share * (end.y - start.y),
+});
+
+/** @param {Pen} pen @param {Point} start @param {Point} end */
+export const segment = (pen, start, end) => pen.move(start.x, start.y).line(end.x, end.y);
+
+/** Whether a message is in flight when the run ends. @param {Trace} trace @param {number} id */
+const isUnfinished = ({ header, messages }, id) =>
+  header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
+
+/** Why the receiver did not get a message. An unfinished one has not failed.
+ * @param {Trace} trace @param {number} id @returns {string | null} */
+export function failureOf(trace, id) {
+  const outcome = trace.header.outcomes[trace.messages.outcome[id]];
+  if (isUnfinished(trace, id)) return null;
+  return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
+}
+
+/** @param {SpacetimeScene} scene @param {number} id */
+const isSelected = (scene, id) => focused(scene, 'message').includes(id);
+
+/** Whether a message, its sender or its receiver is selected.
+ * @param {SpacetimeScene} scene @param {number} id */
+function isNear(scene, id) {
+  const ends = [scene.trace.messages.from[id], scene.trace.messages.to[id]];
+  return isSelected(scene, id) || focused(scene, 'node').some((node) => ends.includes(node));
+}
+
+/** @param {SpacetimeScene} scene @param {number} id @returns {number} */
+function opacityOf(scene, id) {
+  if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
+  if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
+  const hasFocus = scene.selection !== null || scene.hover !== null;
+  return hasFocus && !isNear(scene, id) ? OPACITY.unrelated : 1;
+}
+
+/** @param {SpacetimeScene} scene @param {number} id
+ * @returns {{ value: string | null, hue: string }} */
+function contentOf({ run, trace }, id) {
+  const value = valueName(trace.header, trace.messages.value[id]);
+  return run.family.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
+}
+
+/**
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number[]} ids
+ * @param {Box[]} tallies an arrow ends at the edge of the one that it points at
+ */
+export function drawArrows(pen, scene, layout, ids, tallies) {
+  const { from, to, departed, arrived } = scene.trace.messages;
+  const isEmphasized = (/** @type {number} */ id) => scene.index.isLie(id) || isNear(scene, id);
+  const width =
+    ids.length > MANY ? WIDTH.thin : WIDTH.usual * (ids.length > FEW ? 1 : layout.scale);
+  /** The colour of the first arrow between two points. @type {Map<string, string>} */
+  const hues = new Map();
+  for (const id of [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)]) {
+    const ends = `${from[id]} ${to[id]} ${departed[id]} ${arrived[id]}`;
+    const { hue } = contentOf(scene, id);
+    if (!hues.has(ends)) hues.set(ends, hue);
+    const shift = hues.get(ends) === hue ? 0 : TWIN_GAP * layout.scale;
+    const group = { ...pointAt(layout, 0, shift), opacity: opacityOf(scene, id) };
+    pen.group({ ...group, data: { message: id } }, () =>
+      drawArrow(pen, scene, layout, { id, width, tallies }),
+    );
+  }
+}
+
+/** @param {Line} line @param {Box[]} tallies @param {number} r the radius of its head
+ * @returns {number} the share of a line at which its head lies */
+function headShare({ start, end }, tallies, r) {
+  const dx = Math.abs(end.x - start.x);
+  const dy = Math.abs(end.y - start.y);
+  const box = tallies.find((one) => overlap(one, boxAround(end, 1)));
+  const covered = box ? Math.min(box.width / 2 / dx, box.height / 2 / dy) : 0;
+  return Math.max(0, 1 - covered - r / (Math.hypot(dx, dy) || 1));
+}
+
+/** The share of a line that lies before the playhead. It may be below 0 or above 1.
+ * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {Line} line */
+function pastShare({ now }, layout, { start, end }) {
+  const first = placeOf(layout, start).along;
+  const last = placeOf(layout, end).along;
+  return (layout.along(now) - first) / Math.max(last - first, Number.EPSILON);
+}
+
+/**
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {{ id: number, width: number, tallies: Box[] }} arrow
+ */
+function drawArrow(pen, scene, layout, { id, width, tallies }) {
+  const { departed, arrived } = scene.trace.messages;
+  const line = lineOf(scene, layout, id);
+  const { value, hue } = contentOf(scene, id);
+  const failure = failureOf(scene.trace, id);
+  const r = clamp(layout.lane * 0.16, 2.4, 4.6 * layout.scale);
+  const failedAt = failure === 'lost' ? END.lost : END.other;
+  const whole = failure ? failedAt : headShare(line, tallies, r);
+  const hasArrived = scene.now >= arrived[id] && !isUnfinished(scene.trace, id);
+  const past = hasArrived ? 1 : pastShare(scene, layout, line);
+  const isInFlight = departed[id] <= scene.now && past < whole;
+  const end = pointOn(line, scene.isOnStage ? clamp(past, 0, whole) : whole);
+  const head = (/** @type {Point} */ { x, y }) =>
+    glyph(pen, valueStyle(value ?? 'u').shape, x, y, r).paint(`dot.${hue}`);
+
+  if (isSelected(scene, id)) segment(pen, line.start, end).paint('relay-path', { width: 7 });
+  const isLie = scene.index.isLie(id);
+  const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
+  const least = isHighlighted ? WIDTH.highlighted : isLie ? WIDTH.lie * layout.scale : 0;
+  pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
+    segment(pen, line.start, end).paint(`${isLie ? 'ride-lie' : 'ride'}.${hue}`, {
+      width: Math.max(width, least),
+    }),
+  );
+  if (isInFlight && past > 0) head(pointOn(line, past));
+  if ((isInFlight && scene.isOnStage) || isUnfinished(scene.trace, id)) return;
+  if (failure) pen.group(end, () => cross(pen, 4 * layout.scale).paint('cut'));
+  else head(end);
+}
+
+/** Draws a dotted arrow for each message that a Byzantine node did not send.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+export function drawWithheld(pen, scene, layout) {
+  const { from, to, queued } = scene.trace.messages;
+  const until = lastDrawn(scene, layout);
+  for (const id of scene.index.withheld(until, until - layout.from + 1).slice(0, WITHHELD_MAX)) {
+    const step = layout.steps.find(({ message }) => message === id);
+    const start = pointAt(layout, step?.along ?? layout.along(queued[id]), layout.across(from[id]));
+    const end = pointAt(layout, 10, (to[id] - from[id]) * layout.lane * END.withheld);
+    const opacity = queued[id] > scene.now ? OPACITY.future : 1;
+    pen.group({ ...start, opacity, data: { message: id } }, () => {
+      pen.move(0, 0).line(end.x, end.y).paint('silence');
+      pen.ellipse(end.x, end.y, 3).paint('silence');
+    });
+  }
+}
+
+/** Labels the messages of a counterexample, or else of the selection. Around a counterexample, the
+ * other messages with a kind follow where there is room.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number[]} ids */
+export function drawLabels(pen, scene, layout, ids) {
+  const { told, trace } = scene;
+  const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
+  const selected = ids.filter((id) => isSelected(scene, id));
+  const others = ids.filter((id) => !isSelected(scene, id));
+  const hasRoom = Boolean(told?.size) && ids.length <= MANY;
+  const around = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
+  const area = boxAt(layout, layout.time, { start: 0, end: layout.lanes.end });
+  /** @type {(Box & { text: string })[]} */
+  const taken = [];
+  for (const id of [...selected, ...others.filter(isMain), ...around]) {
+    if (taken.length === LABELS_MAX) break;
+    const line = lineOf(scene, layout, id);
+    const drawn = scene.isOnStage ? clamp(pastShare(scene, layout, line), 0, 1) : 1;
+    const middle = pointOn(line, drawn / 2);
+    if (!overlap(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
+    const text = labelOf(scene, id, isSelected(scene, id));
+    const half = textWidth(text, 11.5, 600) / 2 + 4;
+    const x = clamp(middle.x, area.x + half + 2, layout.size.width - half - 2);
+    const y = clamp(middle.y, area.y + 12, area.y + area.height - 8);
+    const box = boxAround({ x, y: y - 1 }, half, 8);
+    const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
+    if (taken.some((one) => overlap(one, box)) || (repeats && around.includes(id))) continue;
+    taken.push({ ...box, text });
+    pen.rect(box.x, box.y, box.width, box.height).paint('label-plate');
+    pen.text(text, x, y + 3.5, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
+  }
+}
+
+/** @param {SpacetimeScene} scene @param {number} id @param {boolean} isWhole @returns {string} */
+function labelOf({ trace, index }, id, isWhole) {
+  const { messages } = trace;
+  const value = messageLabel(trace, id);
+  if (!isWhole) return value;
+  const path = [...index.path(id), messages.to[id]].join(' › ');
+  const failure = failureOf(trace, id);
+  if (failure !== null) return `${path}: ${value}, ${t(`spacetime-failures.${failure}`)}`;
+  const held = messageLabel(trace, id, messages.held[id]);
+  return `${path}: ${index.isLie(id) ? t('spacetime-lie', { held, value }) : value}`;
+}

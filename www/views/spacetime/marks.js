@@ -1,0 +1,148 @@
+// What stands on the lifelines of the space-time diagram: values, coin tosses and decisions, the
+// tallies and changes that the family notes, and the numbers of a counterexample's steps.
+
+import { glyph, roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { boxAround, overlap } from '../../draw/text-layout.js';
+import { fittedValue, valueStyle } from '../../draw/values.js';
+import { valueName } from '../../trace/votes.js';
+import { ARROWS_MAX } from './arrows.js';
+import { clamp, pointAt } from './layout.js';
+import { formatOf, lastDrawn } from './scene.js';
+
+/** @import { Box, Pen, Point } from '../../draw/pen.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
+/** @import { Note, SpacetimeScene } from './scene.js' */
+
+/** @typedef {NonNullable<Note['tally']> & { box: Box, node: number }} PlacedTally */
+/** @typedef {{ lines: Note['captions'], box: Box, node: number }} PlacedCaptions */
+
+/** The radius of a step's number. */
+const STEP_RADIUS = 11;
+const FUTURE_OPACITY = 0.3;
+/** The measures of a tally and of a caption at scale 1. */
+const TALLY = { size: 11, height: 18, padding: 5 };
+const CAPTION = { size: 10.5, height: 12, gap: 10 };
+/** Narrower lanes have no room for notes. */
+const NOTE_LANE_MIN = 36;
+
+/** Draws values, coin tosses and decisions.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+export function drawMarks(pen, scene, layout) {
+  const { header, events } = scene.trace;
+  const { holdsValues } = formatOf(scene.run);
+  const r = clamp(layout.lane * 0.3, 4, 8.5 * layout.scale);
+  for (let node = 0; node < header.n; node++) {
+    const marks = scene.index.nodeEvents(node, layout.from, lastDrawn(scene, layout));
+    if (marks.length > ARROWS_MAX) continue;
+    for (const event of marks) {
+      const kind = header.kinds[events.kind[event]];
+      const tick = events.time[event];
+      const value = valueName(header, events.value[event]);
+      if (value === null || kind === 'silence') continue;
+      if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
+      if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
+      // The number of a step is on the lifeline, so its mark stands beside it.
+      const step =
+        layout.steps.find((one) => one.event === event) ??
+        layout.steps.findLast((one) => one.node === node && one.tick === tick);
+      const across = layout.across(node) + (step ? STEP_RADIUS + r + 3 : 0);
+      const at = pointAt(layout, step?.along ?? layout.firstAlong(tick), across);
+      pen.group({ ...at, opacity: tick > scene.now ? FUTURE_OPACITY : 1 }, () =>
+        drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62),
+      );
+    }
+  }
+}
+
+/** @param {Pen} pen @param {string} kind @param {string} value @param {number} r */
+function drawMark(pen, kind, value, r) {
+  if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
+  else if (kind === 'decide') {
+    pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
+    const { text, size } = fittedValue(value, 2 * r, r * 1.4);
+    pen.text(text, 0, r * 0.5, 'flag-text', { size });
+  } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
+}
+
+/** Writes the numbers of a counterexample's steps. @param {Pen} pen @param {SpacetimeLayout} layout */
+export function drawSteps(pen, layout) {
+  layout.steps.forEach(({ node = null, along, isCurrent }, index) => {
+    if (node === null) return;
+    const { x, y } = pointAt(layout, along, layout.across(node));
+    pen.ellipse(x, y, STEP_RADIUS).paint(isCurrent ? 'step-now' : 'step');
+    pen.text(String(index + 1), x, y + 4, 'label-strong');
+  });
+}
+
+/** Places the notes of the past. Of two that would overlap, the later one is shown.
+ * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+export function placeNotes({ run, now }, layout) {
+  const { spacetime } = run.family;
+  /** @type {PlacedTally[]} */
+  const tallies = [];
+  /** @type {PlacedCaptions[]} */
+  const captions = [];
+  const hasRoom = layout.lane >= NOTE_LANE_MIN && layout.steps.length === 0;
+  if (!spacetime || !hasRoom) return { tallies, captions };
+  const isFree = (/** @type {Box} */ box) =>
+    ![...tallies, ...captions].some((other) => overlap(other.box, box));
+  for (let node = 0; node < run.trace.header.n; node++) {
+    const notes = spacetime.notesOf(run, node, layout.from, Math.min(now, layout.until));
+    for (const { tick, tally, captions: lines } of notes.toReversed()) {
+      const at = pointAt(layout, layout.along(tick), layout.across(node));
+      const tallyBox = tally && tallyBoxAt(at, tally.text, layout);
+      if (tallyBox && isFree(tallyBox)) tallies.push({ ...tally, box: tallyBox, node });
+      const box = lines.length > 0 && captionBoxesAt(at, lines, layout).find(isFree);
+      if (box) captions.push({ lines, box, node });
+    }
+  }
+  return { tallies, captions };
+}
+
+/** A box around a point, moved sideways into the picture if that is necessary.
+ * @param {Point} at @param {number} width @param {number} height @param {SpacetimeLayout} layout */
+function boxInside({ x, y }, width, height, { size }) {
+  const inside = clamp(x, width / 2, size.width - width / 2 - 2);
+  return boxAround({ x: inside, y }, width / 2, height / 2);
+}
+
+/** @param {Point} at @param {string} text @param {SpacetimeLayout} layout */
+function tallyBoxAt(at, text, layout) {
+  const width = textWidth(text, TALLY.size, 700) + 2 * TALLY.padding;
+  return boxInside(at, layout.scale * width, layout.scale * TALLY.height, layout);
+}
+
+/** Below a point, and above it.
+ * @param {Point} at @param {Note['captions']} lines @param {SpacetimeLayout} layout */
+function captionBoxesAt({ x, y }, lines, layout) {
+  const widths = lines.map(({ text }) => textWidth(text, CAPTION.size, 600));
+  const height = layout.scale * CAPTION.height * lines.length;
+  const distance = layout.scale * CAPTION.gap + height / 2;
+  return [y + distance, y - distance].map((middle) =>
+    boxInside({ x, y: middle }, layout.scale * Math.max(...widths), height, layout),
+  );
+}
+
+/** A tally is filled once it has reached its quorum.
+ * @param {Pen} pen @param {NonNullable<Note['tally']>} tally @param {Box} box */
+export function drawTally(pen, { text, value, isReached }, box) {
+  const size = (TALLY.size * box.height) / TALLY.height;
+  const baseline = box.y + box.height / 2 + 0.36 * size;
+  roundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
+  const style = isReached ? 'flag-text' : `tally-count.${value}`;
+  pen.text(text, box.x + box.width / 2, baseline, style, { size });
+}
+
+/** @param {Pen} pen @param {ReturnType<typeof placeNotes>} notes @param {SpacetimeLayout} layout */
+export function drawNotes(pen, { tallies, captions }, { scale }) {
+  for (const tally of tallies)
+    pen.group({ data: { counted: tally.node } }, () => drawTally(pen, tally, tally.box));
+  for (const { lines, box } of captions) {
+    lines.forEach(({ text, value }, i) => {
+      const baseline = box.y + scale * CAPTION.height * (i + 0.85);
+      const size = scale * CAPTION.size;
+      pen.text(text, box.x + box.width / 2, baseline, `change.${value}`, { size });
+    });
+  }
+}

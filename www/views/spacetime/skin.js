@@ -1,0 +1,136 @@
+// The space-time diagram as a skin of the stage. It shows only the past. If the run is too long for
+// the stage, the window follows the playhead.
+
+import { cross, mask } from '../../draw/figures.js';
+import { boxAround } from '../../draw/text-layout.js';
+import { has, t, tFor } from '../../i18n/index.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { timeScaleOf } from '../../trace/time-scale.js';
+import { entry, legendHeight, NARROW } from '../stage/legend.js';
+import { straightRoute } from '../stage/route.js';
+import { failureOf, messagesIn } from './arrows.js';
+import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
+import { layOutSpacetime, STEP } from './layout.js';
+import { drawTally } from './marks.js';
+import { namesEpochs } from './phases.js';
+import { formatOf } from './scene.js';
+
+/** @import { Pen, Size } from '../../draw/pen.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Frame, Scene, Skin } from '../stage/scene.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} SpacetimeFrame */
+
+/** A usual message takes at least this length, in px, and this share of the stage. */
+const FLIGHT_MIN = { length: 36, share: 1 / 14 };
+/** From how many messages the usual one is found. */
+const SAMPLE = 200;
+/** The share of the window that lies before the playhead while the window moves. */
+const PLAYHEAD_AT = 0.85;
+/** A stage that is lower has no room for the legend. */
+const LEGEND_FROM = 200;
+
+/** @type {Skin<ReturnType<typeof layOut>>} */
+export const spacetime = {
+  detailed: false,
+  showsFaults: true,
+  layOut,
+  drawBackground: (pen, frame) => drawSpacetime(pen, onStage(frame), windowOf(frame)),
+  // The background is the whole picture. The stage adds no figures and no labels.
+  drawNodes() {},
+  drawMessage() {},
+  drawForeground() {},
+  messageBox: (_scene, _layout, message) => boxAround(message, 0),
+  obstacles: () => [],
+  targetAt: (frame, x, y) => hitTest(onStage(frame), windowOf(frame), { x, y }),
+  legend,
+};
+
+/** @param {SpacetimeFrame} frame */
+const onStage = (frame) => ({ ...frame, isOnStage: true });
+
+/** The steps of the scale "events" that the median message takes. @param {Run} run */
+function usualFlight(run) {
+  const { departed, arrived } = run.trace.messages;
+  const { height } = timeScaleOf(run, 'events');
+  const flights = run.index
+    .inFlightDuring(0, Infinity)
+    .slice(0, SAMPLE)
+    .map((id) => height(arrived[id]) - height(departed[id]));
+  return Math.max(1, flights.sort((a, b) => a - b)[flights.length >> 1] ?? 1);
+}
+
+/** @param {Scene} scene @param {Size} size */
+function layOut({ run }, size) {
+  const rows = size.height < LEGEND_FROM ? 0 : size.width < NARROW ? 2 : 1;
+  const longerSide = Math.max(size.width, size.height);
+  const flight = Math.max(FLIGHT_MIN.length, FLIGHT_MIN.share * longerSide);
+  const request = {
+    by: /** @type {const} */ ('events'),
+    zoom: Math.log2(flight / usualFlight(run) / STEP.events(longerSide)),
+    scrolled: 0,
+    foot: legendHeight(rows) + 4,
+  };
+  const start = layOutSpacetime(run, size, request);
+  const nodes = Array.from({ length: run.trace.header.n }, (_, node) => nodePoint(start, node));
+  const r = nodeRadius(start);
+  return {
+    size,
+    nodes,
+    outline: { x: 0, y: 0, rx: r, ry: r },
+    route: (/** @type {number} */ from, /** @type {number} */ to) =>
+      straightRoute(nodes[from], nodes[to], r, nodes[from]),
+    nodesOnly: true,
+    figuresMax: 0,
+    legend: rows > 0 ? { rows, captionY: size.height - request.foot } : null,
+    request,
+    start,
+  };
+}
+
+/** @param {SpacetimeFrame} frame */
+function windowOf({ run, now, layout: { size, request, start } }) {
+  const scrolled = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
+  return layOutSpacetime(run, size, { ...request, scrolled });
+}
+
+/** Which faults occur at any time of a run. */
+const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
+  losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
+  crashes: index.faults.all.some(({ kind }) => kind === 'crash'),
+  lies: index.lies.length > 0,
+  withheld: index.withheld(trace.header.ticks, Infinity).length > 0,
+}));
+
+/** @param {SpacetimeFrame} frame */
+function legend(frame) {
+  const { run, trace } = frame;
+  const { losses, crashes, lies, withheld } = faultsIn(run);
+  const { epochName, quorum, hasTallies } = formatOf(run);
+  /** @param {string} id @param {(pen: Pen) => void} draw */
+  const symbol = (id, draw, width = 14) => {
+    const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
+    return entry(tFor(trace.header, id), draw, { width, short });
+  };
+  const line = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
+    pen.move(-12, 0).line(12, 0).paint(style);
+  /** @param {number} count @param {boolean} isReached */
+  const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
+    drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 8));
+  const entries = [
+    hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
+    hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
+    losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('cut')),
+    crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
+    lies && symbol('stage-lie', line('ride-lie.u'), 26),
+    withheld && symbol('stage-missing', line('silence'), 26),
+    trace.header.byzantine.length > 0 &&
+      symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
+    namesEpochs(run) &&
+      epochName !== undefined &&
+      entry(epochName, (pen) => pen.text('1, 2, …', 0, 4, 'label-strong'), { width: 36 }),
+  ];
+  const window = windowOf(frame);
+  const isDrawn = messagesIn(onStage(frame), window) !== null;
+  return { entries, captions: [!isDrawn && undrawnText(onStage(frame), window)], isWhole: true };
+}
