@@ -1,5 +1,5 @@
-// The rules for scripts: ESLint's recommended ones, the order of the page's folders, and that data
-// never becomes HTML. A comment cannot switch a rule off.
+// The rules for scripts: ESLint's recommended ones, the order of the page's folders, one JSDoc tag in
+// each line, and that data never becomes HTML. A comment cannot switch a rule off.
 
 import { readdirSync } from 'node:fs';
 import js from '@eslint/js';
@@ -65,16 +65,32 @@ const UNSAFE_SYNTAX = [
   },
 ];
 
+/** A JSDoc tag that follows other text in its line. */
+const LATE_TAG = /[^\s*].*\s@(param|returns|type|template|typedef|property|throws|import)\b/;
+
+/** @type {import('eslint').Rule.RuleModule} */
+const tagBeginsLine = {
+  create: (context) => ({
+    Program() {
+      for (const { type, value, loc } of context.sourceCode.getAllComments()) {
+        if (type === 'Block' && loc && LATE_TAG.test(value))
+          context.report({ loc, message: 'Begin a new line for each JSDoc tag.' });
+      }
+    },
+  }),
+};
+
 export default defineConfig(
   globalIgnores(['target', 'dist', 'test-results', '**/pkg']),
   js.configs.recommended,
   {
     linterOptions: { noInlineConfig: true },
     languageOptions: { globals: globals.browser },
-    plugins: { 'import-x': importX },
+    plugins: { 'import-x': importX, jsdoc: { rules: { 'tag-begins-line': tagBeginsLine } } },
     settings: { 'import-x/resolver-next': [createNodeResolver()] },
     rules: {
       'import-x/no-cycle': ['error', { ignoreExternal: true }],
+      'jsdoc/tag-begins-line': 'error',
       'no-unused-vars': ['error', { ignoreRestSiblings: true }],
       'no-warning-comments': 'error',
     },

@@ -8,8 +8,11 @@ const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
 const ACTIONS = ['request', 'isolate', 'request', 'heal', 'crash', 'restart', 'timeout'];
 const FRAMES = 300;
 
-/** In the page: the time from a click to the end of the first frame with another run.
- * @param {Element} button @returns {Promise<number>} */
+/**
+ * In the page: the time from a click to the end of the first frame with another run.
+ * @param {Element} button
+ * @returns {Promise<number>}
+ */
 async function timeOfClick(button) {
   const digest = () => document.querySelector('[data-digest]')?.getAttribute('data-digest');
   const [before, start] = [digest(), performance.now()];
@@ -25,7 +28,10 @@ async function timeOfClick(button) {
   return performance.now() - start;
 }
 
-/** In the page: the times between frames. @param {number} count */
+/**
+ * In the page: the times between frames.
+ * @param {number} count
+ */
 async function frameTimes(count) {
   /** @type {number[]} */
   const times = [];
@@ -33,7 +39,10 @@ async function frameTimes(count) {
   return times.slice(1).map((time, i) => time - times[i]);
 }
 
-/** @param {import('@playwright/test').Page} page @param {string} url */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} url
+ */
 async function visit(page, url) {
   await page.goto(`${url}#${RAFT}`);
   await page.locator('[data-digest]').first().waitFor();

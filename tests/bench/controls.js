@@ -9,8 +9,11 @@ import { measurePage } from './support/sites.js';
 const NODES_MAX = 25;
 const SMALL = EXAMPLES.filter(({ text }) => parse(text).ok && parse(text).valid.n <= NODES_MAX);
 
-/** In the page: the time from a click to the end of the first frame with its run.
- * @param {HTMLElement} button @returns {Promise<number>} */
+/**
+ * In the page: the time from a click to the end of the first frame with its run.
+ * @param {HTMLElement} button
+ * @returns {Promise<number>}
+ */
 async function timeOfChange(button) {
   const row = /** @type {Element} */ (button.closest('[aria-busy]'));
   const start = performance.now();
@@ -26,7 +29,10 @@ async function timeOfChange(button) {
   return performance.now() - start;
 }
 
-/** @param {import('@playwright/test').Page} page @param {string} url */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} url
+ */
 async function visit(page, url) {
   const times = [];
   for (const { name, text } of SMALL) {

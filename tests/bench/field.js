@@ -11,7 +11,11 @@ import { measurePage } from './support/sites.js';
 const GRID = 'v=2&alg=neighbours&tie=random&seed=3';
 const WATCHED_MS = 8000;
 
-/** @param {Page} page @param {string} address @returns {Promise<number>} ms until it is painted */
+/**
+ * @param {Page} page
+ * @param {string} address
+ * @returns {Promise<number>} ms until it is painted
+ */
 async function open(page, address) {
   await page.goto(address, { waitUntil: 'commit' });
   const painted = await page.waitForFunction(() => {
@@ -21,8 +25,11 @@ async function open(page, address) {
   return Number(await painted.jsonValue());
 }
 
-/** Plays from the start, where the field has the most regions.
- * @param {Page} page @returns {Promise<number[]>} the time between each two frames, in ms */
+/**
+ * Plays from the start, where the field has the most regions.
+ * @param {Page} page
+ * @returns {Promise<number[]>} the time between each two frames, in ms
+ */
 async function play(page) {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   return page.evaluate(async (ms) => {
@@ -33,8 +40,10 @@ async function play(page) {
   }, WATCHED_MS);
 }
 
-/** The peak resident memory of the process that has the page and its workers, in MB.
- * @param {Browser} browser */
+/**
+ * The peak resident memory of the process that has the page and its workers, in MB.
+ * @param {Browser} browser
+ */
 async function peakMemory(browser) {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');

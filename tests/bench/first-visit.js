@@ -29,7 +29,10 @@ const WAITING = `<script>setTimeout(() => location.replace('./' + location.hash)
 /** @type {(ms: number) => void} */
 let tell = () => {};
 
-/** Serves a site whose page tells when it is drawn. @type {typeof serve} */
+/**
+ * Serves a site whose page tells when it is drawn.
+ * @type {typeof serve}
+ */
 const watched = ({ folder = '' } = {}) =>
   serve({
     folder,
@@ -61,7 +64,10 @@ const watched = ({ folder = '' } = {}) =>
     ],
   });
 
-/** @param {string} url @returns {Promise<number[]>} milliseconds */
+/**
+ * @param {string} url
+ * @returns {Promise<number[]>} milliseconds
+ */
 async function visit(url) {
   const profile = mkdtempSync(join(tmpdir(), 'bivouac-visit-'));
   const drawn = new Promise((resolve) => {

@@ -33,8 +33,10 @@ function watch() {
     });
 }
 
-/** A moment at which most ride, and how slowly to play so that they still do at the end.
- * @param {Page} page */
+/**
+ * A moment at which most ride, and how slowly to play so that they still do at the end.
+ * @param {Page} page
+ */
 async function seekCrowd(page) {
   const slider = page.locator('[role=slider]');
   const { width = 0 } = (await slider.boundingBox()) ?? {};
@@ -50,8 +52,12 @@ async function seekCrowd(page) {
   return best.riding;
 }
 
-/** @param {Page} page @param {string} site @param {string} text
- * @returns {Promise<number[]>} how long the frames with a crowd took, in ms */
+/**
+ * @param {Page} page
+ * @param {string} site
+ * @param {string} text
+ * @returns {Promise<number[]>} how long the frames with a crowd took, in ms
+ */
 async function play(page, site, text) {
   await page.addInitScript(watch);
   await page.goto(`${site}#${text}`);

@@ -23,7 +23,10 @@ const ALGORITHMS = [
 /** A sweep gets so many seeds that it takes at least this long, and its start does not count much. */
 const SWEEP_MS = 200;
 
-/** @param {{ ms: number, megabytes: number }[]} results @param {number} runs  of each */
+/**
+ * @param {{ ms: number, megabytes: number }[]} results
+ * @param {number} runs of each
+ */
 const cost = (results, runs) => ({
   ms: median(results.map(({ ms }) => ms)) / runs,
   megabytes: median(results.map(({ megabytes }) => megabytes)),

@@ -6,10 +6,13 @@ import { readFileSync } from 'node:fs';
 import { PYTHON, run, sweep, timed } from './support/command.js';
 import { add, race } from './support/rows.js';
 
-/** Runs a script of the folder `peers`.
- * @param {unknown} expected  what it must print
- * @param {string} script @param {(string | number)[]} words
- * @returns {number} its processor time in ms */
+/**
+ * Runs a script of the folder `peers`.
+ * @param {unknown} expected what it must print
+ * @param {string} script
+ * @param {(string | number)[]} words
+ * @returns {number} its processor time in ms
+ */
 function peer(expected, script, ...words) {
   const program = script.endsWith('.js') ? [process.execPath] : [PYTHON, '-B'];
   const { printed, ms } = timed(...program, `tests/bench/peers/${script}`, ...words.map(String));
@@ -17,9 +20,11 @@ function peer(expected, script, ...words) {
   return ms;
 }
 
-/** Each of ours against each of theirs.
- * @param {Record<string, () => number>} works  how long Bivouac takes
- * @param {Record<string, () => number>} peers */
+/**
+ * Each of ours against each of theirs.
+ * @param {Record<string, () => number>} works how long Bivouac takes
+ * @param {Record<string, () => number>} peers
+ */
 async function compare(works, peers) {
   const times = await race(...Object.values(works), ...Object.values(peers));
   const others = times.splice(Object.keys(works).length);

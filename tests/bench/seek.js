@@ -15,8 +15,11 @@ const TRACED = [
   'blink.user_timing',
 ];
 
-/** In the page: seeks by a click on the track at moments strewn over the run, and notes how long
- * each takes until its frame has been drawn. @param {{ seeks: number, apart: number }} how */
+/**
+ * In the page: seeks by a click on the track at moments strewn over the run, and notes how long
+ * each takes until its frame has been drawn.
+ * @param {{ seeks: number, apart: number }} how
+ */
 async function seekAround({ seeks, apart }) {
   const slider = /** @type {HTMLElement} */ (document.querySelector('[role=slider]'));
   const { left, top, width } = slider.getBoundingClientRect();
@@ -46,8 +49,11 @@ async function seekAround({ seeks, apart }) {
   return times;
 }
 
-/** The processor's time on the page's main thread after each seek, in ms.
- * @param {Buffer} trace @param {string} site */
+/**
+ * The processor's time on the page's main thread after each seek, in ms.
+ * @param {Buffer} trace
+ * @param {string} site
+ */
 function busyTimes(trace, site) {
   /** @type {any[]} */
   const events = JSON.parse(trace.toString()).traceEvents;
@@ -68,8 +74,11 @@ function busyTimes(trace, site) {
   });
 }
 
-/** @param {import('@playwright/test').Page} page @param {string} url
- * @param {import('@playwright/test').Browser} browser */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} url
+ * @param {import('@playwright/test').Browser} browser
+ */
 async function visit(page, url, browser) {
   await browser.startTracing(page, { categories: TRACED });
   await page.goto(`${url}#${SCENARIO}`);

@@ -7,7 +7,11 @@ import { add, race } from './support/rows.js';
 const GENERALS = 'v=2&alg=om&n=7&m=2&t=2&strategy=equivocate&faulty=random';
 const AGREEMENT = 'v=2&alg=ben-or&n=16&strategy=split';
 
-/** @param {string} what @param {() => number} one @param {() => number} other */
+/**
+ * @param {string} what
+ * @param {() => number} one
+ * @param {() => number} other
+ */
 async function compare(what, one, other) {
   const times = await race(one, other);
   add({ table: 'ratios', what, ratio: times[0] / times[1] });
@@ -29,8 +33,11 @@ await compare(
   () => sweep(AGREEMENT, 2000).ms,
 );
 const written = run('tests/data/program/ben-or.py', 'n=16').report.scenario;
-/** Of a message, because runs of the two may take different numbers of rounds.
- * @param {string} scenario @param {number} seeds */
+/**
+ * Of a message, because runs of the two may take different numbers of rounds.
+ * @param {string} scenario
+ * @param {number} seeds
+ */
 const timeOfMessage = (scenario, seeds) => () => {
   const { ms, messages } = sweep(scenario, seeds);
   return ms / seeds / messages;

@@ -7,7 +7,10 @@ const FOUR = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} address */
+/**
+ * @param {Page} page
+ * @param {string} address
+ */
 async function open(page, address) {
   await page.goto(address);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
@@ -17,8 +20,12 @@ async function open(page, address) {
 const beyond = (page) =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
-/** @param {Page} page @param {'dragover' | 'drop'} kind @param {string} text
- * @param {string} name */
+/**
+ * @param {Page} page
+ * @param {'dragover' | 'drop'} kind
+ * @param {string} text
+ * @param {string} name
+ */
 const drag = (page, kind, text, name) =>
   page.evaluate(
     ([type, body, called]) => {

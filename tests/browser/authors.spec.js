@@ -9,11 +9,17 @@ import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 
 /** @import { Page } from '@playwright/test' */
 
-/** @param {string} text @param {number} [step] */
+/**
+ * @param {string} text
+ * @param {number} [step]
+ */
 const fragment = (text, step = 1) => `#lesson-text=${pack(stepWith(text))}.${step}`;
 
-/** @param {Page} page @returns {Promise<{ files: string[], alarms: string[] }>} what it loads; and
- *   dialogs, errors and violations of the policy */
+/**
+ * @param {Page} page
+ * @returns {Promise<{ files: string[], alarms: string[] }>} what it loads; and dialogs, errors and
+ *   violations of the policy
+ */
 async function watch(page) {
   /** @type {{ files: string[], alarms: string[] }} */
   const seen = { files: [], alarms: [] };
@@ -32,11 +38,17 @@ async function watch(page) {
   return seen;
 }
 
-/** @param {Page} page @param {number} width of the picture in the lesson */
+/**
+ * @param {Page} page
+ * @param {number} width of the picture in the lesson
+ */
 const expectPicture = (page, width) =>
   expect(page.locator('#lesson img')).toHaveJSProperty('naturalWidth', width);
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 const dropLesson = (page, text) =>
   page.evaluate((content) => {
     const dataTransfer = new DataTransfer();
@@ -94,7 +106,10 @@ test('a dropped lesson names its broken line, plays once it is corrected, and ha
   browser,
 }) => {
   const text = lessonText(question(), goal());
-  /** Answers the first question. @param {Page} reader */
+  /**
+   * Answers the first question.
+   * @param {Page} reader
+   */
   async function play(reader) {
     await reader.locator('[data-answer=r]').click();
     await expect(reader.locator('#timeline [role=slider]')).not.toHaveAttribute(

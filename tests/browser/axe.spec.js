@@ -17,21 +17,30 @@ const GOSSIP =
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** Loads the page anew, so that no earlier run can pass for this one.
- * @param {Page} page @param {string} text */
+/**
+ * Loads the page anew, so that no earlier run can pass for this one.
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto('about:blank');
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
 }
 
-/** @param {Page} page @param {number} node */
+/**
+ * @param {Page} page
+ * @param {number} node
+ */
 async function choose(page, node) {
   await page.locator('#tab-details').click();
   await page.locator('.node-choice').selectOption(`${node}`);
 }
 
-/** What a reader does to reach each state. @type {Record<string, (page: Page) => Promise<void>>} */
+/**
+ * What a reader does to reach each state.
+ * @type {Record<string, (page: Page) => Promise<void>>}
+ */
 const STATES = {
   'at the start': async () => {},
   'paused in the middle': async (page) => {
@@ -181,8 +190,11 @@ const STATES = {
   },
 };
 
-/** @param {Page} page @param {string[]} rules by tag or name
- * @returns {Promise<string[]>} each rule with what breaks it */
+/**
+ * @param {Page} page
+ * @param {string[]} rules by tag or name
+ * @returns {Promise<string[]>} each rule with what breaks it
+ */
 async function complaints(page, rules) {
   // Transitions of colours must have ended.
   await page.evaluate(async () => {

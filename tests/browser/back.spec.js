@@ -8,7 +8,10 @@ import { addressHas, openAlgorithm, openExample, runSettings } from './support/h
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat&title=Seven%20generals';
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();

@@ -4,9 +4,11 @@ import { expect, test } from './support/test.js';
 import { writeTime } from '../../www/trace/time.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
-/** How a reader selects a node, uses one of its actions, and starts the run.
+/**
+ * How a reader selects a node, uses one of its actions, and starts the run.
  * @typedef {{ select: (node: number) => Promise<unknown>, use: (name: string) => Promise<unknown>,
- *   play: () => Promise<unknown> }} Reader */
+ *   play: () => Promise<unknown> }} Reader
+ */
 
 /** Node 0 has just been elected. */
 const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
@@ -16,12 +18,18 @@ const NODES = [0, 1, 2, 3, 4];
 const canvas = (page) => page.locator('#stage canvas');
 /** @param {Page} page */
 const selected = (page) => page.locator('#stage [role=option][aria-selected=true]');
-/** @param {Page} page @param {string} name */
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
 const action = (page, name) => page.locator('#panel').getByRole('button', { name, exact: true });
 /** @param {Page} page */
 const digest = (page) => page.locator('[data-digest]').first().getAttribute('data-digest');
 
-/** @param {Page} page @returns {Reader} */
+/**
+ * @param {Page} page
+ * @returns {Reader}
+ */
 const mouse = (page) => ({
   async select(node) {
     const position = await page
@@ -33,7 +41,10 @@ const mouse = (page) => ({
   play: () => page.locator('#timeline').getByRole('button', { name: 'Play', exact: true }).click(),
 });
 
-/** @param {Page} page @returns {Reader} */
+/**
+ * @param {Page} page
+ * @returns {Reader}
+ */
 const keyboard = (page) => ({
   async select(node) {
     await page.keyboard.press('Escape');
@@ -53,7 +64,10 @@ const keyboard = (page) => ({
   },
 });
 
-/** @param {Page} page @param {string} url */
+/**
+ * @param {Page} page
+ * @param {string} url
+ */
 async function open(page, url) {
   await page.goto(url);
   await expect(page.locator('#stage [role=option]')).toHaveCount(5);
@@ -63,15 +77,24 @@ async function open(page, url) {
   await canvas(page).focus();
 }
 
-/** @param {Page} page @param {Reader} reader @param {number} node */
+/**
+ * @param {Page} page
+ * @param {Reader} reader
+ * @param {number} node
+ */
 async function read(page, reader, node) {
   await reader.select(node);
   await expect(selected(page)).toContainText(`Node ${node},`);
   return (await selected(page).textContent()) ?? '';
 }
 
-/** Plays until the selected card says something. The page itself waits and pauses, so that a slow
- * test does not miss the moment. @param {Page} page @param {Reader} reader @param {RegExp} pattern */
+/**
+ * Plays until the selected card says something. The page itself waits and pauses, so that a slow
+ * test does not miss the moment.
+ * @param {Page} page
+ * @param {Reader} reader
+ * @param {RegExp} pattern
+ */
 async function playUntil(page, reader, pattern) {
   await page.locator('#stage').evaluate((stage, source) => {
     const observer = new MutationObserver(() => {

@@ -9,22 +9,38 @@ import { addressHas, openAlgorithm, openExample } from './support/header.js';
 const BUILT_IN = ['om', 'neighbours', 'lottery', 'majority', 'ben-or', 'gossip'];
 const SEVEN = 'v=2&alg=om&n=7&t=2';
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
 }
 
-/** Waits until the run of the last change is shown. @param {Page} page */
+/**
+ * Waits until the run of the last change is shown.
+ * @param {Page} page
+ */
 const settled = (page) => expect(page.locator('#controls [aria-busy=false]')).toBeVisible();
 
-/** @param {Page} page @param {string} name @param {'less' | 'more'} way */
+/**
+ * @param {Page} page
+ * @param {string} name
+ * @param {'less' | 'more'} way
+ */
 const step = (page, name, way) => page.locator(`[data-control=${name}] [data-step=${way}]`).click();
 
-/** @param {Page} page @param {string} property */
+/**
+ * @param {Page} page
+ * @param {string} property
+ */
 const verdict = (page, property) => page.locator(`[data-verdict-name=${property}]`);
 
-/** @param {Locator} field of a control @param {'first' | 'last'} end */
+/**
+ * @param {Locator} field of a control
+ * @param {'first' | 'last'} end
+ */
 async function moveTo(field, end) {
   const type = await field.evaluate((/** @type {HTMLInputElement} */ { type }) => type);
   if (type !== 'number') return field.press(end === 'first' ? 'Home' : 'End');

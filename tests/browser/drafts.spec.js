@@ -12,11 +12,20 @@ const RUN = 'v=2&alg=program&n=4&faulty=0';
 const PROGRAM = '# Mine\ndef start(me';
 const LINE = 'me.broadcast(';
 
-/** @param {Page} page @param {string} action */
+/**
+ * @param {Page} page
+ * @param {string} action
+ */
 const press = (page, action) => page.locator(`[data-action=${action}]:visible`).click();
-/** @param {Page} page @param {string} action */
+/**
+ * @param {Page} page
+ * @param {string} action
+ */
 const choose = (page, action) => press(page, 'more').then(() => press(page, action));
-/** @param {Page} page @param {string} fragment */
+/**
+ * @param {Page} page
+ * @param {string} fragment
+ */
 const follow = (page, fragment) =>
   page.evaluate((hash) => {
     location.hash = hash;
@@ -25,15 +34,25 @@ const follow = (page, fragment) =>
 const hasRun = (page) => page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 const lineField = (/** @type {Page} */ page) => page.locator('.missing-line input');
 const titles = (/** @type {Page} */ page) => page.locator('.draft-list b');
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 const expectProgram = (page, text) => expect(page.locator('.cm-line')).toHaveText(text.split('\n'));
-/** @param {Page} page @param {string} name @param {string | Buffer} content */
+/**
+ * @param {Page} page
+ * @param {string} name
+ * @param {string | Buffer} content
+ */
 const openFile = (page, name, content) =>
   page
     .locator('#more input[type=file]')
     .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function typeProgram(page, text) {
   await hasRun(page);
   await page.locator('.cm-content').click();
@@ -42,7 +61,10 @@ async function typeProgram(page, text) {
   await expectProgram(page, text);
 }
 
-/** @param {Page} page @param {string} title */
+/**
+ * @param {Page} page
+ * @param {string} title
+ */
 async function openDraft(page, title) {
   await choose(page, 'drafts');
   await titles(page).getByText(title).click();

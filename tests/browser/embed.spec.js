@@ -15,7 +15,10 @@ import { fileOf, FOUR, FOUR_DIGEST, sandbox, srcdoc } from './support/embeds.js'
 const SELFISH = `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus
 def start(me): me.decide(me.input)`;
 
-/** @param {Page} page @returns {string[]} what goes wrong from now on */
+/**
+ * @param {Page} page
+ * @returns {string[]} what goes wrong from now on
+ */
 function troubles(page) {
   /** @type {string[]} */
   const found = [];
@@ -31,7 +34,11 @@ const shown = (host) => host.locator('[data-digest]').first();
 /** @param {Page | FrameLocator} host */
 const time = (host) => host.getByRole('slider', { name: 'Time' });
 
-/** Opens a page beside embed.html that has only this HTML. @param {Page} page @param {string} html */
+/**
+ * Opens a page beside embed.html that has only this HTML.
+ * @param {Page} page
+ * @param {string} html
+ */
 async function host(page, html) {
   await page.route('**/host.html', (route) =>
     route.fulfill({

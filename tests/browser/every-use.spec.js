@@ -23,7 +23,10 @@ const CASES = [
   { name: 'longest.py', program: longestProgram() },
 ].filter(({ name }) => LONG || SAMPLE.includes(name));
 
-/** @param {string[]} args @returns {{ scenario: string, digest: string }} */
+/**
+ * @param {string[]} args
+ * @returns {{ scenario: string, digest: string }}
+ */
 const command = (...args) =>
   JSON.parse(
     execFileSync(built('debug/bivouac'), ['run', ...args, '--format', 'json'], {
@@ -31,21 +34,31 @@ const command = (...args) =>
     }),
   );
 
-/** @param {Page | FrameLocator} page @param {string} digest */
+/**
+ * @param {Page | FrameLocator} page
+ * @param {string} digest
+ */
 async function expectRun(page, digest) {
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
   await expect(page.locator('.notice[data-code^=E_]')).toHaveCount(0);
 }
 
-/** Loads the page anew, so that the run before cannot pass for the next one.
- * @param {Page} page @param {string} address */
+/**
+ * Loads the page anew, so that the run before cannot pass for the next one.
+ * @param {Page} page
+ * @param {string} address
+ */
 async function visit(page, address) {
   await page.goto('about:blank');
   await page.goto(address);
 }
 
-/** Drops a file on a page that shows another run.
- * @param {Page} page @param {string} name @param {string} text */
+/**
+ * Drops a file on a page that shows another run.
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} text
+ */
 async function dropFile(page, name, text) {
   await visit(page, `./#${OTHER}`);
   await page.locator('[data-digest]').first().waitFor();
@@ -59,13 +72,20 @@ async function dropFile(page, name, text) {
   );
 }
 
-/** @param {Page} page @returns {Promise<string>} the link of the Share dialog, which stays open */
+/**
+ * @param {Page} page
+ * @returns {Promise<string>} the link of the Share dialog, which stays open
+ */
 async function share(page) {
   await page.locator('[data-action=share]').click();
   return page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
 }
 
-/** Lets node 0 crash at the start. @param {Page} page @param {string} scenario */
+/**
+ * Lets node 0 crash at the start.
+ * @param {Page} page
+ * @param {string} scenario
+ */
 async function crashNode(page, scenario) {
   await page.keyboard.press('Home');
   await page.locator('#stage canvas').focus();
@@ -76,7 +96,10 @@ async function crashNode(page, scenario) {
   await expectRun(page, command(`${scenario}&schedule=crash-0-at-0ms`).digest);
 }
 
-/** @param {string} link @returns {string} a lesson that shows this run */
+/**
+ * @param {string} link
+ * @returns {string} a lesson that shows this run
+ */
 const lessonWith = (link) => `# A lesson\n\nAbout a run.\n\n## The run\n
 ::run{scenario="${link}"}\n\nWatch it.\n`;
 

@@ -13,21 +13,32 @@ const SHARP = 2;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
 }
 
-/** @param {Page} page @param {string} what @returns {Promise<{ name: string, bytes: Buffer }>} */
+/**
+ * @param {Page} page
+ * @param {string} what
+ * @returns {Promise<{ name: string, bytes: Buffer }>}
+ */
 async function take(page, what) {
   const file = await saved(page, () => page.locator(`[data-take="${what}"]`).click());
   await expect(page.locator('.export-said')).toContainText(file.name);
   return file;
 }
 
-/** How large the picture of a file is, as this browser reads it; 0 wide if it is none.
- * @param {Page} page @param {Buffer} bytes @param {string} type */
+/**
+ * How large the picture of a file is, as this browser reads it; 0 wide if it is none.
+ * @param {Page} page
+ * @param {Buffer} bytes
+ * @param {string} type
+ */
 const sizeOf = (page, bytes, type) =>
   page.evaluate(
     async ([data, kind]) => {

@@ -11,27 +11,40 @@ import { built } from './support/site.js';
 const SEVEN = 'v=2&alg=om&n=7&t=1&m=1&messengers=each';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
 }
 
-/** @param {Page} page @returns {Promise<string>} what the address says */
+/**
+ * @param {Page} page
+ * @returns {Promise<string>} what the address says
+ */
 const address = (page) => page.evaluate(() => window.location.hash);
 
 /** @param {Page} page */
 const playhead = async (page) =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
-/** Selects a camp with the keyboard. @param {Page} page @param {number} node */
+/**
+ * Selects a camp with the keyboard.
+ * @param {Page} page
+ * @param {number} node
+ */
 async function choose(page, node) {
   await page.locator('#stage canvas').focus();
   for (let i = 0; i <= node; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator(`[data-node="${node}"]`)).toBeVisible();
 }
 
-/** @param {Page} page @param {string} fault */
+/**
+ * @param {Page} page
+ * @param {string} fault
+ */
 const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
 
 // Seed row 12.

@@ -14,7 +14,10 @@ const RUNS = {
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
@@ -41,12 +44,18 @@ function count() {
   };
 }
 
-/** @param {Page} page @returns {Promise<{ frames: number, repeating: number }>} */
+/**
+ * @param {Page} page
+ * @returns {Promise<{ frames: number, repeating: number }>}
+ */
 const counts = (page) => page.evaluate(() => ({ .../** @type {any} */ (window).counts }));
 
-/** Waits until the page requests no more frames. A view may have to finish something first, such as
- * the cells of Many runs. A page that never stops fails here. @param {Page} page @param {string} where
- * */
+/**
+ * Waits until the page requests no more frames. A view may have to finish something first, such as
+ * the cells of Many runs. A page that never stops fails here.
+ * @param {Page} page
+ * @param {string} where
+ */
 async function rest(page, where) {
   let before = await counts(page);
   await expect(async () => {

@@ -7,7 +7,10 @@ const FOUR = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} address */
+/**
+ * @param {Page} page
+ * @param {string} address
+ */
 async function open(page, address) {
   /** @type {string[]} */
   const fetched = [];

@@ -9,13 +9,19 @@ const RUN = 'v=2&alg=om&n=4&faulty=3&order=attack';
 
 /** @param {Page} page */
 const lessonOf = (page) => page.locator('#lesson');
-/** The text about a guess or a goal. @param {Page} page */
+/**
+ * The text about a guess or a goal.
+ * @param {Page} page
+ */
 const outcomeOf = (page) => page.locator('#lesson div[role=status]');
 /** @param {Page} page */
 const playhead = async (page) =>
   Number(await page.locator('#timeline [role=slider]').getAttribute('aria-valuenow'));
 
-/** Moves to the end of the run. @param {Page} page */
+/**
+ * Moves to the end of the run.
+ * @param {Page} page
+ */
 const toEnd = (page) => page.locator('[data-action=to-end]').click();
 
 test('on the first visit the reader guesses, and only then sees the run and its reason', async ({

@@ -8,9 +8,15 @@ import { openView } from './support/panel.js';
 
 const GENERALS = '?view=many-runs#v=2&alg=om&n=4&t=1';
 
-/** @param {Page} page @param {string | RegExp} name */
+/**
+ * @param {Page} page
+ * @param {string | RegExp} name
+ */
 const radio = (page, name) => page.getByRole('radio', { name });
-/** @param {Page} page @param {string} phase */
+/**
+ * @param {Page} page
+ * @param {string} phase
+ */
 const isIn = (page, phase) =>
   expect(page.locator('[data-sweep]')).toHaveAttribute('data-sweep', phase);
 

@@ -12,11 +12,17 @@ const CRASHES =
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @returns {Promise<number>} the tick of the playhead */
+/**
+ * @param {Page} page
+ * @returns {Promise<number>} the tick of the playhead
+ */
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
-/** @param {Page} page @returns {string[]} what goes wrong from now on */
+/**
+ * @param {Page} page
+ * @returns {string[]} what goes wrong from now on
+ */
 function troubles(page) {
   /** @type {string[]} */
   const found = [];

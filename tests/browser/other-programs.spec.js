@@ -3,14 +3,19 @@
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
 
-/** @param {import('@playwright/test').Page} page @param {string} address */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} address
+ */
 async function open(page, address) {
   await page.goto(address);
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 }
 
-/** Runs in the page. Replaces each text by a `font` element, as Chrome does.
- * @param {Element[]} roots */
+/**
+ * Runs in the page. Replaces each text by a `font` element, as Chrome does.
+ * @param {Element[]} roots
+ */
 function translate(roots) {
   for (const root of roots) {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);

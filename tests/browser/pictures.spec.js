@@ -13,7 +13,11 @@ const LOTTERY = 'v=2&alg=lottery&n=4&client=none&graph=complete&block_time=1s&bl
 /** @param {Page} page */
 const stageOf = (page) => page.locator('#stage canvas');
 
-/** Opens a run, and computes the picture on its stage. @param {Page} page @param {string} text */
+/**
+ * Opens a run, and computes the picture on its stage.
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text, tick = 0) {
   const run = load(text);
   await page.goto(`./#${text}&at=${tick}us`);

@@ -20,7 +20,10 @@ async function open(page) {
   await expect(page.locator('[data-digest]').first()).toBeVisible();
 }
 
-/** @param {Page} page @returns {Promise<number>} the tick of the playhead */
+/**
+ * @param {Page} page
+ * @returns {Promise<number>} the tick of the playhead
+ */
 const playhead = async (page) =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 

@@ -22,7 +22,10 @@ def receive(me, message):
 /** @param {import('@playwright/test').Page} page */
 const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
 
-/** @param {import('@playwright/test').Page} page @param {string} text */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} text
+ */
 async function write(page, text) {
   await hasRun(page);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });

@@ -35,7 +35,11 @@ const MOVES_COUNT = LONG ? 25 : 8;
 /** The key of the address that says where the playhead is. */
 const MOMENT = /&at=[^&]*/;
 
-/** The minimal standard generator of Park and Miller. @param {number} seed @returns {Pick} */
+/**
+ * The minimal standard generator of Park and Miller.
+ * @param {number} seed
+ * @returns {Pick}
+ */
 function pickerOf(seed) {
   const [factor, modulus] = [48_271, 2 ** 31 - 1];
   let state = seed;
@@ -48,14 +52,21 @@ function pickerOf(seed) {
 /** @param {Page} page */
 const scenarioOf = (page) => new URL(page.url()).hash.slice(1).replace(MOMENT, '');
 
-/** @param {Page} page @param {Pick} pick @param {string} selector
- * @returns {Promise<Locator | undefined>} an element that can be used */
+/**
+ * @param {Page} page
+ * @param {Pick} pick
+ * @param {string} selector
+ * @returns {Promise<Locator | undefined>} an element that can be used
+ */
 async function usable(page, pick, selector) {
   const all = page.locator(`:is(${selector}):not(:disabled, [aria-disabled=true]):visible`);
   return pick(await all.all());
 }
 
-/** @param {string} selector @returns {Move} */
+/**
+ * @param {string} selector
+ * @returns {Move}
+ */
 const click = (selector) => async (page, pick) => {
   const button = await usable(page, pick, selector);
   if (!button) return null;
@@ -64,7 +75,11 @@ const click = (selector) => async (page, pick) => {
   return `click “${name}”`;
 };
 
-/** A move that makes another scenario, and waits for it. @param {Move} move @returns {Move} */
+/**
+ * A move that makes another scenario, and waits for it.
+ * @param {Move} move
+ * @returns {Move}
+ */
 const changing = (move) => async (page, pick) => {
   const before = scenarioOf(page);
   const name = await move(page, pick);
@@ -123,8 +138,10 @@ const MOVES = [
   click('[role=tab]:not(#tab-code, #tab-many-runs)'),
 ];
 
-/** Runs in the page, once it is drawn. @returns where the nodes are on the page, and what lies over
- * the stage */
+/**
+ * Runs in the page, once it is drawn.
+ * @returns where the nodes are on the page, and what lies over the stage
+ */
 async function lookAtStage() {
   const SPACING = 24;
   const canvas = /** @type {Element} */ (document.querySelector('.stage-canvas'));
@@ -145,7 +162,10 @@ async function lookAtStage() {
   return { stage, nodes: JSON.stringify(nodes), covers: [...covers] };
 }
 
-/** Checks the verdicts and the texts, and says what is on the stage. @param {Page} page */
+/**
+ * Checks the verdicts and the texts, and says what is on the stage.
+ * @param {Page} page
+ */
 async function check(page) {
   const { trace, report } = load(scenarioOf(page));
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', report.digest);

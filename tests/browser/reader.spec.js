@@ -13,17 +13,26 @@ const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
 }
 
-/** @param {Page} page @returns {Promise<number>} the tick of the playhead */
+/**
+ * @param {Page} page
+ * @returns {Promise<number>} the tick of the playhead
+ */
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
-/** The page's run, and the places of its messengers on this stage. @param {Page} page */
+/**
+ * The page's run, and the places of its messengers on this stage.
+ * @param {Page} page
+ */
 async function staged(page) {
   const trace = decode(run(SEVEN).buffer);
   const index = indexTrace(trace);
@@ -39,7 +48,11 @@ async function staged(page) {
   return { trace, index, layout, spot };
 }
 
-/** Everybody at which a tick is selected. @param {Page} page @param {number} node */
+/**
+ * Everybody at which a tick is selected.
+ * @param {Page} page
+ * @param {number} node
+ */
 async function selectedEverywhere(page, node) {
   await expect(page.locator(`#stage-node-${node}`)).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(1);

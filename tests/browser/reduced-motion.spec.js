@@ -6,7 +6,10 @@ import { run } from '../page/support/core.js';
 
 const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat';
 
-/** @param {import('@playwright/test').Page} page @param {string} text */
+/**
+ * @param {import('@playwright/test').Page} page
+ * @param {string} text
+ */
 async function open(page, text) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();

@@ -13,7 +13,10 @@ const PHONES = [
 /** A run with an inbox, three worlds, and a run with a toolbar. */
 const SAMPLE = ['oral-messages.3', 'three-generals.3', 'neighbours.2'];
 
-/** @param {string} file @returns {string[]} the addresses of a lesson's steps */
+/**
+ * @param {string} file
+ * @returns {string[]} the addresses of a lesson's steps
+ */
 function stepsOf(file) {
   const name = file.replace('.md', '');
   const headings = readFileSync(new URL(file, LESSONS), 'utf8').match(/^## /gm) ?? [];

@@ -18,7 +18,11 @@ const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} text @param {string} tab */
+/**
+ * @param {Page} page
+ * @param {string} text
+ * @param {string} tab
+ */
 async function open(page, text, tab) {
   await page.goto(`./#${text}`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute(
@@ -28,7 +32,10 @@ async function open(page, text, tab) {
   await openView(page, tab);
 }
 
-/** @param {Page} page @param {number} share of the time, by a click on the track */
+/**
+ * @param {Page} page
+ * @param {number} share of the time, by a click on the track
+ */
 async function seek(page, share) {
   const slider = page.getByRole('slider', { name: 'Time', exact: true });
   const now = async () => Number(await slider.getAttribute('aria-valuenow'));
@@ -39,13 +46,20 @@ async function seek(page, share) {
   return now();
 }
 
-/** @param {Page} page @returns {Promise<number[]>} False of each peer, as the table sums them */
+/**
+ * @param {Page} page
+ * @returns {Promise<number[]>} False of each peer, as the table sums them
+ */
 const summed = (page) =>
   page
     .locator('tr[data-row-of] [data-falses]')
     .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
 
-/** The same counted from the rows. @param {string} text @param {number} tick */
+/**
+ * The same counted from the rows.
+ * @param {string} text
+ * @param {number} tick
+ */
 function counted(text, tick) {
   const trace = decode(run(text).buffer);
   const { events, header } = trace;

@@ -12,21 +12,32 @@ const KEY_MS = 60;
 const FOUR = 'v=2&alg=om&n=4&faulty=3';
 const TITLE = 'What 4 generals hear';
 
-/** @param {Page} page @param {string} text @param {number} [lateMs] */
+/**
+ * @param {Page} page
+ * @param {string} text
+ * @param {number} [lateMs]
+ */
 async function open(page, text, lateMs) {
   await slowEngine(page, lateMs);
   await page.goto(`./#${text}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
 }
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 async function openSettings(page, text) {
   await open(page, text);
   await page.locator('[data-action=settings]').click();
 }
 
-/** Erases the text of a field and types another one. @param {Page} page @param {string} key
- * @param {string} text */
+/**
+ * Erases the text of a field and types another one.
+ * @param {Page} page
+ * @param {string} key
+ * @param {string} text
+ */
 async function retype(page, key, text) {
   const field = page.locator(`#field-${key}`);
   await field.clear();

@@ -7,13 +7,19 @@ const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @param {string} [text] */
+/**
+ * @param {Page} page
+ * @param {string} [text]
+ */
 async function open(page, text = SEVEN) {
   await page.goto(`./#${text}`);
   await page.locator('[data-digest]').first().waitFor();
 }
 
-/** @param {Page} page @returns {Promise<number>} the tick of the playhead */
+/**
+ * @param {Page} page
+ * @returns {Promise<number>} the tick of the playhead
+ */
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 

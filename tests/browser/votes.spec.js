@@ -11,7 +11,10 @@ const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** @param {Page} page @returns {Promise<number>} the tick of the playhead */
+/**
+ * @param {Page} page
+ * @returns {Promise<number>} the tick of the playhead
+ */
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 

@@ -26,8 +26,10 @@ after(async () => {
 
 const DIGEST = 'return document.querySelector("[data-digest]")?.dataset.digest ?? ""';
 
-/** Opens links one after the other in a page that is never reloaded.
- * @param {import('./support/hostile-links.js').Step[]} links */
+/**
+ * Opens links one after the other in a page that is never reloaded.
+ * @param {import('./support/hostile-links.js').Step[]} links
+ */
 async function walkAll(links) {
   await browser.open('about:blank');
   await browser.open(`${site.url}#v=2&alg=om&n=4`);

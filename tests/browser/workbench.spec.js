@@ -36,7 +36,10 @@ test.beforeEach(({ page }) => {
 });
 test.afterEach(() => expect(blocked).toEqual([]));
 
-/** @param {Page} page @returns the editor, with the cursor at its end */
+/**
+ * @param {Page} page
+ * @returns the editor, with the cursor at its end
+ */
 async function open(page) {
   await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
   await expect(page.locator('.program-error')).toBeVisible();

@@ -12,7 +12,10 @@ import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
 
 const { algorithms } = describe();
-/** @param {import('../../www/trace/run.js').Run} run @param {number} tick */
+/**
+ * @param {import('../../www/trace/run.js').Run} run
+ * @param {number} tick
+ */
 const algorithmStepAt = (run, tick) => steps.algorithmStepAt(run, tick, algorithms);
 
 test('an order is step 1, relays are step 2, and decisions are the fold or the count', () => {

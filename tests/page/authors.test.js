@@ -14,10 +14,16 @@ import { ask, parse } from './support/core.js';
 
 const core = { preview: parse, ask };
 
-/** @param {string} text @returns {any[]} */
+/**
+ * @param {string} text
+ * @returns {any[]}
+ */
 const nodesOf = (text) => parseLesson(stepWith(text)).steps[0].text;
 
-/** @param {string} text @returns {Promise<string>} */
+/**
+ * @param {string} text
+ * @returns {Promise<string>}
+ */
 const problemsOf = async (text) =>
   (await readLesson(stepWith(text), core)).problems
     .map(({ line, problem }) => `${line}: ${problem}`)
@@ -91,7 +97,10 @@ test('answers that the author gives are marked without the core', async () => {
   const lesson = parseLesson(stepWith(CHOICES + NUMBER));
   const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
   assert.deepEqual(await problemsOfAnswers(lesson, none), []);
-  /** @param {number} step @param {string[]} all */
+  /**
+   * @param {number} step
+   * @param {string[]} all
+   */
   async function marks(step, all) {
     const { question, scenario } = lesson.steps[step];
     assert.ok(question);
@@ -118,7 +127,11 @@ const MODEL = 'v=2&alg=program&n=3&problem=agreement';
 const DECIDES = "def start(me):\n    me.count = 1\n    me.decide('a')\n";
 const WAITS = 'def start(me):\n    me.count = 1\n';
 
-/** @param {string} start @param {number} most @param {number} least */
+/**
+ * @param {string} start
+ * @param {number} most
+ * @param {number} least
+ */
 const programWith = (start, most, least) =>
   withParams(MODEL, {
     py: `${start}
@@ -161,7 +174,11 @@ test('a question can be about the properties of a built-in algorithm', () => {
 });
 
 test('an unknown property lists those of the run', () => {
-  /** @param {string} name @param {string} text @param {RegExp} expected */
+  /**
+   * @param {string} name
+   * @param {string} text
+   * @param {RegExp} expected
+   */
   const refuses = (name, text, expected) =>
     assert.throws(
       () => ask(name, text),

@@ -160,7 +160,10 @@ test('a private chain is secret until it reverses the payment, which stays in th
 });
 
 test('a verdict says whether the merchant is paid, also for a payment without an amount', () => {
-  /** @param {string} text @param {number} tick */
+  /**
+   * @param {string} text
+   * @param {number} tick
+   */
   const badge = (text, tick) =>
     badges(load(text), tick).find(({ name }) => name === 'no_double_spend');
   assert.equal(badge(DOUBLE_SPEND, 0)?.verdict, 'held');

@@ -20,7 +20,10 @@ const READY = {
   ticks: 90,
 };
 
-/** A page with a recorded address. @returns what it wrote, and its timers, which the test fires */
+/**
+ * A page with a recorded address.
+ * @returns what it wrote, and its timers, which the test fires
+ */
 function watched() {
   /** @type {(() => void)[]} */
   const timers = [];
@@ -79,8 +82,11 @@ test('while the playhead moves, the address is written late, but it is written',
   assert.ok(rings > 2 && rings < 10, `written after ${rings} times half a second`);
 });
 
-/** @param {ReturnType<typeof watched>['store']} store @param {string} scenario
- * @param {Opened['from']} from */
+/**
+ * @param {ReturnType<typeof watched>['store']} store
+ * @param {string} scenario
+ * @param {Opened['from']} from
+ */
 function open(store, scenario, from) {
   store.dispatch({ type: 'open', text: scenario, from });
   const preview = /** @type {any} */ ({ valid: null });

@@ -146,7 +146,10 @@ test('after x, y and z, a request is not named like an input', () => {
   );
 });
 
-/** @param {string} source @param {string} [settings] */
+/**
+ * @param {string} source
+ * @param {string} [settings]
+ */
 const program = (source, settings = 'n=4') =>
   load(`v=2&alg=program&jitter=0&${settings}&py=${encodeURIComponent(source)}`);
 
@@ -165,7 +168,10 @@ test('a tally counts the answers that agree, against the quorum', () => {
   }
 });
 
-/** @param {string} svg @returns {string[]} */
+/**
+ * @param {string} svg
+ * @returns {string[]}
+ */
 const textsIn = (svg) =>
   Array.from(svg.matchAll(/>([^<]+)<\/text>/g), ([, text]) => text.replace(/\p{Cf}/gu, ''));
 
@@ -202,10 +208,16 @@ test('no label or envelope of PBFT covers another', () => {
   }
 });
 
-/** @param {string} name of a lesson @param {number} step from 0 */
+/**
+ * @param {string} name of a lesson
+ * @param {number} step from 0
+ */
 const stepOf = (name, step) => lessonOf(name).steps[step];
 
-/** @param {string} name @param {number} step */
+/**
+ * @param {string} name
+ * @param {number} step
+ */
 const runOf = (name, step) => load(stepOf(name, step).scenario);
 
 test('a step shows its program only if it asks for it', () => {
@@ -301,7 +313,11 @@ def wake(me, name):
   assert.deepEqual([109_999, 110_000].map(shown), ['held', 'violated']);
 });
 
-/** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */
+/**
+ * A card in a few characters. A star marks a committed entry.
+ * @param {Run} run
+ * @param {number} id
+ */
 function summary(run, id) {
   const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
   const entries = log.map(

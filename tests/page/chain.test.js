@@ -144,7 +144,10 @@ for (const text of LOTTERIES) {
     const { blocks, block_payments: payments } = tablesOf(trace);
     const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
-    /** The ids from a block down to the first one. @param {number} id */
+    /**
+     * The ids from a block down to the first one.
+     * @param {number} id
+     */
     const walk = (id) => {
       const ids = [];
       for (let at = table.get(id); at !== undefined; at = table.get(blocks.parent[at])) {

@@ -26,13 +26,19 @@ const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
 
-/** @param {string} text @param {number} runs */
+/**
+ * @param {string} text
+ * @param {number} runs
+ */
 async function reportOf(text, runs) {
   const { tried, finding } = await runSearch(pool, text, runs);
   return call({ check_report: { text, runs: tried, found: finding } });
 }
 
-/** @param {string} name of a wrong program @param {string} scenario the run on the page */
+/**
+ * @param {string} name of a wrong program
+ * @param {string} scenario the run on the page
+ */
 function textOf(name, scenario) {
   const text = readFileSync(new URL(`../data/corpus/wrong-${name}.py`, import.meta.url), 'utf8');
   const state = { scenario, preview: parse(scenario), program: { text }, check: {} };
@@ -73,7 +79,11 @@ test('counterexamples of different properties are told in sentences', async () =
   }
 });
 
-/** @param {string} scenario @param {object} [check] @returns {any} */
+/**
+ * @param {string} scenario
+ * @param {object} [check]
+ * @returns {any}
+ */
 const stateOf = (scenario, check = {}) => ({
   scenario,
   preview: parse(scenario),
@@ -90,7 +100,11 @@ test('each example of a built-in algorithm can be checked', () => {
   }
 });
 
-/** A page with a run, and its commands. @param {string} scenario @param {any} [workers] */
+/**
+ * A page with a run, and its commands.
+ * @param {string} scenario
+ * @param {any} [workers]
+ */
 async function visit(scenario, workers = pool) {
   /** @type {any} */
   const engine = {
@@ -106,10 +120,15 @@ async function visit(scenario, workers = pool) {
   return { ...store, ...program, ...checks, openRun };
 }
 
-/** Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
- * @param {() => void} onExhaustive */
+/**
+ * Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
+ * @param {() => void} onExhaustive
+ */
 const endlessPool = (onExhaustive) => ({
-  /** @param {any[]} requests @param {{ signal: AbortSignal }} options */
+  /**
+   * @param {any[]} requests
+   * @param {{ signal: AbortSignal }} options
+   */
   async run([request], { signal }) {
     if (!request.check_all) return [request.check ? { tried: 5000, finding: null } : call(request)];
     return new Promise((_, reject) => {

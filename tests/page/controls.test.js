@@ -26,7 +26,10 @@ const client = /** @type {any} */ ({
 /** No run is slow here, however busy the machine is. */
 const never = () => new Promise(() => {});
 
-/** A page that shows a scenario. @param {string} text */
+/**
+ * A page that shows a scenario.
+ * @param {string} text
+ */
 async function pageWith(text) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
   const { openRun } = createOpenRun(store, client, loadFamily, never);
@@ -34,29 +37,45 @@ async function pageWith(text) {
   await openRun(text, { from: 'link' });
   const valid = () => /** @type {Valid} */ (store.state().preview?.valid);
   const controls = (of = valid()) => store.state().family?.controls(of) ?? [];
-  /** @param {string} name @param {Valid} [of] */
+  /**
+   * @param {string} name
+   * @param {Valid} [of]
+   */
   const control = (name, of) => controls(of).find((one) => one.name === name) ?? assert.fail(name);
   return {
     store,
     valid,
     controls,
     ...createHistoryCommands(store, client, openRun),
-    /** @param {string} name @param {string} position */
+    /**
+     * @param {string} name
+     * @param {string} position
+     */
     move: (name, position) => changeControl((of) => control(name, of).change(position)),
     anotherRun: () => changeControl(nextSeed),
-    /** @param {string} name @returns {string} what the control says */
+    /**
+     * @param {string} name
+     * @returns {string} what the control says
+     */
     shown: (name) => (control(name).textOf ?? String)(control(name).value).replace(/\s/g, ' '),
   };
 }
 
-/** @param {string} text @param {...[string, string]} moves @returns {Promise<string>} */
+/**
+ * @param {string} text
+ * @param {...[string, string]} moves
+ * @returns {Promise<string>}
+ */
 async function after(text, ...moves) {
   const page = await pageWith(`v=2&${text}`);
   for (const move of moves) await page.move(...move);
   return page.store.state().scenario.replace('v=2&', '');
 }
 
-/** Lehmer's generator, so that a failure can be repeated. @param {number} seed */
+/**
+ * Lehmer's generator, so that a failure can be repeated.
+ * @param {number} seed
+ */
 function picker(seed) {
   /** @type {<T>(items: T[]) => T} */
   return (items) => items[(seed = (seed * 48271) % 2147483647) % items.length];
@@ -180,7 +199,11 @@ test('what the reader has made stays, as far as it fits', async () => {
 });
 
 test('a change names what it removes, and is silent otherwise', async () => {
-  /** @param {string} text @param {string} name @param {string} position */
+  /**
+   * @param {string} text
+   * @param {string} name
+   * @param {string} position
+   */
   async function told(text, name, position) {
     const page = await pageWith(`v=2&${text}`);
     await page.move(name, position);

@@ -38,7 +38,10 @@ const VOTES = [
   'v=2&alg=ben-or&n=25&t=4&variant=course&strategy=course&miss=4',
 ];
 
-/** Numbers below a bound, the same each time. @param {number} seed */
+/**
+ * Numbers below a bound, the same each time.
+ * @param {number} seed
+ */
 function dice(seed) {
   let state = seed >>> 0;
   return (/** @type {number} */ below) => {
@@ -77,18 +80,29 @@ GENERALS.forEach((text, position) => {
   });
 });
 
-/** Who holds what at a moment, by a run that ends there.
- * @param {string} text @param {number} tick @returns {Map<string, (string | null)[]>} */
+/**
+ * Who holds what at a moment, by a run that ends there.
+ * @param {string} text
+ * @param {number} tick
+ * @returns {Map<string, (string | null)[]>}
+ */
 function heldByCore(text, tick) {
   const { payments = [] } = compute(withParams(text, { until: `${tick + 1}us` })).report;
   return new Map(payments.map(({ id, inputs }) => [id, inputs]));
 }
 
-/** What the core calls a payment. @param {{ client: number, counter: number }} payment */
+/**
+ * What the core calls a payment.
+ * @param {{ client: number, counter: number }} payment
+ */
 const idOf = ({ client, counter }) => `${client}_${counter}`;
 
-/** @param {Run} known @param {number} tick @param {Map<string, (string | null)[]>} core
- * @param {Payments} items */
+/**
+ * @param {Run} known
+ * @param {number} tick
+ * @param {Map<string, (string | null)[]>} core
+ * @param {Payments} items
+ */
 function compareTable(known, tick, core, items) {
   const model = tableModel(known, tick, DEFAULT_TABLE);
   model.heads.forEach(({ payment, made }, column) => {
@@ -163,13 +177,21 @@ VOTES.forEach((text, position) => {
   });
 });
 
-/** @param {string} text with a list such as "A ×3 · B ×2" @param {string} letter */
+/**
+ * @param {string} text with a list such as "A ×3 · B ×2"
+ * @param {string} letter
+ */
 function countIn(text, letter) {
   return Number(new RegExp(`${letter.toUpperCase()} ×(\\d+)`).exec(text)?.[1] ?? 0);
 }
 
-/** The last value that each peer took up in a run that is given up after so many rounds.
- * @param {string} text @param {number} rounds @param {number} n @returns {(number | null)[]} */
+/**
+ * The last value that each peer took up in a run that is given up after so many rounds.
+ * @param {string} text
+ * @param {number} rounds
+ * @param {number} n
+ * @returns {(number | null)[]}
+ */
 function heldAfter(text, rounds, n) {
   const { header, events } = decode(compute(withParams(text, { rounds: String(rounds) })).buffer);
   const hold = header.kinds.indexOf('hold');

@@ -13,7 +13,10 @@ const FOLDERS = ['', 'docs/', 'crate/python/'];
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 
-/** @param {URL} file @returns {string} */
+/**
+ * @param {URL} file
+ * @returns {string}
+ */
 const read = (file) => readFileSync(file, 'utf8');
 const documents = FOLDERS.flatMap((folder) =>
   readdirSync(new URL(folder, ROOT))
@@ -21,13 +24,19 @@ const documents = FOLDERS.flatMap((folder) =>
     .map((name) => folder + name),
 ).map((path) => ({ path, url: new URL(path, ROOT), text: read(new URL(path, ROOT)) }));
 
-/** All matches of an expression, each with its document. @param {RegExp} pattern */
+/**
+ * All matches of an expression, each with its document.
+ * @param {RegExp} pattern
+ */
 const found = (pattern) =>
   documents.flatMap(({ path, url, text }) =>
     [...text.matchAll(pattern)].map(([all, part = all]) => ({ path, url, part })),
   );
 
-/** @param {URL} file @returns {string[]} */
+/**
+ * @param {URL} file
+ * @returns {string[]}
+ */
 const headings = (file) => [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => idOf(title));
 
 test('every link leads to a file, and to a heading in it', () => {

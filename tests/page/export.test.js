@@ -63,7 +63,11 @@ test('the stage of every kind of run is a file with a caption', async () => {
   }
 });
 
-/** Draws a file with librsvg, as many programs do. @param {string} input @returns {Buffer} */
+/**
+ * Draws a file with librsvg, as many programs do.
+ * @param {string} input
+ * @returns {Buffer}
+ */
 const drawnElsewhere = (input) => execFileSync('rsvg-convert', { input, maxBuffer: 1e8 });
 const missing = spawnSync('rsvg-convert', ['--version']).error
   ? 'rsvg-convert is missing: apt-get install librsvg2-bin'
@@ -86,7 +90,11 @@ test('the outline of a text lies under its letters in programs without paint-ord
   );
 });
 
-/** Reads a CSV file. @param {Iterable<string>} pieces @returns {string[][]} */
+/**
+ * Reads a CSV file.
+ * @param {Iterable<string>} pieces
+ * @returns {string[][]}
+ */
 function readBack(pieces) {
   const cells = /("(?:[^"]|"")*"|[^,\n]*)(,|\n|$)/gy;
   /** @type {string[][]} */
@@ -100,8 +108,11 @@ function readBack(pieces) {
   return lines.slice(0, -1);
 }
 
-/** A canvas that notes the texts on it. @param {string[]} texts
- * @param {(pixel: number) => number} [given] what it gives back of a pixel */
+/**
+ * A canvas that notes the texts on it.
+ * @param {string[]} texts
+ * @param {(pixel: number) => number} [given] what it gives back of a pixel
+ */
 function canvasFor(texts, given = (pixel) => pixel) {
   /** @type {number[]} */
   const pixels = [];

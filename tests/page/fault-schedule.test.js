@@ -23,7 +23,11 @@ const SEVEN = 'v=2&alg=om&n=7&faulty=5&m=2&strategy=flip';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
 const GOSSIP = 'v=2&alg=gossip&n=8&client=conflicting&network=p2psimpy&until=2s&t=1';
 
-/** @param {string} text @param {number} tick @returns {Now} */
+/**
+ * @param {string} text
+ * @param {number} tick
+ * @returns {Now}
+ */
 function at(text, tick) {
   const { valid } = parse(text);
   const { buffer, report } = compute(text);
@@ -31,7 +35,10 @@ function at(text, tick) {
   return { run: runOf(trace, report), scenario: valid.scenario, valid, now: tick };
 }
 
-/** The events up to a moment, without faults and row numbers. @param {Now} now */
+/**
+ * The events up to a moment, without faults and row numbers.
+ * @param {Now} now
+ */
 function past({
   run: {
     trace: { events, header },
@@ -62,7 +69,11 @@ function past({
     ]);
 }
 
-/** @param {Now} now @param {{ text: string }} edited @returns {Now} the edited run at that moment */
+/**
+ * @param {Now} now
+ * @param {{ text: string }} edited
+ * @returns {Now} the edited run at that moment
+ */
 function opened(now, { text }) {
   const found = at(text, now.now);
   assert.deepEqual(past(found), past(now), text);

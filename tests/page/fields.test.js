@@ -26,7 +26,10 @@ function open(scenario, share = 1) {
 const program = (lines, settings = 'alg=program&n=2&t=0') =>
   `${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
 
-/** @param {Run} run @returns {string} */
+/**
+ * @param {Run} run
+ * @returns {string}
+ */
 const log = (run) =>
   Array.from({ length: run.trace.events.length }, (_, event) =>
     plainText(eventText(run, event)),

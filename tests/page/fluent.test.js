@@ -20,15 +20,22 @@ const read = (/** @type {string} */ file) => readFileSync(new URL(file, WWW), 'u
 const catalogs = new Map(Object.keys(LANGUAGES).map((tag) => [tag, sentencesOf(tag)]));
 const english = sentencesOf('en');
 
-/** Each language has the terms that its grammar needs. @param {string} id */
+/**
+ * Each language has the terms that its grammar needs.
+ * @param {string} id
+ */
 const isMessage = (id) => !id.startsWith('-');
 const IDS = [...english.keys()].filter(isMessage);
 /** @param {string[]} items */
 const distinct = (items) => [...new Set(items)].sort();
 
-/** The variables of a sentence, and of the sentences in it.
- * @param {Map<string, Sentence>} catalog @param {string} id @param {'variables' | 'shown'} kind
- * @returns {string[]} */
+/**
+ * The variables of a sentence, and of the sentences in it.
+ * @param {Map<string, Sentence>} catalog
+ * @param {string} id
+ * @param {'variables' | 'shown'} kind
+ * @returns {string[]}
+ */
 function variablesOf(catalog, id, kind) {
   const sentence = catalog.get(id);
   if (!sentence) return [];
@@ -103,8 +110,11 @@ const inMarkup = [...read('index.html').matchAll(/data-(?:text|label)="(.*?)"/g)
 /** A computed id names its area or its attribute. */
 const ID_PATTERN = /^(?:[a-z]+[-.][\w.*-]*|\*\.[\w-]+)$/;
 
-/** The ids that an expression can be. `*` stands for a part that is computed.
- * @param {any} node @returns {string[]} */
+/**
+ * The ids that an expression can be. `*` stands for a part that is computed.
+ * @param {any} node
+ * @returns {string[]}
+ */
 function patternsOf(node) {
   if (node.type === 'ConditionalExpression')
     return [node.consequent, node.alternate].flatMap(patternsOf);
@@ -114,7 +124,10 @@ function patternsOf(node) {
   return ID_PATTERN.test(pattern) ? [pattern.replace(/-$/, '-*')] : [];
 }
 
-/** @param {string} pattern @returns {string[]} */
+/**
+ * @param {string} pattern
+ * @returns {string[]}
+ */
 function idsMatching(pattern) {
   if (!ID_PATTERN.test(pattern) || !pattern.includes('*'))
     return english.has(pattern) ? [pattern] : [];
@@ -137,7 +150,10 @@ test('every id that the page uses is defined', () => {
 /** The families and algorithms that have sentences of their own. */
 const OWNERS = [...Object.keys(FAMILIES), 'lottery'];
 
-/** Such a sentence is used where the one that it replaces is. @param {string} id */
+/**
+ * Such a sentence is used where the one that it replaces is.
+ * @param {string} id
+ */
 const replaced = (id) => id.replace(new RegExp(`^(${OWNERS.join('|')})-`), '');
 
 test('every id is used', () => {

@@ -56,7 +56,10 @@ test('a visible frame plays as soon as its run is there', () => {
   assert.equal(store.state().playing, true);
 });
 
-/** The notices on a run of generals. @param {string} query */
+/**
+ * The notices on a run of generals.
+ * @param {string} query
+ */
 const noticesOf = (query) => noticesOfParameters(new URLSearchParams(query));
 
 test('a wrong value of a parameter is named, with the values that are allowed', () => {

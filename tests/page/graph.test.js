@@ -21,13 +21,19 @@ const SIZES = [
   [680, 600],
 ].map(([width, height]) => ({ width, height }));
 
-/** @param {string} text @returns {Scene} */
+/**
+ * @param {string} text
+ * @returns {Scene}
+ */
 function sceneOf(text) {
   const run = load(text);
   return sceneAt(run, { now: run.trace.header.ticks });
 }
 
-/** @param {Scene} scene @param {{width: number, height: number}} size */
+/**
+ * @param {Scene} scene
+ * @param {{width: number, height: number}} size
+ */
 function draw(scene, size) {
   const { pen, tree } = svgPen(size, LIGHT);
   drawGraph(pen, scene, layOutGraph(scene.trace, size));

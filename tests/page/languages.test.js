@@ -80,22 +80,37 @@ const TYPES = readFileSync(new URL('../../www/pkg/types.d.ts', import.meta.url),
   '',
 );
 
-/** @param {string} type @returns {string} its declaration */
+/**
+ * @param {string} type
+ * @returns {string} its declaration
+ */
 const declared = (type) => new RegExp(`export type ${type} = (.*?);`, 's').exec(TYPES)?.[1] ?? '';
-/** @param {string} text @returns {string[]} the names of the fields in a declaration */
+/**
+ * @param {string} text
+ * @returns {string[]} the names of the fields in a declaration
+ */
 const fieldsIn = (text) => [...text.matchAll(/(\w+)\??: /g)].map(([, name]) => name);
-/** @param {string} type of plain words @param {string} record that holds one of them
- * @returns {[string, string[]][]} each word with the parameters of its sentence */
+/**
+ * @param {string} type of plain words
+ * @param {string} record that holds one of them
+ * @returns {[string, string[]][]} each word with the parameters of its sentence
+ */
 const wordsOf = (type, record) =>
   [...declared(type).matchAll(/"(\w+)"/g)].map(([, word]) => [word, fieldsIn(declared(record))]);
-/** @param {string} type of records, each with its code @returns {[string, string[]][]} */
+/**
+ * @param {string} type of records, each with its code
+ * @returns {[string, string[]][]}
+ */
 const codesOf = (type) =>
   [...declared(type).matchAll(/\{ "\w+": "(\w+)"([^}]*)\}/g)].map(([, code, fields]) => [
     code,
     fieldsIn(fields),
   ]);
 
-/** @param {string[]} codes without parameters @returns {[string, string[]][]} */
+/**
+ * @param {string[]} codes without parameters
+ * @returns {[string, string[]][]}
+ */
 const plain = (codes) => [...new Set(codes)].filter(Boolean).map((code) => [code, []]);
 /** @type {import('../../www/pkg/types.js').Description} */
 const description = describe();
@@ -176,8 +191,11 @@ test('every example has a title and says what to look for', () => {
   for (const name of names) assert.ok(has(`example-${name}.text`), name);
 });
 
-/** The parts of a window that the choice of the language reads. @param {string | null} kept
- * @param {string[]} tags */
+/**
+ * The parts of a window that the choice of the language reads.
+ * @param {string | null} kept
+ * @param {string[]} tags
+ */
 const scope = (kept, tags) =>
   /** @type {any} */ ({
     navigator: { languages: tags },

@@ -18,8 +18,10 @@ import { ask, describe, parse, run } from './support/core.js';
 import { lessonOf, lessonText } from './support/lessons.js';
 import { createDocuments } from '../../www/platform/documents.js';
 
-/** An open lesson, whose engine answers when the test says so.
- * @param {(notify: () => void) => void} [schedule] */
+/**
+ * An open lesson, whose engine answers when the test says so.
+ * @param {(notify: () => void) => void} [schedule]
+ */
 function openLesson(schedule = () => {}) {
   const store = createStore(reduce, INITIAL_STATE, schedule);
   /** @type {(found: { answer: string, scenario: string | null }) => void} */
@@ -122,7 +124,10 @@ test('a reader who goes to the end before the answer came stays there', async ()
 
 test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {
   const text = lessonText('lottery');
-  /** @param {number} step @param {boolean} reducesMotion */
+  /**
+   * @param {number} step
+   * @param {boolean} reducesMotion
+   */
   async function plays(step, reducesMotion) {
     let isPlaying = false;
     const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);

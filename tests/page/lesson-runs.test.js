@@ -16,12 +16,18 @@ import { cardOf } from '../../www/families/programs/cards/content.js';
 import { versionLetter } from '../../www/families/payments/names.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
-/** @param {string} name @param {number} step from 0 */
+/**
+ * @param {string} name
+ * @param {number} step from 0
+ */
 const scenarioOf = (name, step) => lessonOf(name).steps[step].scenario;
 /** @param {string | null} text */
 const measuresOf = (text) => run(text ?? '').report.measures;
 
-/** @param {string} name of a lesson @param {number[]} numbers that it has in every language */
+/**
+ * @param {string} name of a lesson
+ * @param {number[]} numbers that it has in every language
+ */
 function assertStates(name, ...numbers) {
   for (const language of Object.keys(LANGUAGES)) {
     const prose = lessonText(name, language).replace(/^::.*$|`.*?`/gm, '');
@@ -36,7 +42,11 @@ const BLOCKS = 'mean faulty_blocks in 100 runs';
 const MERCHANT = scenarioOf('attacks', 1);
 const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
 
-/** @param {string} question @param {string} text @param {Record<string, string>} changes */
+/**
+ * @param {string} question
+ * @param {string} text
+ * @param {Record<string, string>} changes
+ */
 const formulaOf = (question, text, changes) =>
   ask(question.replace('100 runs', '1 runs'), withParams(text, changes)).runs[0].formula?.mean_pm;
 
@@ -91,10 +101,17 @@ test('selfish mining pays from a third of the power on, by the runs and by the f
   assert.deepEqual(shares, [false, false, true, true]);
 });
 
-/** @param {string} name @param {number} step from 0 */
+/**
+ * @param {string} name
+ * @param {number} step from 0
+ */
 const runOf = (name, step) => load(withoutMoment(scenarioOf(name, step)).plain);
 
-/** The ticks at which the remarks of a step begin. @param {string} name @param {number} step */
+/**
+ * The ticks at which the remarks of a step begin.
+ * @param {string} name
+ * @param {number} step
+ */
 function momentsOf(name, step) {
   const { ticks } = runOf(name, step).trace.header;
   return lessonOf(name).steps[step].remarks.map(({ from }) => from ?? ticks);
@@ -149,7 +166,11 @@ test('the blocks that the remarks name are there when they appear', () => {
 });
 
 test('the chain has six blocks, the fork heals, and version A stays', () => {
-  /** The last block of each miner's chain. @param {number} step @param {number} tick */
+  /**
+   * The last block of each miner's chain.
+   * @param {number} step
+   * @param {number} tick
+   */
   function heads(step, tick) {
     const { chain } = readersOf(runOf('lottery', step));
     const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(tick, miner)]);
@@ -185,7 +206,10 @@ test('while a remark is read, the block tree already shows what it tells', () =>
 });
 
 test('gossip reaches the nodes that the remarks name', () => {
-  /** What the nodes hold at each remark: a version, t for a forgery. @param {number} step */
+  /**
+   * What the nodes hold at each remark: a version, t for a forgery.
+   * @param {number} step
+   */
   function held(step) {
     const { payments } = readersOf(runOf('gossip', step));
     const versions = (/** @type {number} */ tick) =>

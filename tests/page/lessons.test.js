@@ -38,8 +38,11 @@ const ALL = Object.keys(LANGUAGES).flatMap((language) =>
 /** @type {Map<string, import('../../www/pkg/types.js').QuestionAnswer>} */
 const answers = new Map();
 
-/** Asks the core once: all languages have the same questions.
- * @param {string} question @param {string} text */
+/**
+ * Asks the core once: all languages have the same questions.
+ * @param {string} question
+ * @param {string} text
+ */
 function ask(question, text) {
   const key = `${question} ${text}`;
   const answer = answers.get(key) ?? askCore(question, text);
@@ -89,7 +92,10 @@ test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
   assert.ok(steps.length <= STEPS_MAX, `${steps.length} steps`);
 });
 
-/** What must not depend on the language. @param {Lesson} lesson */
+/**
+ * What must not depend on the language.
+ * @param {Lesson} lesson
+ */
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
@@ -122,7 +128,10 @@ test('every language has the same lessons with the same steps, runs and question
   }
 });
 
-/** @param {string} text @returns {number[]} the lines that are wrong */
+/**
+ * @param {string} text
+ * @returns {number[]} the lines that are wrong
+ */
 function wrongLines(text) {
   try {
     parseLesson(text);
@@ -155,7 +164,10 @@ test('mistakes in a lesson are reported with their lines', () => {
 
 const BEGIN = '# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n';
 
-/** Each has a text, and the start of the error. @type {Record<string, [string, RegExp]>} */
+/**
+ * Each has a text, and the start of the error.
+ * @type {Record<string, [string, RegExp]>}
+ */
 const SLOW = {
   'empty lines in a deep list': [`${'- '.repeat(2400)}a${'\n'.repeat(27_000)}b`, /^1: .* lines/],
   'a deep list': [`${'1. '.repeat(90)}a`, /^7: .* too deeply/],
@@ -249,7 +261,12 @@ test('HTML in a lesson stays plain text', () => {
   );
 });
 
-/** A step that is done. @param {string} name @param {number} step @returns {LessonState} */
+/**
+ * A step that is done.
+ * @param {string} name
+ * @param {number} step
+ * @returns {LessonState}
+ */
 const lessonAt = (name, step) => ({
   name,
   packed: '',
@@ -346,7 +363,10 @@ const GUIDE = ['lessons', 'embedding']
   .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8'))
   .join('\n');
 
-/** @param {string} language @returns {string[]} the blocks of the guide in this language */
+/**
+ * @param {string} language
+ * @returns {string[]} the blocks of the guide in this language
+ */
 const blocksOf = (language) =>
   GUIDE.split('```')
     .filter((_, place) => place % 2 === 1)

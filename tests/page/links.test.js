@@ -19,7 +19,10 @@ const rows = table
   .split('\n')
   .map((event) => event.split('\t'));
 
-/** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
+/**
+ * What leaves a run the one that its link asked for.
+ * @param {{ code: string }} notice
+ */
 const isHarmless = ({ code }) =>
   ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED', 'CONVERTED'].includes(code);
 
@@ -47,7 +50,10 @@ for (const [link = '', text = '', digest, verdict] of rows) {
   });
 }
 
-/** @param {string} link @param {number} tick */
+/**
+ * @param {string} link
+ * @param {number} tick
+ */
 function shown(link, tick) {
   const preview = parse(link);
   return {

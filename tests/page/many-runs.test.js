@@ -17,15 +17,22 @@ import { call, describe, parse, sample } from './support/core.js';
 /** @type {any} */
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
 
-/** @param {string} text @param {ManyRunsChoice | null} [chosen] */
+/**
+ * @param {string} text
+ * @param {ManyRunsChoice | null} [chosen]
+ */
 async function planFor(text, chosen = null) {
   const { valid } = parse(text);
   const offer = (await FAMILIES[valid.family]()).default.manyRuns(valid);
   return { ...planOf(valid.scenario, valid, offer, choiceOf(offer, valid, chosen)), offer, valid };
 }
 
-/** The runs of each cell, by its name.
- * @param {string} text @param {ManyRunsChoice | null} chosen @param {number} runs */
+/**
+ * The runs of each cell, by its name.
+ * @param {string} text
+ * @param {ManyRunsChoice | null} chosen
+ * @param {number} runs
+ */
 async function cellsFor(text, chosen, runs) {
   const { axes, sweep } = await planFor(text, chosen);
   const cells = await runSweep(pool, { ...sweep, runs });
@@ -167,8 +174,12 @@ test('an axis has the value of the scenario, and the chart begins there', async 
 test('the messages of OM(m) among 3m + 1 generals are those of the formula', async () => {
   const [text, chosen] = ['v=2&alg=om&n=5&t=2&m=1', { show: 'messages', keys: ['m', 't'] }];
   const means = Object.values(await cellsFor(text, chosen, 1)).map(({ mean }) => Number(mean));
-  /** (n − 1) + (n − 1)(n − 2) + … + (n − 1)…(n − m − 1)
-   * @param {number} n @param {number} m @returns {number} */
+  /**
+   * (n − 1) + (n − 1)(n − 2) + … + (n − 1)…(n − m − 1)
+   * @param {number} n
+   * @param {number} m
+   * @returns {number}
+   */
   const messages = (n, m) => (n - 1) * (m === 0 ? 1 : 1 + messages(n - 1, m - 1));
   assert.deepEqual(
     means,

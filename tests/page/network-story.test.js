@@ -20,7 +20,11 @@ const LOTTERY = 'v=2&alg=lottery&n=6&client=conflicting&block_time=200ms&payment
 /** @returns {Run} the small network, with a report that nobody asks */
 const small = () => ({ ...smallIndex(), report: realIndex(IDEAL).report });
 
-/** The verdicts of the badges, by name. @param {Run} run @param {number} tick */
+/**
+ * The verdicts of the badges, by name.
+ * @param {Run} run
+ * @param {number} tick
+ */
 const rowAt = (run, tick) =>
   Object.fromEntries(badges(run, tick).map(({ name, verdict }) => [name, verdict]));
 

@@ -16,11 +16,17 @@ import { load, storeAt, inspect } from './support/store.js';
 const program = (text, settings = 'alg=program&n=2&t=0') =>
   `v=2&${settings}&py=${encodeURIComponent(text)}`;
 
-/** @param {Run} run @returns {string} the state of node 0 */
+/**
+ * @param {Run} run
+ * @returns {string} the state of node 0
+ */
 const shown = ({ trace }, tick = Infinity) =>
   fieldsText([...(stateAt(trace, tick, 0)?.fields ?? [])]);
 
-/** @param {string} scenario @returns {string} the card of node 0 */
+/**
+ * @param {string} scenario
+ * @returns {string} the card of node 0
+ */
 function card(scenario, share = 1) {
   const store = storeAt(scenario, share);
   return inspect(store, { kind: 'node', id: 0 });

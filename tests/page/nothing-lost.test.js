@@ -16,8 +16,11 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 const LINK = 'v=2&alg=om&n=4';
 const PREVIEW = /** @type {any} */ ({ valid: { algorithm: 'om', names: [] } });
 
-/** @param {State} state @param {import('../../www/store/state.js').Opened['from']} from
- * @param {string} text */
+/**
+ * @param {State} state
+ * @param {import('../../www/store/state.js').Opened['from']} from
+ * @param {string} text
+ */
 function opened(state, from, text) {
   const requested = reduce(state, { type: 'open', text, from });
   return reduce(requested, {

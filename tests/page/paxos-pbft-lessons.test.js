@@ -17,19 +17,28 @@ import { load } from './support/store.js';
 const STEPS_MAX = 6;
 const TERMS_MAX = 2;
 
-/** @param {string} name @param {number} step from 1 */
+/**
+ * @param {string} name
+ * @param {number} step from 1
+ */
 const scenarioOf = (name, step) => withoutMoment(lessonOf(name).steps[step - 1].scenario).plain;
 
-/** What stands on the lifeline of a node at a moment. A star marks a quorum.
- * @param {Run} run @param {number} node @param {number} ms */
+/**
+ * What stands on the lifeline of a node at a moment. A star marks a quorum.
+ * @param {Run} run
+ * @param {number} node
+ * @param {number} ms
+ */
 function noteOf(run, node, ms) {
   const [note] = run.family.spacetime?.notesOf(run, node, ms * MS, ms * MS) ?? [];
   const tally = note?.tally && note.tally.text + (note.tally.isReached ? '*' : '');
   return [tally, ...(note?.captions.map(({ text }) => text) ?? [])].filter(Boolean).join(', ');
 }
 
-/** For each step: the decisions of the nodes, and notes as milliseconds, node and text.
- * @type {Record<string, { decisions: string, notes: [number, number, string][] }[]>} */
+/**
+ * For each step: the decisions of the nodes, and notes as milliseconds, node and text.
+ * @type {Record<string, { decisions: string, notes: [number, number, string][] }[]>}
+ */
 const TOLD = {
   paxos: [
     { decisions: '---', notes: [[10, 0, '1×A 1×B 1×C']] },

@@ -12,7 +12,11 @@ const HAIR = 0.021;
 const BYTES_MAX = 3_500_000;
 const NUMBER = /-?\d+(?:\.\d+)?/g;
 
-/** @param {string} name @param {string} now @param {string} kept */
+/**
+ * @param {string} name
+ * @param {string} now
+ * @param {string} kept
+ */
 function compare(name, now, kept) {
   const [lines, before] = [now.split('\n'), kept.split('\n')];
   lines.forEach((line, i) => {
@@ -29,7 +33,10 @@ function compare(name, now, kept) {
   assert.equal(lines.length, before.length, name);
 }
 
-/** @param {URL} folder @param {{ name: string, svg: string }} picture */
+/**
+ * @param {URL} folder
+ * @param {{ name: string, svg: string }} picture
+ */
 function keep(folder, { name, svg }) {
   assert.doesNotMatch(svg, /NaN|undefined|Infinity|null/, name);
   const file = new URL(`${name}.svg`, folder);
@@ -37,7 +44,10 @@ function keep(folder, { name, svg }) {
   compare(name, svg, readFileSync(file, 'utf8'));
 }
 
-/** @param {URL} folder @returns {string[]} */
+/**
+ * @param {URL} folder
+ * @returns {string[]}
+ */
 const namesIn = (folder) =>
   readdirSync(folder)
     .map((file) => file.replace(/\.svg$/, ''))

@@ -17,7 +17,10 @@ const SWEEP = {
   runs: 133,
 };
 
-/** @param {number} size @param {(worker: any) => void} [prepare] */
+/**
+ * @param {number} size
+ * @param {(worker: any) => void} [prepare]
+ */
 async function sampled(size, prepare = () => {}) {
   const { environment, started, end } = threads();
   const spawn = () => {

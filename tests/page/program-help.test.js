@@ -50,8 +50,11 @@ test('the types for Python have the same members and parameters', () => {
   assert.deepEqual(members(message), API.message);
 });
 
-/** What is offered at the end of a text, apart from the members of the list.
- * @param {string} doc @param {object} members */
+/**
+ * What is offered at the end of a text, apart from the members of the list.
+ * @param {string} doc
+ * @param {object} members
+ */
 function offered(doc, members) {
   const parsed = EditorState.create({ doc, extensions: [python()] });
   ensureSyntaxTree(parsed, doc.length, 60_000);

@@ -43,8 +43,10 @@ test('a character that only looks like one of Python is named, with what to writ
 const read = (/** @type {string} */ name) =>
   readFileSync(new URL(`../data/program/${name}`, import.meta.url), 'utf8');
 
-/** What a program prints, or the name of its exception, as in results.json.
- * @param {string} program */
+/**
+ * What a program prints, or the name of its exception, as in results.json.
+ * @param {string} program
+ */
 function resultOf(program) {
   const text = scenarioOf(program);
   const [refusal] = parse(text).errors;

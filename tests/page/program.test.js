@@ -22,11 +22,17 @@ import { markupOf } from './support/template.js';
 
 const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({}));
 
-/** @param {string} lines of the function `start` @param {string} settings */
+/**
+ * @param {string} lines of the function `start`
+ * @param {string} settings
+ */
 const scenario = (lines, settings) =>
   `v=2&alg=program&${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
 
-/** @param {Run} run @returns {string[]} the sentences of the log */
+/**
+ * @param {Run} run
+ * @returns {string[]} the sentences of the log
+ */
 const log = (run) =>
   Array.from({ length: run.trace.events.length }, (_, event) =>
     plainText(eventWithOutput(run, event)),

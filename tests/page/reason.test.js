@@ -21,13 +21,20 @@ import { inspect, load, storeAt } from './support/store.js';
 const RUNS = LONG ? 1000 : 100;
 const NODES = 5;
 
-/** @param {Run} run @param {number} now @param {number} node */
+/**
+ * @param {Run} run
+ * @param {number} now
+ * @param {number} node
+ */
 function reasonAt(run, now, node) {
   const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run, ask: call });
   return plainText(run.family.details.node(context, node).reason ?? '');
 }
 
-/** @param {number} seed @returns {Pick} */
+/**
+ * @param {number} seed
+ * @returns {Pick}
+ */
 function chooser(seed) {
   let state = Math.imul(seed, 0x9e3779b1);
   return (...choices) => {
@@ -36,7 +43,10 @@ function chooser(seed) {
   };
 }
 
-/** @param {Pick} pick @param {number} ms about how long the run takes */
+/**
+ * @param {Pick} pick
+ * @param {number} ms about how long the run takes
+ */
 function faults(pick, ms) {
   const one = pick(0, 1, 2, 3);
   const link = `${one}-to-${one + 1}-msg-${pick(1, 2, 3)}`;
@@ -53,8 +63,10 @@ function faults(pick, ms) {
   return `schedule=${pick(atNode, atMessage, `${atNode},${atMessage}`)}`;
 }
 
-/** The reason for each node at two moments of each run.
- * @param {(pick: Pick) => string} settingsOf */
+/**
+ * The reason for each node at two moments of each run.
+ * @param {(pick: Pick) => string} settingsOf
+ */
 function* reasons(settingsOf, runs = RUNS) {
   for (let seed = 1; seed <= runs; seed++) {
     const pick = chooser(seed);
@@ -74,8 +86,10 @@ function* reasons(settingsOf, runs = RUNS) {
   }
 }
 
-/** Notes which of some phrases a test has met, so that it cannot pass without them.
- * @param {...string} phrases */
+/**
+ * Notes which of some phrases a test has met, so that it cannot pass without them.
+ * @param {...string} phrases
+ */
 function coverage(...phrases) {
   const missing = new Set(phrases);
   return {
@@ -85,7 +99,10 @@ function coverage(...phrases) {
   };
 }
 
-/** @param {string} text @returns {[number, string][]} who says what, by sender */
+/**
+ * @param {string} text
+ * @returns {[number, string][]} who says what, by sender
+ */
 function votesIn(text) {
   const parts = text.replace(/^In round \d+/, '').matchAll(/([^;.]*) says? (\w+)/g);
   /** @type {[number, string][]} */
@@ -95,9 +112,14 @@ function votesIn(text) {
   return votes.sort(([a], [b]) => a - b);
 }
 
-/** The votes of OM(m) about a path, as in the paper.
- * @param {Map<string, string | null>} heard by path @param {number[]} path
- * @param {number[]} others @param {number} m @returns {string[]} */
+/**
+ * The votes of OM(m) about a path, as in the paper.
+ * @param {Map<string, string | null>} heard by path
+ * @param {number[]} path
+ * @param {number[]} others
+ * @param {number} m
+ * @returns {string[]}
+ */
 function oralVotes(heard, path, others, m) {
   const majorities = (m > 0 ? others : []).map((next) => {
     const rest = others.filter((other) => other !== next);
@@ -163,8 +185,12 @@ test('each of two generals names the message that it follows', () => {
   met.check();
 });
 
-/** The values that a node may hold after some votes.
- * @param {string[]} votes @param {Record<string, string>} settings @param {string} own */
+/**
+ * The values that a node may hold after some votes.
+ * @param {string[]} votes
+ * @param {Record<string, string>} settings
+ * @param {string} own
+ */
 function winners(votes, { rule, tie }, own) {
   const groups = [...groupBy(votes, String).values()];
   const most = Math.max(0, ...groups.map(({ length }) => length));
@@ -182,8 +208,10 @@ const voting = (pick) =>
   `&strategy=${pick('random', 'silent', 'crash', 'split')}&` +
   pick('rule=strict', 'rule=two_thirds', 'tie=first', 'tie=own', 'tie=random', 'tie=lowest');
 
-/** Checks that a reason ends in the node's value, and that its votes lead there.
- * @param {{ run: Run, now: number, node: number, text: string, where: string }} reason */
+/**
+ * Checks that a reason ends in the node's value, and that its votes lead there.
+ * @param {{ run: Run, now: number, node: number, text: string, where: string }} reason
+ */
 function checkVote({ run, now, node, text, where }) {
   const { settings, values } = run.trace.header;
   const [, was, is = was] =
@@ -288,7 +316,10 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
   for (const { run, text, events, where } of cases) {
     met.note(text);
     const { blocks } = tablesOf(run.trace);
-    /** @param {number | null | undefined} id @returns {number[]} the last block first */
+    /**
+     * @param {number | null | undefined} id
+     * @returns {number[]} the last block first
+     */
     const chainTo = (id) => {
       const at = blocks.id.indexOf(id ?? -1);
       return at < 0 ? [] : [at, ...chainTo(blocks.parent[at])];
@@ -337,7 +368,11 @@ test('a node of a replicated log has no value to explain, also after a restart',
 
 test('a selection on the stage opens Details, but leaves the reader with a program', () => {
   const target = /** @type {const} */ ({ kind: 'node', id: 1 });
-  /** @param {string} alg @param {string} view @param {object} action */
+  /**
+   * @param {string} alg
+   * @param {string} view
+   * @param {object} action
+   */
   const viewAfter = (alg, view, action) =>
     reduce(
       { ...INITIAL_STATE, view, preview: parse(`v=2&alg=${alg}`), selection: target },

@@ -8,7 +8,11 @@ import { t } from '../../www/i18n/index.js';
 import { allowedText, helpOf } from '../../www/i18n/core.js';
 import { describe, parse } from './support/core.js';
 
-/** A table in Markdown. @param {string[]} heads @param {string[][]} rows */
+/**
+ * A table in Markdown.
+ * @param {string[]} heads
+ * @param {string[][]} rows
+ */
 const table = (heads, rows) =>
   [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
 
@@ -30,7 +34,10 @@ const TITLES = {
   text: 'The text itself',
 };
 
-/** @param {Param} param @returns {string} what is so without the key */
+/**
+ * @param {Param} param
+ * @returns {string} what is so without the key
+ */
 function otherwise({ default: { type, ...value }, defaults_with: others }) {
   const usual = 'text' in value ? `\`${value.text}\`` : type === 'required' ? 'required' : '';
   return [usual, ...others.map(([key, is, text]) => `\`${text}\` with \`${key}=${is}\``)].join(
@@ -38,7 +45,10 @@ function otherwise({ default: { type, ...value }, defaults_with: others }) {
   );
 }
 
-/** @param {Param} param @returns {string} */
+/**
+ * @param {Param} param
+ * @returns {string}
+ */
 function allowed({ kind, unit }) {
   if (kind.type === 'choice') return kind.values.map((value) => `\`${value}\``).join(', ');
   if (kind.type === 'int')
@@ -46,7 +56,10 @@ function allowed({ kind, unit }) {
   return allowedText(kind);
 }
 
-/** @param {Param} param @returns {string[]} */
+/**
+ * @param {Param} param
+ * @returns {string[]}
+ */
 const row = (param) => [
   `\`${param.key}\``,
   param.algorithms.map((name) => `\`${name}\``).join(', '),

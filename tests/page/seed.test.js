@@ -22,9 +22,15 @@ import { readersOf } from '../../www/families/payments/readers.js';
 
 /** @param {string} text */
 const reportOf = (text) => run(text).report;
-/** Four standard errors of a share of a half. @param {number} runs */
+/**
+ * Four standard errors of a share of a half.
+ * @param {number} runs
+ */
 const margin = (runs) => 4 * Math.sqrt(0.25 / runs);
-/** @param {string} text @returns {Report & Generals} */
+/**
+ * @param {string} text
+ * @returns {Report & Generals}
+ */
 const generals = (text) => /** @type {Report & Generals} */ (reportOf(text));
 /** @param {string} text */
 const traceOf = (text) => decode(run(text).buffer);
@@ -131,8 +137,10 @@ test('two nodes in five are linked for every random seed', () => {
   assert.ok(Math.abs(share - 0.4) < 4 * Math.sqrt(0.24 / (pairs * graphs)), String(share));
 });
 
-/** How long each message with an item was in its inbox, and whose inbox it was.
- * @param {string} keys */
+/**
+ * How long each message with an item was in its inbox, and whose inbox it was.
+ * @param {string} keys
+ */
 function inboxTimes(keys) {
   const { messages, header } = traceOf(
     withParams('v=2&alg=gossip&n=12&gossip=push&until=2.5s&network=p2psimpy', paramsOf(keys)),
@@ -164,7 +172,10 @@ test('a message is checked before it is handled: 1 ms its signature, 5 ms more i
   }
 });
 
-/** How long votes among neighbours take, on average. @param {string} keys */
+/**
+ * How long votes among neighbours take, on average.
+ * @param {string} keys
+ */
 function meanRounds(keys) {
   const runs = 120;
   const text = `v=2&alg=neighbours&n=25&graph=random&faulty=random&update=sync&rounds=100&${keys}`;
@@ -225,7 +236,10 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
   assert.equal(new Set(all.map((told) => told.replace(/\d+/g, '#'))).size, 3, all.join(' / '));
 });
 
-/** @param {Tree} tree @returns {Tree[]} itself and all under it */
+/**
+ * @param {Tree} tree
+ * @returns {Tree[]} itself and all under it
+ */
 const within = (tree) => [
   tree,
   ...tree.children.flatMap((child) => (typeof child === 'string' ? [] : within(child))),

@@ -17,8 +17,12 @@ test('a name that looks like markup is shown as text', () => {
   assert.equal(plainText(sentence), '<img onerror=x> says attack');
 });
 
-/** The chance that an attacker with a share q reverses a payment that is z blocks deep, as in
- * Nakamoto's paper and exactly (Rosenfeld 2012). @param {number} q @param {number} z */
+/**
+ * The chance that an attacker with a share q reverses a payment that is z blocks deep, as in
+ * Nakamoto's paper and exactly (Rosenfeld 2012).
+ * @param {number} q
+ * @param {number} z
+ */
 function reversed(q, z) {
   const [p, mean] = [1 - q, (z * q) / (1 - q)];
   let [poisson, ways, table, exact] = [Math.exp(-mean), 1, 1, 1];

@@ -16,11 +16,17 @@ import { markupOf } from './support/template.js';
 
 const description = /** @type {Description} */ (describe());
 
-/** @param {string} text @returns {string[]} the keys that have a field in a scenario */
+/**
+ * @param {string} text
+ * @returns {string[]} the keys that have a field in a scenario
+ */
 const shown = (text) =>
   settingsOf(description, parse(text).valid, paramsOf(text)).map(({ key }) => key);
 
-/** The fields of an algorithm, if a scenario gives every key. @param {string} algorithm */
+/**
+ * The fields of an algorithm, if a scenario gives every key.
+ * @param {string} algorithm
+ */
 function allFields(algorithm) {
   const given = Object.fromEntries(description.params.map(({ key }) => [key, '']));
   return settingsOf(description, parse(`v=2&alg=${algorithm}&n=4`).valid, given);

@@ -15,7 +15,10 @@ import { storeAt } from './support/store.js';
 const PROGRAM = programIn('alg=signed-messages');
 const SIGNED = `v=2&alg=program&n=4&t=0&f=1&problem=broadcast&py=${encodeURIComponent(PROGRAM)}`;
 
-/** @param {Store} store @returns {string} the animation */
+/**
+ * @param {Store} store
+ * @returns {string} the animation
+ */
 function drawn(store) {
   const shown = picture(store, { width: 900, height: 600 });
   assert.ok(shown);

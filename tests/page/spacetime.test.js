@@ -34,12 +34,17 @@ function sceneOf(text) {
   };
 }
 
-/** @param {ReturnType<typeof sceneOf>} scene @param {TimeScaleKind} by */
+/**
+ * @param {ReturnType<typeof sceneOf>} scene
+ * @param {TimeScaleKind} by
+ */
 const whole = ({ run }, by, size = SIZE, zoom = zoomToFit(run, size, by)) =>
   layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
 
-/** @param {Parameters<typeof drawSpacetime>[1]} scene
- * @param {Parameters<typeof drawSpacetime>[2]} layout */
+/**
+ * @param {Parameters<typeof drawSpacetime>[1]} scene
+ * @param {Parameters<typeof drawSpacetime>[2]} layout
+ */
 function draw(scene, layout) {
   const { pen, tree } = svgPen(layout.size, LIGHT);
   drawSpacetime(pen, scene, layout);
@@ -182,12 +187,19 @@ test('keys move from arrow to arrow', () => {
 
 const PBFT = 'v=2&alg=pbft&n=4&jitter=0&inputs=a,a,a,a';
 
-/** @param {string} text @param {number} now @param {{ width: number, height: number }} [size] */
+/**
+ * @param {string} text
+ * @param {number} now
+ * @param {{ width: number, height: number }} [size]
+ */
 const onStage = (text, now, size) =>
   stage.draw(stage.sceneAt(load(text), { now, stage: { layout: 'spacetime' } }), size);
 
-/** The halo of a text is hidden from readers, and is left out.
- * @param {string} svg @returns {string[]} */
+/**
+ * The halo of a text is hidden from readers, and is left out.
+ * @param {string} svg
+ * @returns {string[]}
+ */
 const textsIn = (svg) =>
   Array.from(svg.matchAll(/(?<!aria-hidden="true")>([^<]+)<\/text>/g), ([, text]) => text);
 

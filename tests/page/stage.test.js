@@ -17,10 +17,17 @@ import { draw, sceneAt } from './support/stage.js';
 const SIZE = { width: 1060, height: 700 };
 const SEVEN = 'v=2&alg=om&n=7&m=2&faulty=5,6&order=attack';
 
-/** @param {string} text @returns {Scene} */
+/**
+ * @param {string} text
+ * @returns {Scene}
+ */
 const sceneOf = (text) => sceneAt(load(text));
 
-/** @param {Scene} scene @param {number} count @returns {Scene[]} the scene at even moments */
+/**
+ * @param {Scene} scene
+ * @param {number} count
+ * @returns {Scene[]} the scene at even moments
+ */
 const moments = (scene, count) =>
   Array.from({ length: count }, (_, i) => ({
     ...scene,

@@ -15,7 +15,10 @@ const READY = /** @type {State} */ (
   reduce({ ...INITIAL_STATE, phase: 'running' }, { type: 'ready', ticks: 100, n: 4, at: 0 })
 );
 
-/** @param {State} state @param {Action[]} actions */
+/**
+ * @param {State} state
+ * @param {Action[]} actions
+ */
 const after = (state, ...actions) => actions.reduce(reduce, state);
 
 test('a state can be written as JSON and read again', () => {

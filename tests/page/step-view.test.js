@@ -35,7 +35,10 @@ const OM = 'v=2&alg=om&messengers=each';
 const worldsWith = (choice) =>
   RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, paramsOf(choice))));
 
-/** @param {object} change @returns {object} a state with a step that shows this */
+/**
+ * @param {object} change
+ * @returns {object} a state with a step that shows this
+ */
 const showing = (change) => ({ lesson: { show: { ...SHOW_ALL, ...change } } });
 
 test('each of the four rules for three generals fails in some world', () => {
@@ -59,7 +62,10 @@ test('two inboxes are the same only for a loyal general, and once they are compl
   assert.ok(!hasSameInbox(one, load(RULES.scenario.replace('flip', 'honest')), 1, ticks));
 });
 
-/** The votes of General 1 about each other general, and its result. @param {string} scenario */
+/**
+ * The votes of General 1 about each other general, and its result.
+ * @param {string} scenario
+ */
 function inboxOf(scenario, share = 1) {
   const run = load(withoutMoment(scenario).plain);
   const tick = Math.round(share * run.trace.header.ticks);
@@ -248,7 +254,10 @@ test('one remark at a time is shown: from its time on, in its runs, after the an
     '## B',
   );
   const [{ remarks }, next] = lesson?.steps ?? [];
-  /** @param {number} n @param {'done' | 'asking'} [phase] */
+  /**
+   * @param {number} n
+   * @param {'done' | 'asking'} [phase]
+   */
   const shown = (n, phase = 'done') =>
     storyOf(
       {

@@ -11,7 +11,11 @@ import { load, sentenceIn, storeAt, storyTexts } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 
-/** @param {Store} store @param {1 | -1} by @returns {Store} after one step */
+/**
+ * @param {Store} store
+ * @param {1 | -1} by
+ * @returns {Store} after one step
+ */
 function stepped(store, by) {
   const state = reduce(store.state(), stepFrom(store, by));
   return { ...store, state: () => state };

@@ -20,14 +20,20 @@ const SIZES = [
 /** A short test leaves out larger networks, which take long to compute. */
 const NODES_MAX = LONG ? Infinity : 16;
 
-/** In the block tree the miners follow their chain, so a lottery is shown as its network.
- * @param {Run} run */
+/**
+ * In the block tree the miners follow their chain, so a lottery is shown as its network.
+ * @param {Run} run
+ */
 function positionsIn(run) {
   const scene = sceneAt(run, { stage: { layout: 'network' } });
   return SIZES.map((size) => layOut(scene, size).layout.nodes);
 }
 
-/** Crashes of the first node, of the last one, and early ones of up to nine. @param {Run} run @returns {string[]} */
+/**
+ * Crashes of the first node, of the last one, and early ones of up to nine.
+ * @param {Run} run
+ * @returns {string[]}
+ */
 function schedulesFor({ trace: { header } }) {
   const nodes = [...Array(header.n - header.clients).keys()];
   const crash = (/** @type {number} */ node, share = 0) =>

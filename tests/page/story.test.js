@@ -113,7 +113,10 @@ const FAMILIES = {
   ],
 };
 
-/** @param {(string | number)[][]} kinds @param {number} seed */
+/**
+ * @param {(string | number)[][]} kinds
+ * @param {number} seed
+ */
 function scenarioOf(kinds, seed) {
   const [keys, ms] = kinds[seed % kinds.length];
   const at = (/** @type {number} */ prime) => 1 + ((seed * prime) % Number(ms));
@@ -128,7 +131,10 @@ function scenarioOf(kinds, seed) {
   return `v=2&alg=${keys}&seed=${seed}&schedule=${schedule}`;
 }
 
-/** @param {Run} run @param {string} text its scenario */
+/**
+ * @param {Run} run
+ * @param {string} text its scenario
+ */
 function compareWithReport(run, text) {
   const { header } = run.trace;
   const story = run.family.story(run);
@@ -158,8 +164,11 @@ function compareWithReport(run, text) {
     assert.ok(kind === 'request' || ticks.includes(tick), `${kind}: ${text}`);
 }
 
-/** The last entry must not claim a success that a verdict denies, or the other way round.
- * @param {Run} run @param {string} text its scenario */
+/**
+ * The last entry must not claim a success that a verdict denies, or the other way round.
+ * @param {Run} run
+ * @param {string} text its scenario
+ */
 function compareClaims(run, text) {
   const { verdict } = run.report;
   const last = endingOf(run);

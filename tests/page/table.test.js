@@ -33,7 +33,10 @@ function open(text) {
   return { ...run, run, items: readersOf(run).payments };
 }
 
-/** @param {Partial<TableSettings>} [change] @returns {TableSettings} */
+/**
+ * @param {Partial<TableSettings>} [change]
+ * @returns {TableSettings}
+ */
 const settings = (change) => ({ ...DEFAULT_TABLE, ...change });
 
 // Seed rows 40, 41.

@@ -180,7 +180,10 @@ test('a buffer is refused if it is no trace, has another version or is truncated
   assert.throws(() => decode(newer), /version 3/);
 });
 
-/** The same questions, answered by scanning the whole trace. @param {Trace} trace */
+/**
+ * The same questions, answered by scanning the whole trace.
+ * @param {Trace} trace
+ */
 function slowly({ header, events, messages }) {
   const ids = Array.from({ length: messages.length }, (_, id) => id);
   const all = Array.from({ length: events.length }, (_, event) => event);

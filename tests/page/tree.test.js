@@ -18,7 +18,11 @@ import { markupOf } from './support/template.js';
 const SEVEN = 'v=2&alg=om&n=7&t=2';
 const ROOM = { width: 540, height: 700 };
 
-/** @param {string} text @param {number} node @param {number} [share] of the run */
+/**
+ * @param {string} text
+ * @param {number} node
+ * @param {number} [share] of the run
+ */
 function sceneOf(text, node, share = 1) {
   const run = load(text);
   const tick = Math.round(run.trace.header.ticks * share);
@@ -40,7 +44,10 @@ const wordsOf = (template) =>
     .replace(/<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');
 
-/** @param {string} text @param {string} part */
+/**
+ * @param {string} text
+ * @param {string} part
+ */
 const count = (text, part) => text.split(part).length - 1;
 
 // Seed row 13.

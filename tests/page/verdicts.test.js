@@ -28,7 +28,10 @@ function open(text) {
   };
 }
 
-/** @param {string} source @param {string} settings */
+/**
+ * @param {string} source
+ * @param {string} settings
+ */
 const program = (source, settings) =>
   `v=2&alg=program&${settings}&py=${encodeURIComponent(source)}`;
 

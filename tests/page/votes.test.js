@@ -31,7 +31,10 @@ function open(text) {
   return { ...run, votes: run.index.votes, run };
 }
 
-/** @param {ReturnType<typeof open>} run @returns {number[]} some moments, the first and the last */
+/**
+ * @param {ReturnType<typeof open>} run
+ * @returns {number[]} some moments, the first and the last
+ */
 const moments = ({ trace: { header } }) =>
   Array.from({ length: 15 }, (_, i) => Math.floor((header.ticks * i) / 14));
 

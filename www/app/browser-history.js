@@ -29,24 +29,35 @@ const WAITS_MAX = 5;
 /** Where a scenario comes from that changes the run on the page. */
 const EDIT_SOURCES = ['controls', 'settings', 'faults', 'history'];
 
-/** What an entry is about: a lesson of the page, or a text, however often somebody changes it.
- * @param {{ name: string, packed: string } | null} lesson */
+/**
+ * What an entry is about: a lesson of the page, or a text, however often somebody changes it.
+ * @param {{ name: string, packed: string } | null} lesson
+ */
 const keyOf = (lesson) => lesson && (lesson.packed ? 'text' : lesson.name);
 /** @param {string} href */
 const lessonOf = (href) => keyOf(lessonIn(readLink(href).text));
 
-/** @param {State} state @param {string} href @returns {boolean} whether the address does not name
- * the lesson that is open */
+/**
+ * @param {State} state
+ * @param {string} href
+ * @returns {boolean} whether the address does not name the lesson that is open
+ */
 const isElsewhere = ({ lesson }, href) => lesson !== null && keyOf(lesson) !== lessonOf(href);
 
-/** Whether the reader opened a lesson, went on in it or closed it. Opening a run closes a lesson
+/**
+ * Whether the reader opened a lesson, went on in it or closed it. Opening a run closes a lesson
  * too, and writes the address once the run is read.
- * @param {State} state @param {State} before */
+ * @param {State} state
+ * @param {State} before
+ */
 const isLessonStep = ({ lesson, opened }, before) =>
   opened === before.opened &&
   (lesson?.name !== before.lesson?.name || lesson?.step !== before.lesson?.step);
 
-/** The playhead goes to the moment of a link only when its run is ready. @param {State} state */
+/**
+ * The playhead goes to the moment of a link only when its run is ready.
+ * @param {State} state
+ */
 const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from === 'link';
 
 /**
@@ -63,7 +74,10 @@ export function syncHistory(store, { href, write, setTimer }) {
   /** Several changes in a row share one entry. */
   let isChanged = false;
 
-  /** @param {State} state @param {boolean} [isNew] */
+  /**
+   * @param {State} state
+   * @param {boolean} [isNew]
+   */
   function writeEntry(state, isNew = false) {
     written = state.scenario;
     const text = linkText(state);
@@ -82,7 +96,10 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
   }
 
-  /** @param {number} tick where the playhead is @param {number} waits that are left */
+  /**
+   * @param {number} tick where the playhead is
+   * @param {number} waits that are left
+   */
   function wait(tick, waits) {
     waiting = true;
     setTimer(() => {
@@ -94,15 +111,21 @@ export function syncHistory(store, { href, write, setTimer }) {
     }, WRITE_MS);
   }
 
-  /** A lesson gets an entry, unless its address opened it. Its steps share the entry.
-   * @param {State} state @param {State} before */
+  /**
+   * A lesson gets an entry, unless its address opened it. Its steps share the entry.
+   * @param {State} state
+   * @param {State} before
+   */
   function onLesson(state, before) {
     const isNew = isElsewhere(state, href()) && before.scenario !== '';
     if (isNew && !before.lesson) writeEntry(before);
     writeEntry(state, isNew);
   }
 
-  /** @param {State} state @param {State} before */
+  /**
+   * @param {State} state
+   * @param {State} before
+   */
   function onParsed(state, before) {
     const from = state.opened?.from ?? 'link';
     const changes = EDIT_SOURCES.includes(from);

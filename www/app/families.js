@@ -2,8 +2,10 @@
 
 /** @import { Family } from '../store/family.js' */
 
-/** By the name that the core gives them.
- * @type {Record<string, () => Promise<{ default: Family }>>} */
+/**
+ * By the name that the core gives them.
+ * @type {Record<string, () => Promise<{ default: Family }>>}
+ */
 export const FAMILIES = {
   generals: () => import('../families/generals/index.js'),
   votes: () => import('../families/votes/index.js'),
@@ -11,10 +13,15 @@ export const FAMILIES = {
   programs: () => import('../families/programs/index.js'),
 };
 
-/** @param {string} name @returns {Promise<Family>} */
+/**
+ * @param {string} name
+ * @returns {Promise<Family>}
+ */
 export const loadFamily = async (name) => (await FAMILIES[name]()).default;
 
-/** In a world of a lesson, a program for the problem of the generals is drawn as generals.
- * @param {import('../pkg/types.js').Header} header */
+/**
+ * In a world of a lesson, a program for the problem of the generals is drawn as generals.
+ * @param {import('../pkg/types.js').Header} header
+ */
 export const familyOfWorld = ({ family, settings, n }) =>
   loadFamily(settings.problem === 'generals' && n === 3 ? 'generals' : family);

@@ -40,8 +40,10 @@ export function mount(el, store, { commands, announce }) {
     if (file && others.length === 0) openFile(file, store, commands);
     else store.dispatch(showNotice('E_FILE', t('file-only-one')));
   }
-  /** The event also comes when the file moves from one element of the page to another.
-   * @param {DragEvent} event */
+  /**
+   * The event also comes when the file moves from one element of the page to another.
+   * @param {DragEvent} event
+   */
   const leave = ({ relatedTarget }) => {
     if (relatedTarget === null) show(false);
   };

@@ -20,11 +20,17 @@ export const FRAME_PARAMETERS = {
 /** An error shows at most so many characters of a value. */
 const GOT_MAX = 40;
 
-/** @param {URLSearchParams} query @returns {boolean} whether the address hides some controls */
+/**
+ * @param {URLSearchParams} query
+ * @returns {boolean} whether the address hides some controls
+ */
 const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
 
-/** A notice for each parameter whose value is not allowed.
- * @param {URLSearchParams} query @returns {Notice[]} */
+/**
+ * A notice for each parameter whose value is not allowed.
+ * @param {URLSearchParams} query
+ * @returns {Notice[]}
+ */
 export function noticesOfParameters(query) {
   const choices = {
     ...FRAME_PARAMETERS,
@@ -42,8 +48,11 @@ export function noticesOfParameters(query) {
   });
 }
 
-/** A new scenario removes all notices, so this waits until the first one is read.
- * @param {Store} store @param {URLSearchParams} query */
+/**
+ * A new scenario removes all notices, so this waits until the first one is read.
+ * @param {Store} store
+ * @param {URLSearchParams} query
+ */
 function showNotices(store, query) {
   const stop = store.subscribe((state) => {
     if (!state.preview && state.phase !== 'failed') return;
@@ -54,8 +63,11 @@ function showNotices(store, query) {
   });
 }
 
-/** The address for links that leave the frame: they open the page with all controls.
- * @param {string} href @returns {string} */
+/**
+ * The address for links that leave the frame: they open the page with all controls.
+ * @param {string} href
+ * @returns {string}
+ */
 export function withoutFrameParameters(href) {
   const address = new URL(href);
   for (const key of Object.keys(FRAME_PARAMETERS)) address.searchParams.delete(key);
@@ -90,8 +102,11 @@ export function playInView(store, watcher, el) {
 /** @type {Record<string, 1 | -1>} */
 const CLICKER_KEYS = { PageDown: 1, PageUp: -1 };
 
-/** Plays a run that waits, and ends one that plays.
- * @param {Store} store @returns {boolean} false if it has been shown to its end */
+/**
+ * Plays a run that waits, and ends one that plays.
+ * @param {Store} store
+ * @returns {boolean} false if it has been shown to its end
+ */
 function advance(store) {
   const { phase, now, ticks, playing } = store.state();
   if (phase !== 'ready' || now >= ticks) return false;
@@ -102,7 +117,8 @@ function advance(store) {
 /**
  * A frame on a slide of reveal.js, which says when the slide begins and ends. The keys of a clicker
  * that the frame does not use turn the slides.
- * @param {Store} store @param {boolean} holds it waits for Page Down, and does not play at once
+ * @param {Store} store
+ * @param {boolean} holds it waits for Page Down, and does not play at once
  */
 function followSlide(store, holds) {
   const { dataset } = document.documentElement;
@@ -145,7 +161,11 @@ function submitFormsByScript() {
   });
 }
 
-/** Does what the parameters ask for. @param {Store} store @param {URLSearchParams} query */
+/**
+ * Does what the parameters ask for.
+ * @param {Store} store
+ * @param {URLSearchParams} query
+ */
 export function followParameters(store, query) {
   showNotices(store, query);
   if (hasFewControls(query)) {

@@ -24,8 +24,10 @@ import { THEMES } from './theme.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services
- *   `href` returns the address that links are made of */
+/**
+ * @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services `href`
+ *   returns the address that links are made of
+ */
 
 /** These algorithms have a button of their own. */
 const MAIN = ['om', 'neighbours', 'lottery'];
@@ -55,11 +57,17 @@ const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algo
 /** The scenario that the page shows if nobody asks for another one. */
 export const FIRST_RUN = OPENINGS[0].text;
 
-/** @param {Example} example @returns {string} */
+/**
+ * @param {Example} example
+ * @returns {string}
+ */
 const groupOf = ({ algorithm }) =>
   Object.entries(GROUPS).find(([, names]) => names.includes(algorithm))?.[0] ?? 'rest';
 
-/** @param {string} current the name of an algorithm @param {Commands} commands */
+/**
+ * @param {string} current the name of an algorithm
+ * @param {Commands} commands
+ */
 function algorithms(current, { openRun }) {
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
   /** @param {Example} example */
@@ -78,12 +86,19 @@ function algorithms(current, { openRun }) {
     ${menu({ id: 'algorithms', label, isCurrent }, groups)}</nav>`;
 }
 
-/** @param {string} name @param {unknown} choices @param {(value: string) => void} choose */
+/**
+ * @param {string} name
+ * @param {unknown} choices
+ * @param {(value: string) => void} choose
+ */
 const select = (name, choices, choose) => html`<label>
   <span>${t(`header-${name}`)}</span><select class="field" data-action=${name}
     @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
 
-/** @param {Store} store @param {LanguageMenu} languageMenu */
+/**
+ * @param {Store} store
+ * @param {LanguageMenu} languageMenu
+ */
 function preferences({ state, dispatch }, languageMenu) {
   const themes = options(THEMES, state().theme, (name) => t(`header-theme.${name}`));
   const languages = Object.entries(languageMenu.all).map(
@@ -98,8 +113,11 @@ function preferences({ state, dispatch }, languageMenu) {
   ];
 }
 
-/** The link out of a frame. A `srcdoc` has no address to link to.
- * @param {State} state @param {string} href */
+/**
+ * The link out of a frame. A `srcdoc` has no address to link to.
+ * @param {State} state
+ * @param {string} href
+ */
 function wholePageLink(state, href) {
   const link = isFramed() && !href.startsWith('about:') && linkTo(href, state);
   if (!link) return nothing;
@@ -107,7 +125,11 @@ function wholePageLink(state, href) {
     title=${t('header-frame-open-title')}>${t('header-frame-open')}</a>`;
 }
 
-/** @param {State} state @param {Store} store @param {Services} services */
+/**
+ * @param {State} state
+ * @param {Store} store
+ * @param {Services} services
+ */
 function tools(state, store, { commands, languageMenu, href }) {
   /** @param {DialogName} dialog */
   const opener = (dialog, className = 'ghost', isCurrent = false) =>
@@ -125,7 +147,10 @@ function tools(state, store, { commands, languageMenu, href }) {
     ${opener('share', 'primary')}</div>`;
 }
 
-/** The link to the whole page holds the playhead. @param {State} state */
+/**
+ * The link to the whole page holds the playhead.
+ * @param {State} state
+ */
 const linkedTick = (state) => isFramed() && state.now;
 
 /** @type {Mount<Services>} */

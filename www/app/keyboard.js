@@ -41,8 +41,11 @@ const WITH_FEW_CONTROLS = [
   'escape',
 ];
 
-/** @param {Store} store @param {Commands} commands
- * @returns {Record<Shortcut, (key: string) => unknown>} */
+/**
+ * @param {Store} store
+ * @param {Commands} commands
+ * @returns {Record<Shortcut, (key: string) => unknown>}
+ */
 function actionsOf(store, commands) {
   const { dispatch } = store;
   const state = store.state();
@@ -66,8 +69,10 @@ function actionsOf(store, commands) {
   };
 }
 
-/** Whether Page Down scrolls a parent of an element, or moves the slider that it is.
- * @param {Element} target */
+/**
+ * Whether Page Down scrolls a parent of an element, or moves the slider that it is.
+ * @param {Element} target
+ */
 function scrolls(target) {
   if (target.closest('[role=slider]')) return true;
   for (let el = /** @type {Element | null} */ (target); el; el = el.parentElement) {
@@ -80,8 +85,11 @@ function scrolls(target) {
 
 const TYPED_INTO = 'input, textarea, select, [contenteditable=true]';
 
-/** Whether the focused element uses the key itself, for example a text field. The path of an event
- * begins with this element, also in a shadow root. @param {KeyboardEvent} event */
+/**
+ * Whether the focused element uses the key itself, for example a text field. The path of an event
+ * begins with this element, also in a shadow root.
+ * @param {KeyboardEvent} event
+ */
 function isTaken(event) {
   const { key } = event;
   const [target] = event.composedPath();
@@ -96,25 +104,36 @@ function isTaken(event) {
   return Boolean(pressed || moved || closes || (/^Page/.test(key) && scrolls(target)));
 }
 
-/** The key in lower case, also under Caps Lock. Where the keyboard writes another script, this is
- * the Latin letter of the key. @param {KeyboardEvent} event */
+/**
+ * The key in lower case, also under Caps Lock. Where the keyboard writes another script, this is
+ * the Latin letter of the key.
+ * @param {KeyboardEvent} event
+ */
 function letterOf({ key, code }) {
   const isOther = key.length === 1 && key > '~' && /^Key[A-Z]$/.test(code);
   return isOther ? code.slice(3).toLowerCase() : key.length === 1 ? key.toLowerCase() : key;
 }
 
-/** @param {KeyboardEvent} event @returns {string} such as "Ctrl+z" */
+/**
+ * @param {KeyboardEvent} event
+ * @returns {string} such as "Ctrl+z"
+ */
 export function chordOf(event) {
   const { ctrlKey, metaKey, shiftKey } = event;
   const held = ctrlKey || metaKey ? `Ctrl+${shiftKey ? 'Shift+' : ''}` : '';
   return held + letterOf(event);
 }
 
-/** Whether Page Up and Page Down turn the pages of a lesson, or of slides that contain this page.
- * @param {Store} store */
+/**
+ * Whether Page Up and Page Down turn the pages of a lesson, or of slides that contain this page.
+ * @param {Store} store
+ */
 const turnsPages = (store) => store.state().lesson !== null || isFramed();
 
-/** @param {Store} store @param {Commands} commands */
+/**
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 export function listen(store, commands) {
   document.addEventListener('keydown', (event) => {
     if (isTaken(event) || (/^Page/.test(event.key) && turnsPages(store))) return;
@@ -127,7 +146,10 @@ export function listen(store, commands) {
   });
 }
 
-/** @param {string} chord @returns {string} as the reader's keyboard labels it */
+/**
+ * @param {string} chord
+ * @returns {string} as the reader's keyboard labels it
+ */
 const labelOf = (chord) =>
   chord
     .replace(' ', 'Space')

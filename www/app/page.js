@@ -56,7 +56,10 @@ const FIRST_RUN_MS = 100;
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** Shows the title of the run as the title of the window. @param {Store} store */
+/**
+ * Shows the title of the run as the title of the window.
+ * @param {Store} store
+ */
 function syncWindowTitle(store) {
   const plain = document.title;
   store.subscribe((state, before) => {
@@ -66,9 +69,10 @@ function syncWindowTitle(store) {
   });
 }
 
-/** @param {Store} store
- * @param {PageOptions & { commands: Commands, lessons: Lessons,
- *   documents: Documents }} services */
+/**
+ * @param {Store} store
+ * @param {PageOptions & { commands: Commands, lessons: Lessons, documents: Documents }} services
+ */
 function mountParts(store, { commands, lessons, documents, href, languageMenu }) {
   const announce = createAnnouncer(byId('live-region'), setTimer);
   mountWarning(byId('unsaved'), documents);
@@ -132,8 +136,10 @@ export function createPage(options) {
     documents,
     firstRun: header.FIRST_RUN,
   });
-  /** Draws the page once, together with its first run, unless that takes long.
-   * @param {Promise<unknown>} firstRun */
+  /**
+   * Draws the page once, together with its first run, unless that takes long.
+   * @param {Promise<unknown>} firstRun
+   */
   async function mount(firstRun) {
     // Creating the first Intl.NumberFormat is slow, so do it while the page waits for the worker.
     // The timer lets the page send the compiled core to the worker first.

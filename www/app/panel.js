@@ -14,7 +14,10 @@ export function scrollToPanel() {
   document.getElementById('panel-body')?.focus({ preventScroll: true });
 }
 
-/** Moves from tab to tab with the arrow keys. @param {KeyboardEvent} event */
+/**
+ * Moves from tab to tab with the arrow keys.
+ * @param {KeyboardEvent} event
+ */
 function moveFocus(event) {
   const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? 0;
   if (step === 0) return;
@@ -26,7 +29,10 @@ function moveFocus(event) {
   next?.click();
 }
 
-/** @param {Store} store @param {string} active */
+/**
+ * @param {Store} store
+ * @param {string} active
+ */
 function tabList(store, active) {
   return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
     ${TABS.map(
@@ -36,7 +42,10 @@ function tabList(store, active) {
     )}</div>`;
 }
 
-/** @param {Store} store @param {string} active */
+/**
+ * @param {Store} store
+ * @param {string} active
+ */
 function diagramChoice(store, active) {
   if (VIEWS[active].tab !== 'diagram' || !ownDiagram(store)) return nothing;
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">

@@ -21,7 +21,10 @@ const STEP_MS = 800;
 const CHARACTER_MS = 45;
 const ENTRY_MS_MIN = 2000;
 
-/** @param {Entry | undefined} entry @returns {number} in ms at 1x */
+/**
+ * @param {Entry | undefined} entry
+ * @returns {number} in ms at 1x
+ */
 function readingTime(entry) {
   if (!entry) return 0;
   const { length } = plainText(sentences(entry.text, entry.wrong));
@@ -42,7 +45,11 @@ export function startPlayer(store, scheduler, reducedMotion) {
   /** The entry that is shown, and the time that is left to read it, in ms at 1x. */
   let reading = { entry: /** @type {Entry | undefined} */ (undefined), left: 0 };
 
-  /** @param {State} state @param {Run} run @param {number} ms at 1x */
+  /**
+   * @param {State} state
+   * @param {Run} run
+   * @param {number} ms at 1x
+   */
   function advance(state, run, ms) {
     const story = storyOf(state, run);
     const index = currentEntry(state, story);

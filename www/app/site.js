@@ -28,7 +28,10 @@ import { t } from '../i18n/index.js';
 
 import.meta.glob('../families/*/style.css', { eager: true });
 
-/** @param {string} text @returns {boolean} whether it is the id of a part of the page */
+/**
+ * @param {string} text
+ * @returns {boolean} whether it is the id of a part of the page
+ */
 const isElementId = (text) => document.getElementById(text) !== null;
 
 /** @param {() => void} task */
@@ -37,9 +40,12 @@ const afterNextFrame = (task) => requestAnimationFrame(() => setTimer(task, 0));
 /** The page may not be mounted yet. */
 const showTask = () => void setTimer(scrollToPanel, 0);
 
-/** Opens the scenario or the lesson of the browser's current history entry. If it names none, the
+/**
+ * Opens the scenario or the lesson of the browser's current history entry. If it names none, the
  * visit begins with a lesson, until the reader has closed the lessons.
- * @param {Commands} commands @param {Lessons} lessons */
+ * @param {Commands} commands
+ * @param {Lessons} lessons
+ */
 async function openAddress({ openRun, openAssignment }, lessons) {
   const { text, tooLong } = readLink(href());
   const named = typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
@@ -55,11 +61,17 @@ async function openAddress({ openRun, openAssignment }, lessons) {
   return openRun(named || FIRST_RUN, { from: 'link', notice });
 }
 
-/** Shows the page, where this browser can.
- * @param {Engine} engine @param {URLSearchParams} query of its address */
+/**
+ * Shows the page, where this browser can.
+ * @param {Engine} engine
+ * @param {URLSearchParams} query of its address
+ */
 export function startSite(engine, query) {
   if (!isSupported()) return;
-  /** The address of what is shown now, with its view options. @returns {string} */
+  /**
+   * The address of what is shown now, with its view options.
+   * @returns {string}
+   */
   function currentAddress() {
     const state = store.state();
     return (state.scenario && addressOf(href(), linkText(state), viewOptionsOf(state))) || href();

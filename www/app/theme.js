@@ -10,14 +10,23 @@ const KEY = 'bivouac-theme';
 /** @type {Theme[]} */
 export const THEMES = ['auto', 'light', 'dark'];
 
-/** @param {unknown} value @returns {value is Theme} */
+/**
+ * @param {unknown} value
+ * @returns {value is Theme}
+ */
 const isTheme = (value) => THEMES.some((theme) => theme === value);
 
-/** @param {URLSearchParams} query @returns {Theme} from the address, else from the last visit */
+/**
+ * @param {URLSearchParams} query
+ * @returns {Theme} from the address, else from the last visit
+ */
 export const firstTheme = (query) =>
   [query.get('theme'), attempt(() => localStorage.getItem(KEY))].find(isTheme) ?? 'auto';
 
-/** Shows the theme of the state, and stores each change for the next visit. @param {Store} store */
+/**
+ * Shows the theme of the state, and stores each change for the next visit.
+ * @param {Store} store
+ */
 export function applyTheme(store) {
   const root = document.documentElement;
   const apply = (/** @type {Theme} */ theme) => {

@@ -18,7 +18,10 @@ export function canvasPen(context, palette) {
   context.lineJoin = 'round';
   let [startX, startY] = [0, 0];
   let written = '';
-  /** Complete shapes that belong to the path too. @type {Path2D[]} */
+  /**
+   * Complete shapes that belong to the path too.
+   * @type {Path2D[]}
+   */
   let shapes = [];
   /** @type {Pen} */
   const pen = {
@@ -75,7 +78,10 @@ export function canvasPen(context, palette) {
 /** @type {Map<string, Path2D>} */
 const known = new Map();
 
-/** @param {string} outline @returns {Path2D} the same object for the same outline */
+/**
+ * @param {string} outline
+ * @returns {Path2D} the same object for the same outline
+ */
 function shapeOf(outline) {
   const made = known.get(outline) ?? new Path2D(outline);
   known.set(outline, made);
@@ -107,7 +113,12 @@ function paint(context, palette, style, ink, shapes) {
   context.globalAlpha = alpha;
 }
 
-/** @param {Style} style @param {Palette} palette @param {Ink} [ink] @returns {string} */
+/**
+ * @param {Style} style
+ * @param {Palette} palette
+ * @param {Ink} [ink]
+ * @returns {string}
+ */
 function fontOf({ italic, weight = 400, size = 12, face = 'sans' }, palette, ink) {
   return `${italic ? 'italic ' : ''}${weight} ${ink?.size ?? size}px ${palette[face]}`;
 }

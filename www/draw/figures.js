@@ -30,8 +30,12 @@ export function flag(pen, value) {
   else pen.text(letter, 12.5, 13.8, 'flag-text');
 }
 
-/** Adds a box with round corners to the path; without a radius, its ends are half circles.
- * @param {Pen} pen @param {import('./pen.js').Box} box @param {number} [r] */
+/**
+ * Adds a box with round corners to the path; without a radius, its ends are half circles.
+ * @param {Pen} pen
+ * @param {import('./pen.js').Box} box
+ * @param {number} [r]
+ */
 export function roundedRect(pen, { x, y, width, height }, r = height / 2) {
   const [right, bottom, c] = [x + width, y + height, 0.448 * r];
   return pen
@@ -72,5 +76,9 @@ export function glyph(pen, shape, x, y, r) {
   return pen.close();
 }
 
-/** Adds a diagonal cross to the pen's path. @param {Pen} pen @param {number} r */
+/**
+ * Adds a diagonal cross to the pen's path.
+ * @param {Pen} pen
+ * @param {number} r
+ */
 export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);

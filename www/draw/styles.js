@@ -154,7 +154,10 @@ const TABLE = {
   'node-text': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
 };
 
-/** @param {Record<string, Style>} styles @throws if a name is taken */
+/**
+ * @param {Record<string, Style>} styles
+ * @throws if a name is taken
+ */
 export function addStyles(styles) {
   const taken = Object.keys(styles).find((name) => name in TABLE);
   if (taken) throw new Error(`there is already a style called "${taken}"`);

@@ -16,7 +16,10 @@ const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** An element of the page keeps these attributes, although no tree has them. */
 const KEPT = ['role', 'aria-label', 'class'];
 
-/** @param {number} number @returns {string} */
+/**
+ * @param {number} number
+ * @returns {string}
+ */
 const short = (number) => String(Math.round(number * 100) / 100);
 
 /**
@@ -202,13 +205,17 @@ function showChild(element, child, old) {
 /** @type {Record<string, string>} */
 const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** @param {string} text @returns {string} as content or as an attribute's value, in XML or HTML */
+/**
+ * @param {string} text
+ * @returns {string} as content or as an attribute's value, in XML or HTML
+ */
 export const escapeXml = (text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sign]);
 
 /**
  * Many programs do not know paint-order and would draw the outline over the letters. So a text with
  * an outline becomes two: the outline, and the letters over it.
- * @param {Tree} text @returns {string}
+ * @param {Tree} text
+ * @returns {string}
  */
 function outlined({ tag, attributes, children }) {
   const {

@@ -4,12 +4,20 @@ import { textWidth } from './pen.js';
 
 /** @typedef {import('./pen.js').Box} Box */
 
-/** @param {import('./pen.js').Point} center @param {number} rx @returns {Box} */
+/**
+ * @param {import('./pen.js').Point} center
+ * @param {number} rx
+ * @returns {Box}
+ */
 export function boxAround({ x, y }, rx, ry = rx) {
   return { x: x - rx, y: y - ry, width: 2 * rx, height: 2 * ry };
 }
 
-/** @param {Box} a @param {Box} b @returns {boolean} whether the boxes overlap */
+/**
+ * @param {Box} a
+ * @param {Box} b
+ * @returns {boolean} whether the boxes overlap
+ */
 export function overlap(a, b) {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
@@ -36,8 +44,13 @@ export function wrapText(text, width, size, separator = ' ') {
 /** A shortened text keeps so many characters, even if they do not fit. */
 const KEPT_MIN = 4;
 
-/** Leaves out the middle of a text that is too long, because names often differ at their end.
- * @param {string} text @param {number} width @param {number} size @returns {string} */
+/**
+ * Leaves out the middle of a text that is too long, because names often differ at their end.
+ * @param {string} text
+ * @param {number} width
+ * @param {number} size
+ * @returns {string}
+ */
 export function fitted(text, width, size, weight = 400) {
   const characters = [...text];
   const mayFit = Math.floor(width / textWidth('i', size, weight));
@@ -89,8 +102,12 @@ export function placeLabels(labels, length) {
   return starts;
 }
 
-/** How much of a box the others cover.
- * @param {Box} box @param {Box[]} others @returns {number} in square px */
+/**
+ * How much of a box the others cover.
+ * @param {Box} box
+ * @param {Box[]} others
+ * @returns {number} in square px
+ */
 export const coveredBy = ({ x, y, width, height }, others) =>
   others.reduce(
     (area, other) =>

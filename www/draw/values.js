@@ -6,11 +6,16 @@ import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../t
 import { literalOf, valueName } from '../trace/votes.js';
 import { isolateName } from '../i18n/given-name.js';
 
-/** @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar'
- *   | 'ring' | 'cross'} Shape */
+/**
+ * @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar' | 'ring'
+ *   | 'cross'} Shape
+ */
 /** @typedef {{letter: string, token: string, shape: Shape}} ValueStyle */
 
-/** The corners of each shape, for a radius of 1. @type {Record<Shape, [number, number][]>} */
+/**
+ * The corners of each shape, for a radius of 1.
+ * @type {Record<Shape, [number, number][]>}
+ */
 export const CORNERS = {
   up: [
     [-1, 0.8],
@@ -115,8 +120,12 @@ export function valueStyle(value, most = LITERAL_MAX) {
   return literal ? { ...style, letter: isolateName(clipped(literal, most)) } : style;
 }
 
-/** The text of a value in a narrow space. It gets smaller first, then shorter.
- * @param {string} value @param {number} width @param {number} size  of the font, at most */
+/**
+ * The text of a value in a narrow space. It gets smaller first, then shorter.
+ * @param {string} value
+ * @param {number} width
+ * @param {number} size of the font, at most
+ */
 export function fittedValue(value, width, size) {
   const { length } = literalOf(value);
   // A character is about 0.6 times as wide as the font is high.
@@ -125,8 +134,12 @@ export function fittedValue(value, width, size) {
   return { text: letter, size: fitted };
 }
 
-/** How often a value occurs: "A ×3".
- * @param {string} value @param {number | string} count @param {string} [label] */
+/**
+ * How often a value occurs: "A ×3".
+ * @param {string} value
+ * @param {number | string} count
+ * @param {string} [label]
+ */
 export const countedValue = (value, count, label = valueStyle(value).letter) =>
   `${label} ×${count}`;
 
@@ -134,7 +147,8 @@ export const countedValue = (value, count, label = valueStyle(value).letter) =>
 export const KIND_MAX = 24;
 
 /**
- * @param {import('../trace/decode.js').Trace} trace @param {number} id a message
+ * @param {import('../trace/decode.js').Trace} trace
+ * @param {number} id a message
  * @returns {string} the kind that a program gave it, the letter of its value, or both. Without
  *   either, its fields.
  */

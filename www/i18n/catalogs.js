@@ -12,13 +12,20 @@ const I18N = fileURLToPath(new URL('.', import.meta.url));
 const PARTS = ['../families', '../content/programs'].map((folder) => join(I18N, folder));
 const EXAMPLES = join(I18N, '../content/examples');
 
-/** @param {string} folder @returns {string[]} the paths of what it contains */
+/**
+ * @param {string} folder
+ * @returns {string[]} the paths of what it contains
+ */
 const pathsIn = (folder) =>
   readdirSync(folder)
     .sort()
     .map((name) => join(folder, name));
 
-/** Only in Node. @param {string} language @returns {string[]} the paths of its Fluent files */
+/**
+ * Only in Node.
+ * @param {string} language
+ * @returns {string[]} the paths of its Fluent files
+ */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
   ...[EXAMPLES, ...PARTS.flatMap(pathsIn)]
@@ -40,7 +47,10 @@ function nameOf(tag) {
   return String(message.value);
 }
 
-/** By tag, English first: the language's own name. @type {Record<string, string>} */
+/**
+ * By tag, English first: the language's own name.
+ * @type {Record<string, string>}
+ */
 export const LANGUAGES = Object.fromEntries(
   ['en', ...readdirSync(I18N).sort()]
     .filter((tag) => existsSync(join(I18N, tag, 'language.ftl')))
@@ -50,10 +60,16 @@ export const LANGUAGES = Object.fromEntries(
 /** The English catalog is always there, because it fills the gaps of the others. */
 export const ENGLISH = readCatalog('en');
 
-/** @param {string} language @returns {Promise<FluentResource>} */
+/**
+ * @param {string} language
+ * @returns {Promise<FluentResource>}
+ */
 export const loadCatalog = async (language) => readCatalog(language);
 
-/** Stops a test or a build. A browser only logs the mistake. @type {(message: string) => void} */
+/**
+ * Stops a test or a build. A browser only logs the mistake.
+ * @type {(message: string) => void}
+ */
 export const reportBug = (message) => {
   throw new Error(message);
 };

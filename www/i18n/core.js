@@ -6,8 +6,11 @@ import { has, inEnglish, suffixesOf, t } from './index.js';
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { ExhaustiveReport, ModelReport, StoryStep, Violation } from '../pkg/types.js' */
 
-/** Numbers stay as a scenario writes them, because the reader may have to type them.
- * @param {any} value @returns {string | null} null if no sentence can show it */
+/**
+ * Numbers stay as a scenario writes them, because the reader may have to type them.
+ * @param {any} value
+ * @returns {string | null} null if no sentence can show it
+ */
 function fieldText(value) {
   if (Array.isArray(value)) return value.map(fieldText).join(', ');
   if (typeof value !== 'object') return String(value);
@@ -18,10 +21,16 @@ function fieldText(value) {
 const fieldsOf = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
-/** @param {Allowed} allowed @returns {string} such as "a whole number from 1 to 9" */
+/**
+ * @param {Allowed} allowed
+ * @returns {string} such as "a whole number from 1 to 9"
+ */
 export const allowedText = (allowed) => t(`core-allowed.${allowed.type}`, fieldsOf(allowed));
 
-/** @param {InputError} error @returns {string} what is wrong, and what would be allowed */
+/**
+ * @param {InputError} error
+ * @returns {string} what is wrong, and what would be allowed
+ */
 export function errorText(error) {
   const text = t(`core-errors.${error.reason}`, fieldsOf(error));
   const traceback = 'traceback' in error.allowed ? error.allowed.traceback : [];
@@ -33,20 +42,29 @@ export function errorText(error) {
 /** @param {Notice} notice */
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
 
-/** @param {FaultReport} fault @returns {string} why it changed nothing */
+/**
+ * @param {FaultReport} fault
+ * @returns {string} why it changed nothing
+ */
 export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 
 /** How many of the nodes that show a violation are listed. */
 const LISTED_MAX = 8;
 
-/** A function in Python is titled by its name. @param {string} name */
+/**
+ * A function in Python is titled by its name.
+ * @param {string} name
+ */
 export const titleOfProperty = (name) =>
   has(`core-property.${name}`)
     ? t(`core-property.${name}`)
     : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
-/** @param {ModelReport} model @returns {string} the fault model of a check */
+/**
+ * @param {ModelReport} model
+ * @returns {string} the fault model of a check
+ */
 export function modelText(model) {
   const fields = {
     ...fieldsOf(model),
@@ -68,8 +86,10 @@ export function modelText(model) {
   return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
 }
 
-/** @param {ExhaustiveReport} report
- * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run */
+/**
+ * @param {ExhaustiveReport} report
+ * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run
+ */
 export function exhaustiveTexts(report) {
   const { reason, sentences, states, node_states } = report;
   const properties = report.properties.map(titleOfProperty);
@@ -82,7 +102,10 @@ export function exhaustiveTexts(report) {
 /** @param {StoryStep} step of a counterexample */
 export const storyText = (step) => t(`core-story.${step.code}`, fieldsOf(step));
 
-/** @param {Violation} violation @returns {string} how the property is violated, and by when */
+/**
+ * @param {Violation} violation
+ * @returns {string} how the property is violated, and by when
+ */
 export function violationText({ property, ms, reason, nodes, values, end, error }) {
   const text = t(`core-violation.${reason}`, {
     ms,
@@ -97,26 +120,42 @@ export function violationText({ property, ms, reason, nodes, values, end, error 
   return end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 }
 
-/** @param {Limit} limit @returns {string} that the run has ended at it */
+/**
+ * @param {Limit} limit
+ * @returns {string} that the run has ended at it
+ */
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
-/** The library shares the help texts and steps of a reader's program. @param {string} algorithm */
+/**
+ * The library shares the help texts and steps of a reader's program.
+ * @param {string} algorithm
+ */
 export const builtInName = (algorithm) =>
   has(`about-${algorithm}`) && !has(`core-algorithms.${algorithm}`) ? 'program' : algorithm;
 
-/** @param {string} algorithm @param {string} key @returns {string} what the parameter means */
+/**
+ * @param {string} algorithm
+ * @param {string} key
+ * @returns {string} what the parameter means
+ */
 export function helpOf(algorithm, key) {
   const own = `core-help.${builtInName(algorithm)}-${key}`;
   return t(has(own) ? own : `core-help.${key}`);
 }
 
-/** @param {string} name of an algorithm in links @returns {string} its name for readers */
+/**
+ * @param {string} name of an algorithm in links
+ * @returns {string} its name for readers
+ */
 export const algorithmTitle = (name) => t(`about-${name}`);
 
 const EXAMPLE_BY_TITLE = new Map(
   suffixesOf('example-').map((name) => [inEnglish(`example-${name}`), name]),
 );
 
-/** @param {string} title in a scenario @returns {string} translated, if it is that of an example */
+/**
+ * @param {string} title in a scenario
+ * @returns {string} translated, if it is that of an example
+ */
 export const scenarioTitle = (title) =>
   EXAMPLE_BY_TITLE.has(title) ? t(`example-${EXAMPLE_BY_TITLE.get(title)}`) : title;

@@ -11,14 +11,19 @@ import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
 
 /** @import { FluentResource } from '@fluent/bundle' */
 
-/** Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
+/**
+ * Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
  * count as missing.
- * @typedef {Record<string, string | number | boolean | null | undefined>} Arguments */
+ * @typedef {Record<string, string | number | boolean | null | undefined>} Arguments
+ */
 
 /** @param {string} text */
 export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** @param {string} tag @param {FluentResource} resource */
+/**
+ * @param {string} tag
+ * @param {FluentResource} resource
+ */
 function createBundle(tag, resource) {
   const bundle = new FluentBundle(tag, {
     useIsolating: false,
@@ -43,20 +48,29 @@ const ENGLISH_IDS = ENGLISH.body.flatMap(({ id, attributes }) => [
   ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
 ]);
 
-/** The sentences of the reader's language, unless that is English. @type {FluentBundle[]} */
+/**
+ * The sentences of the reader's language, unless that is English.
+ * @type {FluentBundle[]}
+ */
 let own = [];
 /** Where a sentence is looked for, in this order. */
 const bundles = () => [...own, english];
 /** The tag of the reader's language, such as `de`. */
 export let language = 'en';
 
-/** @param {string} tag one of LANGUAGES @param {typeof loadCatalog} [load] */
+/**
+ * @param {string} tag one of LANGUAGES
+ * @param {typeof loadCatalog} [load]
+ */
 export async function setLanguage(tag, load = loadCatalog) {
   own = tag === 'en' ? [] : [createBundle(tag, await load(tag))];
   language = tag;
 }
 
-/** @param {FluentBundle} bundle @param {string} id */
+/**
+ * @param {FluentBundle} bundle
+ * @param {string} id
+ */
 function patternOf(bundle, id) {
   const [name, attribute] = id.split('.');
   const message = bundle.getMessage(name);
@@ -74,37 +88,58 @@ function toVariables(args) {
   return variables;
 }
 
-/** @param {string} id @returns {boolean} whether there is such a sentence */
+/**
+ * @param {string} id
+ * @returns {boolean} whether there is such a sentence
+ */
 export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
 /**
  * A sentence in the reader's language, or else in English. An unknown id and a missing argument
  * throw in Node. A browser logs them and shows the id or the argument's name.
- * @param {string} id `message` or `message.attribute` @param {Arguments} [args] @returns {string}
+ * @param {string} id `message` or `message.attribute`
+ * @param {Arguments} [args]
+ * @returns {string}
  */
 export const t = (id, args) => format(bundles(), id, args);
 
-/** An algorithm or a family replaces a sentence by one whose id has its name in front.
+/**
+ * An algorithm or a family replaces a sentence by one whose id has its name in front.
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
- * @param {string} id */
+ * @param {string} id
+ */
 export const idFor = ({ algorithm, family }, id) =>
   [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
 
-/** A sentence in the words of a family.
- * @param {{ family: string }} subject @param {string} id @param {Arguments} [args] */
+/**
+ * A sentence in the words of a family.
+ * @param {{ family: string }} subject
+ * @param {string} id
+ * @param {Arguments} [args]
+ */
 export const tFor = (subject, id, args) => t(idFor(subject, id), args);
 
-/** For texts that become part of a scenario. @param {string} id */
+/**
+ * For texts that become part of a scenario.
+ * @param {string} id
+ */
 export const inEnglish = (id) => format([english], id);
 
-/** Lists what the English files list, in their order: for `term-` the names of all terms, for
- * `about-om.step-` the names of these attributes. @param {string} prefix */
+/**
+ * Lists what the English files list, in their order: for `term-` the names of all terms, for
+ * `about-om.step-` the names of these attributes.
+ * @param {string} prefix
+ */
 export const suffixesOf = (prefix) =>
   ENGLISH_IDS.filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))
     .filter((suffix) => !suffix.includes('.'));
 
-/** @param {FluentBundle[]} candidates @param {string} id @param {Arguments} [args] */
+/**
+ * @param {FluentBundle[]} candidates
+ * @param {string} id
+ * @param {Arguments} [args]
+ */
 function format(candidates, id, args) {
   for (const bundle of candidates) {
     const pattern = patternOf(bundle, id);
@@ -119,10 +154,16 @@ function format(candidates, id, args) {
   return id;
 }
 
-/** Creating a format takes too long for every frame. @type {Map<string, Intl.NumberFormat>} */
+/**
+ * Creating a format takes too long for every frame.
+ * @type {Map<string, Intl.NumberFormat>}
+ */
 const numberFormats = new Map();
 
-/** @param {number | bigint} value @param {Intl.NumberFormatOptions} [options] */
+/**
+ * @param {number | bigint} value
+ * @param {Intl.NumberFormatOptions} [options]
+ */
 export function formatNumber(value, options) {
   const key = language + JSON.stringify(options);
   const formatter = numberFormats.get(key) ?? new Intl.NumberFormat(language, options);
@@ -130,7 +171,10 @@ export function formatNumber(value, options) {
   return formatter.format(value);
 }
 
-/** @param {string[]} items @returns {string} such as "1, 5 and 6" */
+/**
+ * @param {string[]} items
+ * @returns {string} such as "1, 5 and 6"
+ */
 export const formatList = (items) =>
   items.length < 2
     ? items.join('')
@@ -139,20 +183,28 @@ export const formatList = (items) =>
 /**
  * Rounds to these decimal places, or to as many more as it takes to tell the value from `ends`. So
  * "nearly all" never becomes "all". A mean is a share, too, if a measure is 0 or 1, or per mille.
- * @param {number} value @param {number} places @returns {number}
+ * @param {number} value
+ * @param {number} places
+ * @returns {number}
  */
 export function rounded(value, places, ends = [0, 1, 1000]) {
   const near = Math.round(value * 10 ** places) / 10 ** places;
   return near !== value && ends.includes(near) ? rounded(value, places + 1, ends) : near;
 }
 
-/** @param {number} share from 0 to 1 @returns {string} such as "33.3 %" or "99.98 %" */
+/**
+ * @param {number} share from 0 to 1
+ * @returns {string} such as "33.3 %" or "99.98 %"
+ */
 export function formatPercent(share) {
   const value = formatNumber(rounded(100 * share, 1, [0, 100]), { maximumFractionDigits: 20 });
   return t('language-percent', { value });
 }
 
-/** A share without decimal places, for narrow cells. @param {number} share from 0 to 1 */
+/**
+ * A share without decimal places, for narrow cells.
+ * @param {number} share from 0 to 1
+ */
 export function formatShortPercent(share) {
   const near = rounded(100 * share, 0, [0, 100]);
   return t('language-percent', { value: Number.isInteger(near) ? near : near < 1 ? '<1' : '>99' });

@@ -7,22 +7,31 @@ import { attempt } from '../platform/browser.js';
 
 const KEY = 'bivouac-language';
 
-/** @param {string | null} tag such as de-CH @returns {string | undefined} de-CH, or else de */
+/**
+ * @param {string | null} tag such as de-CH
+ * @returns {string | undefined} de-CH, or else de
+ */
 export function supportedLanguage(tag) {
   const find = (/** @type {string | undefined} */ wanted) =>
     Object.keys(LANGUAGES).find((language) => language.toLowerCase() === wanted?.toLowerCase());
   return find(tag ?? '') ?? find(tag?.split('-')[0]);
 }
 
-/** @param {Window} scope @param {URLSearchParams} query @returns {string} */
+/**
+ * @param {Window} scope
+ * @param {URLSearchParams} query
+ * @returns {string}
+ */
 export function languageOf(scope, query) {
   const remembered = attempt(() => scope.localStorage.getItem(KEY));
   const tags = [query.get('lang'), remembered, ...(scope.navigator.languages ?? [])];
   return tags.map(supportedLanguage).find(Boolean) ?? 'en';
 }
 
-/** Translates the texts of index.html, and its labels for screen readers.
- * @param {Document} document */
+/**
+ * Translates the texts of index.html, and its labels for screen readers.
+ * @param {Document} document
+ */
 export function translateMarkup(document) {
   document.title = t('markup-title');
   for (const el of document.querySelectorAll('[data-text]')) {
@@ -33,11 +42,16 @@ export function translateMarkup(document) {
   }
 }
 
-/** @typedef {{ all: Record<string, string>, now: string,
- *   change: (tag: string) => void }} LanguageMenu the languages, and how to change to another */
+/**
+ * @typedef {{ all: Record<string, string>, now: string, change: (tag: string) => void }}
+ *   LanguageMenu the languages, and how to change to another
+ */
 
-/** @param {Window} scope @param {() => string} href the address of what is shown now
- * @returns {LanguageMenu} */
+/**
+ * @param {Window} scope
+ * @param {() => string} href the address of what is shown now
+ * @returns {LanguageMenu}
+ */
 export function languageMenuOf(scope, href) {
   return {
     all: LANGUAGES,
@@ -49,8 +63,9 @@ export function languageMenuOf(scope, href) {
 /**
  * Reloads the page in another language. The address names the language only if the browser cannot
  * store it, or if the address named one before.
- * @param {Window} scope @param {string} language @param {string} href the address of what is shown
- * now
+ * @param {Window} scope
+ * @param {string} language
+ * @param {string} href the address of what is shown now
  */
 function changeLanguage(scope, language, href) {
   const address = new URL(href);

@@ -23,8 +23,11 @@ import { isWithinReach, withSettings } from './tasks.js';
 /** Runs that the page computes without asking the reader first. */
 const QUICK = ['draw', 'run'];
 
-/** @param {Lesson} lesson @param {Core} core @returns {Promise<Problem[]>} what is wrong with its
- * runs */
+/**
+ * @param {Lesson} lesson
+ * @param {Core} core
+ * @returns {Promise<Problem[]>} what is wrong with its runs
+ */
 export async function problemsOfRuns({ steps }, { preview }) {
   /** @type {Map<number, string>} */
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
@@ -46,11 +49,18 @@ export async function problemsOfRuns({ steps }, { preview }) {
   return problems;
 }
 
-/** @param {Preview['valid']} valid @returns {number} with the clients */
+/**
+ * @param {Preview['valid']} valid
+ * @returns {number} with the clients
+ */
 const nodesIn = (valid) => (valid ? valid.n + valid.clients : 0);
 
-/** Whether the settings and the nodes that a remark names exist, in the step's run or in a world.
- * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
+/**
+ * Whether the settings and the nodes that a remark names exist, in the step's run or in a world.
+ * @param {Step} step
+ * @param {Core['preview']} preview
+ * @returns {Promise<Problem[]>}
+ */
 async function problemsOfRemarks({ scenario, remarks, show }, preview) {
   /** @type {Problem[]} */
   const problems = [];
@@ -72,8 +82,12 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
   return problems;
 }
 
-/** Whether the run has the node that a step names, and its worlds can be drawn.
- * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
+/**
+ * Whether the run has the node that a step names, and its worlds can be drawn.
+ * @param {Step} step
+ * @param {Core['preview']} preview
+ * @returns {Promise<Problem[]>}
+ */
 async function problemsOfShow({ scenario, show, trial }, preview) {
   const { follow, worlds, line } = show;
   if (line === 0) return [];
@@ -102,7 +116,11 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
 
-/** Reads a text without asking the core. @param {string} text @returns {Reading} */
+/**
+ * Reads a text without asking the core.
+ * @param {string} text
+ * @returns {Reading}
+ */
 function tryLesson(text) {
   try {
     return { lesson: parseLesson(text), problems: [] };
@@ -112,9 +130,12 @@ function tryLesson(text) {
   }
 }
 
-/** A share link has a checksum and may be packed or old, so its settings cannot be changed as text.
- * @param {string} scenario @param {Pick<Core, 'preview'>} core
- * @returns {Promise<string>} the plain text */
+/**
+ * A share link has a checksum and may be packed or old, so its settings cannot be changed as text.
+ * @param {string} scenario
+ * @param {Pick<Core, 'preview'>} core
+ * @returns {Promise<string>} the plain text
+ */
 async function unpacked(scenario, { preview }) {
   if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
@@ -122,7 +143,11 @@ async function unpacked(scenario, { preview }) {
   return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
 }
 
-/** @param {string} text @param {Core} core @returns {Promise<Reading>} */
+/**
+ * @param {string} text
+ * @param {Core} core
+ * @returns {Promise<Reading>}
+ */
 export async function readLesson(text, core) {
   const read = tryLesson(text);
   const problems = read.lesson
@@ -133,14 +158,21 @@ export async function readLesson(text, core) {
   return read;
 }
 
-/** @param {unknown} cause an error of the core @returns {string} its message for the reader */
+/**
+ * @param {unknown} cause an error of the core
+ * @returns {string} its message for the reader
+ */
 export function reasonOf(cause) {
   const { errors, message } = /** @type {{ errors?: InputError[], message: string }} */ (cause);
   return errors?.length ? errors.map(errorText).join(' ') : message;
 }
 
-/** @param {Question} question @param {string} scenario @param {Core} core
- * @returns {Promise<string | null>} */
+/**
+ * @param {Question} question
+ * @param {string} scenario
+ * @param {Core} core
+ * @returns {Promise<string | null>}
+ */
 async function problemOfQuestion({ ask, answers }, scenario, core) {
   const { answer } = await core.ask(ask, scenario);
   return answers.some(({ value }) => value === answer)
@@ -151,8 +183,12 @@ async function problemOfQuestion({ ask, answers }, scenario, core) {
       });
 }
 
-/** @param {Goal} goal @param {string} scenario @param {Core} core
- * @returns {Promise<string | null>} */
+/**
+ * @param {Goal} goal
+ * @param {string} scenario
+ * @param {Core} core
+ * @returns {Promise<string | null>}
+ */
 async function problemOfGoal(goal, scenario, core) {
   const { want, solution, settings } = goal;
   if (settings.length > 0 && !isWithinReach(goal))
@@ -164,8 +200,11 @@ async function problemOfGoal(goal, scenario, core) {
   return t('lesson-problem-not-reached', { solution });
 }
 
-/** @param {Lesson} lesson @param {Core} core @returns {Promise<Problem[]>} what is wrong with its
- *   questions and goals */
+/**
+ * @param {Lesson} lesson
+ * @param {Core} core
+ * @returns {Promise<Problem[]>} what is wrong with its questions and goals
+ */
 export async function problemsOfAnswers({ steps }, core) {
   /** @type {Problem[]} */
   const problems = [];

@@ -7,14 +7,21 @@ import { currentEntry, storyOf } from '../views/story/shown.js';
 
 const FIELDS = 'input, textarea, select, dialog[open]';
 
-/** In a text field, the keys write text. @param {KeyboardEvent} event */
+/**
+ * In a text field, the keys write text.
+ * @param {KeyboardEvent} event
+ */
 const isTyping = ({ target, ctrlKey, metaKey, altKey }) =>
   ctrlKey || metaKey || altKey || Boolean(/** @type {Element} */ (target)?.closest?.(FIELDS));
 
-/** What a presenter's clicker asks for. Forward shows the answer of a question and the solution of
+/**
+ * What a presenter's clicker asks for. Forward shows the answer of a question and the solution of
  * a goal before it goes to the next step.
- * @param {Store} store @param {LessonControl} control @param {1 | -1} by
- * @returns {boolean} false at either end of the lesson */
+ * @param {Store} store
+ * @param {LessonControl} control
+ * @param {1 | -1} by
+ * @returns {boolean} false at either end of the lesson
+ */
 function advance(store, { lesson, answer, showSolution, go }, by) {
   const { lesson: now, ticks } = store.state();
   const steps = lesson()?.steps ?? [];
@@ -29,7 +36,10 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
   return true;
 }
 
-/** Goes to the next entry of the story. @param {Store} store */
+/**
+ * Goes to the next entry of the story.
+ * @param {Store} store
+ */
 function nextEntry(store) {
   const story = storyOf(store.state(), store.run());
   const entry = currentEntry(store.state(), story) + 1;
@@ -38,7 +48,8 @@ function nextEntry(store) {
 
 /**
  * What each key does while a lesson is open. PageDown and PageUp are those of a clicker.
- * @param {Store} store @param {LessonControl} control
+ * @param {Store} store
+ * @param {LessonControl} control
  * @returns {Record<string, () => unknown>}
  */
 const keysFor = (store, control) => ({
@@ -54,7 +65,10 @@ const keysFor = (store, control) => ({
       : document.documentElement.requestFullscreen().catch(() => {}),
 });
 
-/** @param {Store} store @param {LessonControl} control */
+/**
+ * @param {Store} store
+ * @param {LessonControl} control
+ */
 export function listen(store, control) {
   const keys = keysFor(store, control);
   document.addEventListener('keydown', (event) => {

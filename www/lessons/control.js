@@ -21,14 +21,19 @@ import { parseTime } from '../trace/time.js';
 /** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
-/** @typedef {{ commands: Commands, progress: Progress, reducesMotion: () => boolean,
- *   loadLesson: (name: string) => Promise<Lesson> }} Services */
+/**
+ * @typedef {{ commands: Commands, progress: Progress, reducesMotion: () => boolean, loadLesson:
+ *   (name: string) => Promise<Lesson> }} Services
+ */
 /** @typedef {ReturnType<typeof createOpener>} Opener */
 
 /**
  * Opens a run of a step. If the step has worlds, they are computed instead, and the longest of them
  * is opened, so that the timeline has room for all.
- * @param {Store} store @param {Commands} commands @param {Step} step @param {string} scenario
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Step} step
+ * @param {string} scenario
  */
 async function openStepRun(store, commands, step, scenario, play = false) {
   const { worlds } = step.show;
@@ -52,13 +57,19 @@ async function openStepRun(store, commands, step, scenario, play = false) {
   });
 }
 
-/** @param {Store} store @param {Services} services */
+/**
+ * @param {Store} store
+ * @param {Services} services
+ */
 export function createOpener(store, { commands, loadLesson, progress, reducesMotion }) {
   /** @type {Lesson | null} null: the text has mistakes */
   let lesson = null;
 
-  /** Shows a step of the open lesson, with its run at the start. A step without a task plays.
-   * @param {number} at @param {Partial<LessonState>} [change] */
+  /**
+   * Shows a step of the open lesson, with its run at the start. A step without a task plays.
+   * @param {number} at
+   * @param {Partial<LessonState>} [change]
+   */
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
@@ -88,7 +99,11 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     await openStepRun(store, commands, lesson.steps[index], scenario, plays);
   }
 
-  /** Opens one of the page's lessons. @param {string} name @param {number} at */
+  /**
+   * Opens one of the page's lessons.
+   * @param {string} name
+   * @param {number} at
+   */
   async function open(name, at) {
     const loaded = await loadLesson(name);
     await typeset(loaded);
@@ -100,8 +115,12 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     });
   }
 
-  /** Opens a text, or shows what is wrong with it.
-   * @param {string} text @param {number} at @param {Reading} reading */
+  /**
+   * Opens a text, or shows what is wrong with it.
+   * @param {string} text
+   * @param {number} at
+   * @param {Reading} reading
+   */
   async function openReading(text, at, { lesson: read, problems }) {
     lesson = problems.length === 0 ? read : null;
     const own = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
@@ -109,11 +128,17 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     else store.dispatch({ type: 'lesson', change: { ...own, step: 0, phase: 'done' } });
   }
 
-  /** Opens the text of a link. @param {string} text @param {number} at */
+  /**
+   * Opens the text of a link.
+   * @param {string} text
+   * @param {number} at
+   */
   const openText = async (text, at) => openReading(text, at, await readLesson(text, commands));
 
-  /** Opens the file of an author, for whom the core also checks the answers and the solutions.
-   * @param {string} text */
+  /**
+   * Opens the file of an author, for whom the core also checks the answers and the solutions.
+   * @param {string} text
+   */
   async function openFile(text) {
     const reading = await readLesson(text, commands);
     if (reading.lesson) reading.problems = await problemsOfAnswers(reading.lesson, commands);
@@ -125,28 +150,48 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
 
-/** Plays from the tick at which a step begins. @param {Store} store @param {Step} step */
+/**
+ * Plays from the tick at which a step begins.
+ * @param {Store} store
+ * @param {Step} step
+ */
 function replay(store, { scenario }) {
   store.dispatch({ type: 'seek', now: parseTime(paramsOf(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }
 
-/** Whether the run that shows the answer has ended, or cannot be shown. @param {State} state */
+/**
+ * Whether the run that shows the answer has ended, or cannot be shown.
+ * @param {State} state
+ */
 const isShown = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
-/** Whether the reader went to the end of the run. @param {State} state @param {number} from */
+/**
+ * Whether the reader went to the end of the run.
+ * @param {State} state
+ * @param {number} from
+ */
 const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
 
-/** @param {Store} store @param {Opener} opener @param {Progress} progress */
+/**
+ * @param {Store} store
+ * @param {Opener} opener
+ * @param {Progress} progress
+ */
 function finishStep(store, opener, progress) {
   store.dispatch({ type: 'lesson', change: { phase: 'done' } });
   const lesson = /** @type {LessonState} */ (store.state().lesson);
   progress.save(lesson, opener.lesson()?.steps.length ?? 0);
 }
 
-/** Plays the worlds with one choice of a trial. The step is done once all choices are tried.
- * @param {Store} store @param {Commands} commands @param {Step} step @param {Choice} choice */
+/**
+ * Plays the worlds with one choice of a trial. The step is done once all choices are tried.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Step} step
+ * @param {Choice} choice
+ */
 async function attempt(store, commands, step, { value }) {
   const settings = paramsOf(value);
   const others = store.state().lesson?.attempts.filter((one) => one.value !== value) ?? [];
@@ -163,22 +208,33 @@ async function attempt(store, commands, step, { value }) {
   store.dispatch({ type: 'lesson', change: { attempts, ...(isLast ? end : {}) } });
 }
 
-/** Counts a try of a goal, unless the reader has had these lies before.
- * @param {LessonState['attempts']} attempts @param {Record<string, string>} settings */
+/**
+ * Counts a try of a goal, unless the reader has had these lies before.
+ * @param {LessonState['attempts']} attempts
+ * @param {Record<string, string>} settings
+ */
 function withAttempt(attempts, { schedule }) {
   const value = listOf(schedule).sort().join();
   const isNew = value !== '' && attempts.every((one) => one.value !== value);
   return isNew ? [...attempts, { value, fails: [] }] : attempts;
 }
 
-/** @param {State} state @param {readonly string[]} names @returns {string | null} */
+/**
+ * @param {State} state
+ * @param {readonly string[]} names
+ * @returns {string | null}
+ */
 function nextLesson(state, names) {
   const index = names.indexOf(state.lesson?.name ?? '');
   return index >= 0 ? (names[index + 1] ?? null) : null;
 }
 
-/** Closes the lesson. Its run stays on the page.
- * @param {Store} store @param {Commands} commands @param {string} firstRun */
+/**
+ * Closes the lesson. Its run stays on the page.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {string} firstRun
+ */
 function close(store, commands, firstRun) {
   const { scenario, lesson } = store.state();
   store.dispatch({ type: 'lesson', change: null });
@@ -188,7 +244,8 @@ function close(store, commands, firstRun) {
 /**
  * @param {Store} store
  * @param {object} services
- * @param {Commands} services.commands @param {Progress} services.progress
+ * @param {Commands} services.commands
+ * @param {Progress} services.progress
  * @param {Opener} services.opener
  * @param {readonly string[]} services.names of the page's lessons, in order
  * @param {string} services.firstRun the run to show if there is no lesson and no run
@@ -198,19 +255,30 @@ export function createControl(store, { commands, progress, opener, names, firstR
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
   /** @param {Partial<LessonState>} change */
   const update = (change) => store.dispatch({ type: 'lesson', change });
-  /** @param {string} scenario @param {boolean} play */
+  /**
+   * @param {string} scenario
+   * @param {boolean} play
+   */
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
-  /** One run among many is only an example, so the reader need not wait for its end.
-   * @param {string} scenario @param {LessonState['runSets']} runSets */
+  /**
+   * One run among many is only an example, so the reader need not wait for its end.
+   * @param {string} scenario
+   * @param {LessonState['runSets']} runSets
+   */
   async function showAnswer(scenario, runSets) {
     const isOpen = await showRun(scenario, runSets.length === 0);
     if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: store.state().ticks });
   }
-  /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
+  /**
+   * Each opening of a step and each change has its own `settings`.
+   * @param {LessonState} before
+   */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
 
-  /** Takes a guess, and plays the run that shows the answer.
-   * @param {string | null} guess null: the audience has guessed */
+  /**
+   * Takes a guess, and plays the run that shows the answer.
+   * @param {string | null} guess null: the audience has guessed
+   */
   async function answer(guess) {
     const { question } = step();
     const scenario = withoutMoment(step().scenario).plain;
@@ -230,7 +298,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (found.scenario === null) finishStep(store, opener, progress);
   }
 
-  /** Runs the step with changed settings. @param {Record<string, string>} changes */
+  /**
+   * Runs the step with changed settings.
+   * @param {Record<string, string>} changes
+   */
   async function change(changes) {
     const { goal, scenario } = step();
     if (!goal) return;
@@ -251,8 +322,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update({ runSets: found.runs, answer: found.answer, attempts, phase });
   }
 
-  /** Finds out whether what the reader did at the nodes reaches the goal. Its run plays meanwhile.
-   * @param {string} scenario */
+  /**
+   * Finds out whether what the reader did at the nodes reaches the goal. Its run plays meanwhile.
+   * @param {string} scenario
+   */
   async function judgeActions(scenario) {
     const { goal } = step();
     if (!goal) return;
@@ -286,7 +359,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     progress,
     answer,
     change,
-    /** Plays one of the runs behind an answer. @param {string} scenario */
+    /**
+     * Plays one of the runs behind an answer.
+     * @param {string} scenario
+     */
     watch: (scenario) => showRun(scenario, true),
     /** This also takes back what the reader did at the nodes. */
     playAgain: () =>

@@ -26,7 +26,11 @@ const loadModules = () =>
     import('./step-view.js'),
   ]);
 
-/** Tells the style sheets about the lesson. @param {Store} store @param {Document} page */
+/**
+ * Tells the style sheets about the lesson.
+ * @param {Store} store
+ * @param {Document} page
+ */
 function followLesson(store, { body }) {
   store.subscribe(({ lesson }) => {
     if (lesson) body.dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
@@ -46,7 +50,10 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
   /** @type {LessonControl | null} */
   let loaded = null;
 
-  /** Shows the first run, and why there is no lesson. @param {string} message */
+  /**
+   * Shows the first run, and why there is no lesson.
+   * @param {string} message
+   */
   async function refuse(message) {
     const notice = { code: 'E_LESSON', key: null, message };
     await commands.openRun(firstRun, { from: 'link', notice });
@@ -77,7 +84,10 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     return loaded;
   }
 
-  /** @param {string} name @param {number} [step] */
+  /**
+   * @param {string} name
+   * @param {number} [step]
+   */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
     const { LESSONS, SUCCESSORS } = await import('./list.js');
     if (SUCCESSORS.has(name)) return (await load()).open(SUCCESSORS.get(name) ?? '', 0);

@@ -17,13 +17,23 @@ import { lieIn, listOf } from '../trace/scenario.js';
 /** @import { LessonControl } from './control.js' */
 /** @import { Goal } from './parse.js' */
 
-/** @param {Store} store @param {LessonControl} control
- * @returns {(state: State, goal: Goal) => unknown} the messages, and how many lies there are */
+/**
+ * @param {Store} store
+ * @param {LessonControl} control
+ * @returns {(state: State, goal: Goal) => unknown} the messages, and how many lies there are
+ */
 export function createLies(store, control) {
-  /** The buttons stay while the next run is computed. @type {Run | null} */
+  /**
+   * The buttons stay while the next run is computed.
+   * @type {Run | null}
+   */
   let run = null;
 
-  /** @param {Run} now @param {string[]} lies @param {PendingMessage} message */
+  /**
+   * @param {Run} now
+   * @param {string[]} lies
+   * @param {PendingMessage} message
+   */
   function flip({ trace: { header } }, lies, { target, says, isChosen }) {
     const opposite = header.values.find((value) => value !== says) ?? says;
     const others = lies.filter((lie) => lieIn(lie)?.target !== target);
@@ -31,7 +41,11 @@ export function createLies(store, control) {
     control.change({ schedule: next.join(',') });
   }
 
-  /** @param {Run} now @param {string[]} lies @param {MessageGroup} group */
+  /**
+   * @param {Run} now
+   * @param {string[]} lies
+   * @param {MessageGroup} group
+   */
   function messages(now, lies, group) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
     const { header } = now.trace;

@@ -22,7 +22,10 @@ const PROGRAMS = /** @type {Record<string, string>} */ (
   })
 );
 
-/** @param {string} tag of a language @param {string} name */
+/**
+ * @param {string} tag of a language
+ * @param {string} name
+ */
 const fileOf = (tag, name) => FILES[`../content/lessons/${tag}/${name}.md`];
 
 /** The names of their files by course, in the recommended order. */
@@ -47,13 +50,20 @@ export const SUCCESSORS = new Map([
   ['selfish-miner', 'attacks'],
 ]);
 
-/** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
+/**
+ * In the reader's language, or else in English.
+ * @param {string} name
+ * @returns {Promise<Lesson>}
+ */
 export async function loadLesson(name) {
   const text = await (fileOf(language, name) ?? fileOf('en', name))();
   return parseLesson(withPrograms(text, (file) => PROGRAMS[`../content/lesson-programs/${file}`]));
 }
 
-/** @param {Progress} progress @param {(name: string) => void} open */
+/**
+ * @param {Progress} progress
+ * @param {(name: string) => void} open
+ */
 export async function lessonList(progress, open) {
   const all = await Promise.all(LESSONS.map(loadLesson));
   /** @param {string} name */

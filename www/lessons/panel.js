@@ -30,7 +30,11 @@ const LINES_SHOWN = 25;
 /** @param {string} text */
 const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
 
-/** @param {Step} step @param {LessonState} lesson @param {LessonControl} control */
+/**
+ * @param {Step} step
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ */
 function programPart({ scenario, goal }, lesson, control) {
   const { name, step, settings } = lesson;
   const program = programIn(scenario);
@@ -63,8 +67,12 @@ function programPart({ scenario, goal }, lesson, control) {
   );
 }
 
-/** @param {LessonState} lesson @param {string} title @param {number} steps
- * @param {LessonControl} control */
+/**
+ * @param {LessonState} lesson
+ * @param {string} title
+ * @param {number} steps
+ * @param {LessonControl} control
+ */
 function head({ step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
   return html`<header class="lesson-head">
@@ -78,7 +86,11 @@ function head({ step }, title, steps, control) {
       data-action="close-lesson" @click=${control.close}>${icons.close}</button></header>`;
 }
 
-/** @param {Choice} choice @param {LessonState} lesson @param {LessonControl} control */
+/**
+ * @param {Choice} choice
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ */
 function guessButton({ value, label }, { guess, phase, answer }, control) {
   const isChosen = value === guess;
   const isRight = phase === 'done' && value === answer;
@@ -92,7 +104,10 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
   );
 }
 
-/** @param {LessonState} lesson @param {LessonControl} control */
+/**
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ */
 function numberField({ name, step, guess, phase }, control) {
   // This is no form, because a frame in a sandbox cannot submit one.
   const send = (/** @type {Event} */ event) => {
@@ -111,7 +126,10 @@ function numberField({ name, step, guess, phase }, control) {
   );
 }
 
-/** @param {Question} question @returns {string} */
+/**
+ * @param {Question} question
+ * @returns {string}
+ */
 function rightNumber({ right, tolerance }) {
   const [number, margin] = [Number(right), tolerance].map((one) =>
     formatNumber(one, { maximumFractionDigits: 15, useGrouping: false }),
@@ -119,8 +137,11 @@ function rightNumber({ right, tolerance }) {
   return t('lesson-number.right', { number: tolerance > 0 ? `${number} ± ${margin}` : number });
 }
 
-/** The explanation of the answer, after the run has shown it.
- * @param {Question} question @param {LessonState} lesson */
+/**
+ * The explanation of the answer, after the run has shown it.
+ * @param {Question} question
+ * @param {LessonState} lesson
+ */
 function verdictOn(question, { guess, answer }) {
   const chosen = question.answers.find(({ value }) => value === (guess ?? answer));
   const explanation = drawText([...(chosen?.explanation ?? []), ...question.explanation]);
@@ -131,8 +152,11 @@ function verdictOn(question, { guess, answer }) {
   return outcome(isRight, isRight ? t('lesson-right') : t('lesson-wrong'), body);
 }
 
-/** Small screens have no timeline to play a run with.
- * @param {Store} store @param {string} className */
+/**
+ * Small screens have no timeline to play a run with.
+ * @param {Store} store
+ * @param {string} className
+ */
 function playButton(store, className) {
   const { playing } = store.state();
   return html`<button class=${className} data-action="lesson-play"
@@ -141,7 +165,10 @@ function playButton(store, className) {
     }</button>`;
 }
 
-/** Shown while a run plays to its end. @param {Store} store */
+/**
+ * Shown while a run plays to its end.
+ * @param {Store} store
+ */
 function watchPart(store) {
   const toEnd = () => store.dispatch({ type: 'seek', now: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
@@ -150,8 +177,12 @@ function watchPart(store) {
       @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
 }
 
-/** @param {Question} question @param {LessonState} lesson @param {LessonControl} control
- * @param {Store} store */
+/**
+ * @param {Question} question
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ * @param {Store} store
+ */
 function questionPart(question, lesson, control, store) {
   const { phase } = lesson;
   const hasChoices = question.answers.length > 0;
@@ -169,7 +200,11 @@ function questionPart(question, lesson, control, store) {
     <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
 }
 
-/** @param {Setting} setting @param {string} now @param {LessonControl} control */
+/**
+ * @param {Setting} setting
+ * @param {string} now
+ * @param {LessonControl} control
+ */
 function stepper({ key, range, label }, now, control) {
   const steps = range ?? [];
   const amount = amountOf(now);
@@ -187,7 +222,11 @@ function stepper({ key, range, label }, now, control) {
       ?disabled=${!more} @click=${set(more)}>${icons.plus}</button></div>`;
 }
 
-/** @param {Setting} setting @param {string} now @param {LessonControl} control */
+/**
+ * @param {Setting} setting
+ * @param {string} now
+ * @param {LessonControl} control
+ */
 const choices = ({ key, choices: all }, now, control) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
     answerButton(
@@ -197,7 +236,11 @@ const choices = ({ key, choices: all }, now, control) =>
     ),
   )}</ul>`;
 
-/** @param {Goal} goal @param {LessonState} lesson @param {boolean} tried */
+/**
+ * @param {Goal} goal
+ * @param {LessonState} lesson
+ * @param {boolean} tried
+ */
 function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tried) {
   const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
   if (phase === 'done') return outcome(true, title, drawText(reached));
@@ -210,8 +253,13 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
   return html`<p class="outcome outcome-wrong">${problem || advice}</p>`;
 }
 
-/** @param {Goal} goal @param {Store} store @param {LessonState} lesson
- * @param {LessonControl} control @param {unknown} tools its program, or the buttons for faults */
+/**
+ * @param {Goal} goal
+ * @param {Store} store
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ * @param {unknown} tools its program, or the buttons for faults
+ */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview, opened } = store.state();
   // While its run plays, the reader may still act at the nodes.
@@ -228,10 +276,14 @@ function goalPart(goal, store, lesson, control, tools) {
     <div role="status">${goalStatus(goal, lesson, tried)}</div>`;
 }
 
-/** A row for each choice, with its button and its result in each world. The newest result appears
+/**
+ * A row for each choice, with its button and its result in each world. The newest result appears
  * when its run has ended.
- * @param {Trial} trial @param {Store} store @param {LessonState} lesson
- * @param {LessonControl} control */
+ * @param {Trial} trial
+ * @param {Store} store
+ * @param {LessonState} lesson
+ * @param {LessonControl} control
+ */
 function trialPart({ text, choices: all, reached }, store, lesson, control) {
   const { attempts, guess, phase, show } = lesson;
   const isPlaying = attempts.at(-1)?.value === guess && !hasEnded(store.state());
@@ -263,8 +315,12 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 /** @param {State} state */
 const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
 
-/** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
- * @param {Store} store */
+/**
+ * @param {LessonState} lesson
+ * @param {number} steps
+ * @param {LessonControl} control
+ * @param {Store} store
+ */
 function foot({ step, phase, guess }, steps, control, store) {
   const next = control.next();
   const last = step === steps - 1;
@@ -289,8 +345,12 @@ function foot({ step, phase, guess }, steps, control, store) {
     ${last && !next ? nothing : forward}</footer>`;
 }
 
-/** The runs behind an answer. Their charts are loaded when they are needed.
- * @param {LessonState['runSets']} sets @param {State} state @param {LessonControl} control */
+/**
+ * The runs behind an answer. Their charts are loaded when they are needed.
+ * @param {LessonState['runSets']} sets
+ * @param {State} state
+ * @param {LessonControl} control
+ */
 function runsPart(sets, { opened }, { watch }) {
   if (sets.length === 0) return nothing;
   const part = import('../views/many-runs/runs.js').then(({ questionRuns }) =>
@@ -299,8 +359,11 @@ function runsPart(sets, { opened }, { watch }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
-/** Earlier remarks stay readable. A single one stands above the stage anyway.
- * @param {import('../views/story/entries.js').Entry[]} story @param {Store} store */
+/**
+ * Earlier remarks stay readable. A single one stands above the stage anyway.
+ * @param {import('../views/story/entries.js').Entry[]} story
+ * @param {Store} store
+ */
 const remarks = (story, store) =>
   story.length > 1 && story.some(({ isRemark }) => isRemark) ? storyList(store, story) : nothing;
 

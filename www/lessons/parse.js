@@ -87,7 +87,11 @@ export class LessonError extends Error {
 
 const STEPS_MAX = 99;
 
-/** @param {string} text @returns {Lesson} @throws {LessonError} */
+/**
+ * @param {string} text
+ * @returns {Lesson}
+ * @throws {LessonError}
+ */
 export function parseLesson(text) {
   const { markdown, scenarios, pictures, problems } = readSource(text);
   if (problems.length > 0) throw new LessonError(problems);
@@ -118,8 +122,12 @@ export function parseLesson(text) {
   return lesson;
 }
 
-/** A step shows the run of the step before it, unless it names one.
- * @param {Heading} node @param {Step} [before] @returns {Step} */
+/**
+ * A step shows the run of the step before it, unless it names one.
+ * @param {Heading} node
+ * @param {Step} [before]
+ * @returns {Step}
+ */
 const emptyStep = (node, before) => ({
   heading: toString(node),
   line: lineOf(node),
@@ -136,7 +144,11 @@ const emptyStep = (node, before) => ({
 /** Parts that give the reader something to do. */
 const TASKS = ['question', 'goal', 'lies', 'try'];
 
-/** @param {Step} step @param {RootContent} node @param {Report} report */
+/**
+ * @param {Step} step
+ * @param {RootContent} node
+ * @param {Report} report
+ */
 function addToStep(step, node, report) {
   if (node.type !== 'leafDirective' && node.type !== 'containerDirective') {
     step.text.push(node);
@@ -171,14 +183,22 @@ function addToStep(step, node, report) {
   }
 }
 
-/** @param {LeafDirective | ContainerDirective} node @param {string} name @param {Report} report */
+/**
+ * @param {LeafDirective | ContainerDirective} node
+ * @param {string} name
+ * @param {Report} report
+ */
 function attribute(node, name, report) {
   const value = node.attributes?.[name];
   if (!value) report(node, t('lesson-problem-attribute', { part: node.name, name }));
   return value ?? '';
 }
 
-/** @param {ContainerDirective} node @param {Report} report @returns {Question} */
+/**
+ * @param {ContainerDirective} node
+ * @param {Report} report
+ * @returns {Question}
+ */
 function questionOf(node, report) {
   const given = node.attributes ?? {};
   const known = 'answer' in given ? ['answer', 'tolerance'] : ['ask'];
@@ -207,8 +227,12 @@ function questionOf(node, report) {
   return { ...question, ...chosen, text: beforeList(node) };
 }
 
-/** @param {ContainerDirective} node @param {string} name @param {Report} report
- * @returns {number} 0 if it is not given */
+/**
+ * @param {ContainerDirective} node
+ * @param {string} name
+ * @param {Report} report
+ * @returns {number} 0 if it is not given
+ */
 function numberAttribute(node, name, report) {
   const got = node.attributes?.[name] ?? '0';
   const number = numberIn(got);
@@ -216,8 +240,11 @@ function numberAttribute(node, name, report) {
   return number ?? 0;
 }
 
-/** The choices of a question whose answer the author gives: `[x]` marks it, `[ ]` the others.
- * @param {ContainerDirective} node @param {Report} report */
+/**
+ * The choices of a question whose answer the author gives: `[x]` marks it, `[ ]` the others.
+ * @param {ContainerDirective} node
+ * @param {Report} report
+ */
 function markedChoicesIn(node, report) {
   const items = (listOf(node)?.children ?? []).map((item, index) => {
     const [first, ...explanation] = item.children;
@@ -233,7 +260,12 @@ function markedChoicesIn(node, report) {
   return { answers: items.map(({ choice }) => choice), right: right[0]?.choice.value ?? '' };
 }
 
-/** @param {ContainerDirective} node @param {Show} show @param {Report} report @returns {Goal} */
+/**
+ * @param {ContainerDirective} node
+ * @param {Show} show
+ * @param {Report} report
+ * @returns {Goal}
+ */
 function goalOf(node, show, report) {
   const settings = settingsOf(choicesIn(node, report));
   if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
@@ -251,7 +283,11 @@ function goalOf(node, show, report) {
   };
 }
 
-/** @param {ContainerDirective} node @param {Report} report @returns {Goal} */
+/**
+ * @param {ContainerDirective} node
+ * @param {Report} report
+ * @returns {Goal}
+ */
 function liesOf(node, report) {
   const against = attribute(node, 'against', report);
   const tries = numberAttribute(node, 'tries', report);
@@ -271,7 +307,10 @@ function liesOf(node, report) {
   };
 }
 
-/** The task, and what is said at the end. @param {ContainerDirective} node */
+/**
+ * The task, and what is said at the end.
+ * @param {ContainerDirective} node
+ */
 function textsOf({ children }) {
   const end = children.findIndex(({ type }) => type === 'thematicBreak');
   return end < 0
@@ -279,25 +318,39 @@ function textsOf({ children }) {
     : { text: children.slice(0, end), reached: children.slice(end + 1) };
 }
 
-/** The choices of a task are its last list before the line `---`.
- * @param {ContainerDirective} node @returns {List | undefined} */
+/**
+ * The choices of a task are its last list before the line `---`.
+ * @param {ContainerDirective} node
+ * @returns {List | undefined}
+ */
 const listOf = (node) =>
   textsOf(node)
     .text.filter((child) => child.type === 'list')
     .at(-1);
 
-/** @param {ContainerDirective} node @returns {RootContent[]} */
+/**
+ * @param {ContainerDirective} node
+ * @returns {RootContent[]}
+ */
 function beforeList(node) {
   const list = listOf(node);
   return list ? node.children.slice(0, node.children.indexOf(list)) : textsOf(node).text;
 }
 
-/** Each choice begins with a value in backticks.
- * @param {ContainerDirective} node @param {Report} report @returns {Choice[]} */
+/**
+ * Each choice begins with a value in backticks.
+ * @param {ContainerDirective} node
+ * @param {Report} report
+ * @returns {Choice[]}
+ */
 const choicesIn = (node, report) =>
   (listOf(node)?.children ?? []).flatMap((item) => choiceOf(item, report));
 
-/** @param {ListItem} item @param {Report} report @returns {Choice[]} */
+/**
+ * @param {ListItem} item
+ * @param {Report} report
+ * @returns {Choice[]}
+ */
 function choiceOf(item, report) {
   const [first, ...explanation] = item.children;
   const [code, ...label] = /** @type {Paragraph | undefined} */ (first)?.children ?? [];
@@ -308,9 +361,12 @@ function choiceOf(item, report) {
   return [{ value: code.value, label, explanation }];
 }
 
-/** `n=3..7` is a number in a range; `rule=flat` is one of the choices for its key; `line` is a line
+/**
+ * `n=3..7` is a number in a range; `rule=flat` is one of the choices for its key; `line` is a line
  * to write.
- * @param {Choice[]} items @returns {Setting[]} */
+ * @param {Choice[]} items
+ * @returns {Setting[]}
+ */
 function settingsOf(items) {
   /** @type {Map<string, Setting>} */
   const settings = new Map();

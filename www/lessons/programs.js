@@ -2,7 +2,8 @@
 // in a scenario as `py=NAME.py`.
 
 /**
- * @param {string} text of a lesson @param {(file: string) => string} read
+ * @param {string} text of a lesson
+ * @param {(file: string) => string} read
  * @returns {string} the text with each program in place of its name
  */
 export const withPrograms = (text, read) =>

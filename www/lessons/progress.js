@@ -3,30 +3,45 @@
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 
-/** @typedef {{ step: number, finished: boolean, lines: Record<number, string> }} LessonProgress
- *   `lines`: what the reader has typed as the missing line of a program, by step */
+/**
+ * @typedef {{ step: number, finished: boolean, lines: Record<number, string> }} LessonProgress
+ *   `lines`: what the reader has typed as the missing line of a program, by step
+ */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
 const FIRST = 'three-generals';
 
 /** @param {Documents} documents */
 export function createProgress(documents) {
-  /** @param {string} name @returns {LessonProgress} */
+  /**
+   * @param {string} name
+   * @returns {LessonProgress}
+   */
   const of = (name) => ({
     step: 0,
     finished: false,
     lines: {},
     ...documents.read('answers', name),
   });
-  /** @param {string} name @param {Partial<LessonProgress>} change */
+  /**
+   * @param {string} name
+   * @param {Partial<LessonProgress>} change
+   */
   const update = (name, change) => documents.write('answers', name, { ...of(name), ...change });
   const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
     of,
-    /** @param {string} name @param {number} step @param {string} line */
+    /**
+     * @param {string} name
+     * @param {number} step
+     * @param {string} line
+     */
     saveLine: (name, step, line) => update(name, { lines: { ...of(name).lines, [step]: line } }),
-    /** @param {LessonState} lesson @param {number} steps how many it has */
+    /**
+     * @param {LessonState} lesson
+     * @param {number} steps how many it has
+     */
     save({ name, packed, step, phase }, steps) {
       // A lesson that is not one of the page's is only in its link, which also has its step.
       if (packed) return;
@@ -35,8 +50,10 @@ export function createProgress(documents) {
       setOpen(name);
     },
     leave: () => setOpen(null),
-    /** The lesson to begin a visit with: the first one, or the one that was left open.
-     * @returns {string | null} */
+    /**
+     * The lesson to begin a visit with: the first one, or the one that was left open.
+     * @returns {string | null}
+     */
     current: () => (documents.read('visit', 'last') ?? { open: FIRST }).open,
   };
 }

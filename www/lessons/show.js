@@ -25,23 +25,36 @@ const ATTRIBUTES = {
   remark: ['node', 'with', 'from', 'until'],
 };
 
-/** The attributes of a directive, and functions that check their values.
- * @param {LeafDirective} node @param {(problem: string) => void} report */
+/**
+ * The attributes of a directive, and functions that check their values.
+ * @param {LeafDirective} node
+ * @param {(problem: string) => void} report
+ */
 function attributesOf(node, report) {
-  /** @param {string} name @param {string} got @param {readonly string[]} allowed */
+  /**
+   * @param {string} name
+   * @param {string} got
+   * @param {readonly string[]} allowed
+   */
   const oneOf = (name, got, allowed) => {
     if (!allowed.includes(got)) {
       report(t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
     }
     return got;
   };
-  /** @param {string} name @param {string} got */
+  /**
+   * @param {string} name
+   * @param {string} got
+   */
   const number = (name, got) => {
     if (!/^\d{1,10}$/.test(got))
       report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
     return Number(got);
   };
-  /** @param {string} name @param {string} got */
+  /**
+   * @param {string} name
+   * @param {string} got
+   */
   const time = (name, got) => {
     const ticks = parseTime(got);
     if (ticks === null) report(t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
@@ -52,7 +65,11 @@ function attributesOf(node, report) {
   return { given, oneOf, number, time };
 }
 
-/** @param {LeafDirective} node @param {(problem: string) => void} report @returns {Remark} */
+/**
+ * @param {LeafDirective} node
+ * @param {(problem: string) => void} report
+ * @returns {Remark}
+ */
 export function remarkOf(node, report) {
   const { given, number, time } = attributesOf(node, report);
   const text = toString(node).trim();
@@ -71,7 +88,9 @@ export function remarkOf(node, report) {
 /**
  * Adds `::show` or `::world` to what a step shows. The first of them replaces what the step before
  * has shown.
- * @param {Step} step @param {LeafDirective} node @param {(problem: string) => void} report
+ * @param {Step} step
+ * @param {LeafDirective} node
+ * @param {(problem: string) => void} report
  * @returns {Show}
  */
 export function withDirective(step, node, report) {
@@ -93,9 +112,12 @@ export function withDirective(step, node, report) {
   return { ...show, worlds: [...show.worlds, world] };
 }
 
-/** An empty value removes a setting.
- * @param {string} scenario of the step @param {Pick<World, 'changes'>} world
- * @param {Record<string, string>} [settings] those that the reader has changed */
+/**
+ * An empty value removes a setting.
+ * @param {string} scenario of the step
+ * @param {Pick<World, 'changes'>} world
+ * @param {Record<string, string>} [settings] those that the reader has changed
+ */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);
   const changed = withSettings(withoutMoment(scenario).plain, settings);

@@ -15,7 +15,10 @@ import * as worlds from '../views/worlds.js';
 /** The stage itself draws these views. */
 const ON_STAGE = ['stage', 'spacetime'];
 
-/** A diagram of the whole run would answer an open question. @param {State} state */
+/**
+ * A diagram of the whole run would answer an open question.
+ * @param {State} state
+ */
 function chosenView(state) {
   const { lesson, family } = state;
   if (!lesson) return '';
@@ -32,7 +35,10 @@ const content = switchView((state) => {
   return name === 'worlds' ? worlds.mount : VIEWS[name]?.mount;
 });
 
-/** @param {State} state @returns {string[]} the names of a step's pictures, if it has several */
+/**
+ * @param {State} state
+ * @returns {string[]} the names of a step's pictures, if it has several
+ */
 function pictureNames(state) {
   const { lesson, family } = state;
   if (chosenView(state) === 'beside')
@@ -56,8 +62,12 @@ export const choice = defineView(() => ({
   },
 }));
 
-/** @param {HTMLElement} el @param {import('../store/store.js').Store} store
- * @param {Commands} commands @returns {() => void} removes it */
+/**
+ * @param {HTMLElement} el
+ * @param {import('../store/store.js').Store} store
+ * @param {Commands} commands
+ * @returns {() => void} removes it
+ */
 export function mount(el, store, commands) {
   const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);

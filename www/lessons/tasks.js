@@ -15,15 +15,22 @@ import { parseTime, writeTime } from '../trace/time.js';
 export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
 
-/** @param {string} program @returns {[string, string, string]} what stands before the missing line,
- *   its indentation, and what stands after it */
+/**
+ * @param {string} program
+ * @returns {[string, string, string]} what stands before the missing line, its indentation, and
+ *   what stands after it
+ */
 export function aroundGap(program) {
   const gap = GAP.exec(program);
   if (!gap) return [program, '', ''];
   return [program.slice(0, gap.index), gap[1], program.slice(gap.index + gap[0].length)];
 }
 
-/** @param {string} scenario @param {Record<string, string>} settings @returns {string} */
+/**
+ * @param {string} scenario
+ * @param {Record<string, string>} settings
+ * @returns {string}
+ */
 export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
   const changed = withParams(scenario, params);
   if (!line) return changed;
@@ -34,8 +41,10 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
 /** The most steps from one end of a range to the other. */
 const STEPS_MAX = 20;
 
-/** @param {string} text such as `3..7`, `0%..50%` or `10ms..2s`
- * @returns {string[] | null} its ends and round values between them; null if it is no range */
+/**
+ * @param {string} text such as `3..7`, `0%..50%` or `10ms..2s`
+ * @returns {string[] | null} its ends and round values between them; null if it is no range
+ */
 export function stepsOf(text) {
   const ends = /^(\d[\w.%]*?)\.\.(\d[\w.%]*)$/.exec(text)?.slice(1) ?? [];
   const [min, max] = ends.map(amountOf);
@@ -56,8 +65,10 @@ export function stepsOf(text) {
   return [min, ...between.filter((amount) => min < amount && amount < max), max].map(write);
 }
 
-/** Whether the reader can set every value of the solution.
- * @param {Pick<Goal, 'solution' | 'settings'>} goal */
+/**
+ * Whether the reader can set every value of the solution.
+ * @param {Pick<Goal, 'solution' | 'settings'>} goal
+ */
 export function isWithinReach({ solution, settings }) {
   return Object.entries(paramsOf(solution)).every(([key, value]) => {
     const setting = settings.find((one) => one.key === key);
@@ -74,17 +85,28 @@ export function isWithinReach({ solution, settings }) {
 /** A number with a decimal point or a decimal comma. It is also the `pattern` of a field. */
 export const NUMBER = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
 
-/** @param {string} text @returns {number | null} */
+/**
+ * @param {string} text
+ * @returns {number | null}
+ */
 export const numberIn = (text) =>
   new RegExp(`^${NUMBER}$`).test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
 
-/** The author's answer, or else the core's.
- * @param {Question} question @param {string} scenario @param {Pick<Core, 'ask'>} core
- * @returns {Promise<QuestionAnswer>} */
+/**
+ * The author's answer, or else the core's.
+ * @param {Question} question
+ * @param {string} scenario
+ * @param {Pick<Core, 'ask'>} core
+ * @returns {Promise<QuestionAnswer>}
+ */
 export const answerTo = async ({ ask, right }, scenario, core) =>
   right ? { answer: right, scenario, runs: [] } : core.ask(ask, scenario);
 
-/** @param {Question} question @param {string | null} given @param {string | null} answer */
+/**
+ * @param {Question} question
+ * @param {string | null} given
+ * @param {string | null} answer
+ */
 export function isAnswer({ answers, tolerance }, given, answer) {
   if (answers.length > 0) return given === answer;
   const number = numberIn(given ?? '');

@@ -15,7 +15,12 @@ export const answerButton = (label, { value, isChosen, isRight, disabled = false
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
     @click=${choose}>${label}</button></li>`;
 
-/** Says how a task ended. @param {boolean} isRight @param {string} heading @param {unknown} body */
+/**
+ * Says how a task ended.
+ * @param {boolean} isRight
+ * @param {string} heading
+ * @param {unknown} body
+ */
 export const outcome = (isRight, heading, body) =>
   html`<div class="outcome ${isRight ? 'outcome-right' : 'outcome-wrong'}">
     <p class="outcome-head">${icons.verdict[isRight ? 'held' : 'violated']}${heading}</p>

@@ -13,10 +13,16 @@ import { t } from '../i18n/index.js';
 
 const MATHML = 'http://www.w3.org/1998/Math/MathML';
 
-/** @param {readonly Nodes[]} nodes @returns {unknown[]} */
+/**
+ * @param {readonly Nodes[]} nodes
+ * @returns {unknown[]}
+ */
 export const drawText = (nodes) => nodes.map(drawNode);
 
-/** @param {MathElement | string} node @returns {Element | string} */
+/**
+ * @param {MathElement | string} node
+ * @returns {Element | string}
+ */
 function mathElement(node) {
   if (typeof node === 'string') return node;
   const element = document.createElementNS(MATHML, node.tag);
@@ -42,7 +48,11 @@ function drawTable({ align, children: [head, ...body] }) {
     <tbody>${body.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody></table></div>`;
 }
 
-/** `readMarkdown` has checked all addresses. @param {Nodes | Formula} node @returns {unknown} */
+/**
+ * `readMarkdown` has checked all addresses.
+ * @param {Nodes | Formula} node
+ * @returns {unknown}
+ */
 function drawNode(node) {
   const inner = () => ('children' in node ? drawText(node.children) : '');
   switch (node.type) {
@@ -90,7 +100,10 @@ function drawNode(node) {
   }
 }
 
-/** The mistakes in a text. @param {readonly Problem[]} problems */
+/**
+ * The mistakes in a text.
+ * @param {readonly Problem[]} problems
+ */
 export const problemList = (problems) =>
   html`<ul class="lesson-problems">${problems.map(
     ({ line, problem }) => html`<li>

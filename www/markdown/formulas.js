@@ -26,10 +26,16 @@ const REFUSED = [
   // These reach outside the formula.
   /\\(?:href|url|(?:eq)?ref|label|includegraphics|class|id|style|data)(?![a-z])/i,
 ];
-/** The largest length in a formula, in em and in pt. @type {[number, number]} */
+/**
+ * The largest length in a formula, in em and in pt.
+ * @type {[number, number]}
+ */
 const SIZE_MAX = [10, 100];
 
-/** @param {string} tex @returns {number} how deeply its braces are nested */
+/**
+ * @param {string} tex
+ * @returns {number} how deeply its braces are nested
+ */
 function depthOf(tex) {
   let depth = 0;
   const signs = tex.replace(/\\./g, '').match(/[{}]/g) ?? [];
@@ -39,8 +45,11 @@ function depthOf(tex) {
   );
 }
 
-/** Temml can make elements itself, but it sets attributes `style`, which the policy forbids.
- * @param {any} node of Temml's tree @returns {(MathElement | string)[]} */
+/**
+ * Temml can make elements itself, but it sets attributes `style`, which the policy forbids.
+ * @param {any} node of Temml's tree
+ * @returns {(MathElement | string)[]}
+ */
 function plain(node) {
   if (typeof node.text === 'string') return [node.text];
   const children = (node.children ?? []).flatMap(plain);
@@ -52,7 +61,11 @@ function plain(node) {
   return [{ tag: node.type, attributes, style, children }];
 }
 
-/** Gives a formula its MathML. @param {Formula} formula @returns {Problem[]} */
+/**
+ * Gives a formula its MathML.
+ * @param {Formula} formula
+ * @returns {Problem[]}
+ */
 export function typesetFormula(formula) {
   const { value, isDisplayed, line } = formula;
   /** @param {string} problem */

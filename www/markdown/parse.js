@@ -39,7 +39,10 @@ const OF_A_STEP = ['run', 'show', 'world', 'remark'];
 /** @param {Positioned} node */
 export const lineOf = ({ position }) => position?.start.line ?? 1;
 
-/** @param {Nodes} node @returns {Definition[]} */
+/**
+ * @param {Nodes} node
+ * @returns {Definition[]}
+ */
 const definitionsIn = (node) =>
   node.type === 'definition'
     ? [node]
@@ -69,7 +72,11 @@ export function readMarkdown(markdown, pictures, report) {
   /** @type {Formula[]} */
   const formulas = [];
 
-  /** @param {RootContent} node @param {Nodes} parent @returns {object | never[]} */
+  /**
+   * @param {RootContent} node
+   * @param {Nodes} parent
+   * @returns {object | never[]}
+   */
   function resolved(node, parent) {
     const source = markdown.slice(node.position?.start.offset, node.position?.end.offset);
     const asText = { type: 'text', value: source };
@@ -101,7 +108,10 @@ export function readMarkdown(markdown, pictures, report) {
   return { tree, formulas };
 }
 
-/** Gives the formulas of a text their MathML. @param {{ formulas: Formula[] }} text
- * @returns {Promise<Problem[]>} the mistakes in the formulas */
+/**
+ * Gives the formulas of a text their MathML.
+ * @param {{ formulas: Formula[] }} text
+ * @returns {Promise<Problem[]>} the mistakes in the formulas
+ */
 export const typeset = async ({ formulas }) =>
   formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];

@@ -18,21 +18,35 @@ const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
 /** The data of a picture, as the address of `![…](…)` or of a definition `[…]: …`. */
 const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
 
-/** @param {string} line @returns {string} its start, up to the last marker of a list or a quote */
+/**
+ * @param {string} line
+ * @returns {string} its start, up to the last marker of a list or a quote
+ */
 const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
 
-/** @param {string} text @returns {string} short enough for an error */
+/**
+ * @param {string} text
+ * @returns {string} short enough for an error
+ */
 export const shortened = (text) =>
   text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 
 /** @param {string} text */
 const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 
-/** @param {string} line @param {string} fence the colons that opened a part */
+/**
+ * @param {string} line
+ * @param {string} fence the colons that opened a part
+ */
 const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
 
-/** @param {string[]} lines @param {typeof TEXT_MAX} limits @param {'text' | 'paragraph'} what
- * @param {number} line @returns {Problem[]} */
+/**
+ * @param {string[]} lines
+ * @param {typeof TEXT_MAX} limits
+ * @param {'text' | 'paragraph'} what
+ * @param {number} line
+ * @returns {Problem[]}
+ */
 function problemsOfSize(lines, limits, what, line) {
   const text = lines.join('\n');
   const size = {
@@ -49,7 +63,10 @@ function problemsOfSize(lines, limits, what, line) {
     }));
 }
 
-/** @param {string[]} lines @returns {Problem[]} */
+/**
+ * @param {string[]} lines
+ * @returns {Problem[]}
+ */
 function problemsOfParagraphs(lines) {
   let start = 0;
   return [...lines, ''].flatMap((content, index) => {
@@ -60,7 +77,11 @@ function problemsOfParagraphs(lines) {
   });
 }
 
-/** A part is never inside a list or another part. @param {string[]} lines @returns {Problem[]} */
+/**
+ * A part is never inside a list or another part.
+ * @param {string[]} lines
+ * @returns {Problem[]}
+ */
 function problemsOfNesting(lines) {
   /** @type {Problem[]} */
   const problems = [];

@@ -3,11 +3,18 @@
 /** @type {(task: () => void, ms: number) => unknown} for modules whose tests bring another clock */
 export const setTimer = (task, ms) => setTimeout(task, ms);
 
-/** @param {number} ms @returns {Promise<void>} */
+/**
+ * @param {number} ms
+ * @returns {Promise<void>}
+ */
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** For storage, which throws in a sandbox.
- * @template T @param {() => T} use @returns {T | null} null if it throws */
+/**
+ * For storage, which throws in a sandbox.
+ * @template T
+ * @param {() => T} use
+ * @returns {T | null} null if it throws
+ */
 export function attempt(use) {
   try {
     return use();
@@ -23,7 +30,10 @@ export const isFramed = () => window.parent !== window;
 export const addressOfPage = () =>
   location.protocol === 'about:' ? `about:srcdoc${window.name}` : location.href;
 
-/** @param {string} text @returns {Promise<boolean>} whether it is in the clipboard now */
+/**
+ * @param {string} text
+ * @returns {Promise<boolean>} whether it is in the clipboard now
+ */
 export async function copyText(text) {
   try {
     await navigator.clipboard.writeText(text);
@@ -36,7 +46,11 @@ export async function copyText(text) {
 /** A download must have started after this time. */
 const REVOKE_MS = 60_000;
 
-/** Saves a file on the reader's device. @param {string} name @param {Blob} blob */
+/**
+ * Saves a file on the reader's device.
+ * @param {string} name
+ * @param {Blob} blob
+ */
 export function download(name, blob) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);
@@ -48,7 +62,10 @@ export function download(name, blob) {
   setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_MS);
 }
 
-/** @param {string} title @returns {string} the title as the first part of a file's name */
+/**
+ * @param {string} title
+ * @returns {string} the title as the first part of a file's name
+ */
 export function fileName(title) {
   const plain = title
     .normalize('NFKD')

@@ -16,15 +16,24 @@ import { attempt } from './browser.js';
 /** @typedef {ReturnType<typeof createRecords>} Records */
 /** @typedef {ReturnType<typeof createDraftEditor>} DraftEditor */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
-/** @typedef {Pick<Window, 'localStorage' | 'sessionStorage' | 'addEventListener'>} Scope reading a
- *   storage throws where it is blocked */
+/**
+ * @typedef {Pick<Window, 'localStorage' | 'sessionStorage' | 'addEventListener'>} Scope reading a
+ *   storage throws where it is blocked
+ */
 
 const PREFIX = 'bivouac/';
 
-/** @param {Kind} kind @param {string} id */
+/**
+ * @param {Kind} kind
+ * @param {string} id
+ */
 const keyOf = (kind, id) => `${PREFIX}${kind}/${id}`;
 
-/** @param {Kind} kind @param {string[]} keys @returns {string[]} */
+/**
+ * @param {Kind} kind
+ * @param {string[]} keys
+ * @returns {string[]}
+ */
 const idsIn = (kind, keys) =>
   keys
     .filter((key) => key.startsWith(keyOf(kind, '')))
@@ -32,8 +41,10 @@ const idsIn = (kind, keys) =>
 
 /** @param {Scope | null} scope */
 function createRecords(scope) {
-  /** The records that the browser refused, each with the key of the record that it replaces.
-   * @type {Map<string, { json: string, replaces: string }>} */
+  /**
+   * The records that the browser refused, each with the key of the record that it replaces.
+   * @type {Map<string, { json: string, replaces: string }>}
+   */
   const unsaved = new Map();
   /** @type {Set<() => void>} */
   const listeners = new Set();
@@ -56,15 +67,23 @@ function createRecords(scope) {
 
   scope?.addEventListener('storage', notify);
   return {
-    /** @param {Kind} kind @param {string} id @returns {any} null if it is missing or damaged */
+    /**
+     * @param {Kind} kind
+     * @param {string} id
+     * @returns {any} null if it is missing or damaged
+     */
     read: (kind, id) =>
       attempt(() =>
         JSON.parse(
           unsaved.get(keyOf(kind, id))?.json ?? storage().getItem(keyOf(kind, id)) ?? 'null',
         ),
       ),
-    /** @param {Kind} kind @param {string} id @param {unknown} value
-     * @param {string} [replacedId] this record is removed, but only once the new one is stored */
+    /**
+     * @param {Kind} kind
+     * @param {string} id
+     * @param {unknown} value
+     * @param {string} [replacedId] this record is removed, but only once the new one is stored
+     */
     write(kind, id, value, replacedId = id) {
       const old = keyOf(kind, replacedId);
       const replaces = unsaved.get(old)?.replaces ?? old;
@@ -72,14 +91,20 @@ function createRecords(scope) {
       unsaved.set(keyOf(kind, id), { json: JSON.stringify(value), replaces });
       flush();
     },
-    /** @param {Kind} kind @param {string} id */
+    /**
+     * @param {Kind} kind
+     * @param {string} id
+     */
     remove(kind, id) {
       const key = keyOf(kind, id);
       attempt(() => storage().removeItem(unsaved.get(key)?.replaces ?? key));
       unsaved.delete(key);
       flush();
     },
-    /** @param {Kind} kind @returns {string[]} */
+    /**
+     * @param {Kind} kind
+     * @returns {string[]}
+     */
     ids(kind) {
       const replaced = [...unsaved.values()].map(({ replaces }) => replaces);
       const stored = attempt(() => Object.keys(storage())) ?? [];
@@ -94,8 +119,11 @@ function createRecords(scope) {
   };
 }
 
-/** @param {Records} records @param {string[]} [ids] of some of them
- * @returns {Draft[]} the newest first */
+/**
+ * @param {Records} records
+ * @param {string[]} [ids] of some of them
+ * @returns {Draft[]} the newest first
+ */
 const draftsOf = (records, ids = records.ids('python')) =>
   ids
     .map((id) => records.read('python', id))
@@ -106,12 +134,16 @@ const draftsOf = (records, ids = records.ids('python')) =>
  * Saves the draft that is in the editor of this tab. `localStorage` has no locks, so a draft is
  * never overwritten: each version gets a new id, and the version before is removed. If two tabs
  * change the same version, there are two drafts afterwards.
- * @param {Scope | null} scope @param {Records} records
+ * @param {Scope | null} scope
+ * @param {Records} records
  */
 function createDraftEditor(scope, records) {
   const kind = 'python';
   let id = attempt(() => scope?.sessionStorage.getItem(PREFIX + kind)) ?? '';
-  /** The draft in the editor, also after a reload. @returns {Draft | null} */
+  /**
+   * The draft in the editor, also after a reload.
+   * @returns {Draft | null}
+   */
   const current = () => draftsOf(records, [id])[0] ?? null;
 
   let isFromLink = current()?.isFromLink;
@@ -122,7 +154,10 @@ function createDraftEditor(scope, records) {
     attempt(() => scope?.sessionStorage.setItem(PREFIX + kind, id));
   }
 
-  /** @param {string} text @param {string} base */
+  /**
+   * @param {string} text
+   * @param {string} base
+   */
   function save(text, base) {
     if (!text.trim()) return records.remove(kind, id);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
@@ -131,8 +166,10 @@ function createDraftEditor(scope, records) {
     return select(draft);
   }
 
-  /** The draft of this tab if it matches, else the newest that does.
-   * @param {(draft: Draft) => boolean} matches */
+  /**
+   * The draft of this tab if it matches, else the newest that does.
+   * @param {(draft: Draft) => boolean} matches
+   */
   const find = (matches) =>
     [current(), ...draftsOf(records)].find((draft) => draft && matches(draft)) ?? null;
 
@@ -140,12 +177,18 @@ function createDraftEditor(scope, records) {
     select,
     save,
     find,
-    /** Notes what the page shows now beside the draft, if there is one. @param {string} base */
+    /**
+     * Notes what the page shows now beside the draft, if there is one.
+     * @param {string} base
+     */
     rebase(base) {
       const draft = current();
       if (draft && draft.base !== base) save(draft.text, base);
     },
-    /** Prefers the drafts that the reader began. @param {(draft: Draft) => boolean} [matches] */
+    /**
+     * Prefers the drafts that the reader began.
+     * @param {(draft: Draft) => boolean} [matches]
+     */
     findOwn: (matches = () => true) =>
       find((draft) => !draft.isFromLink && matches(draft)) ?? find(matches),
   };

@@ -6,7 +6,10 @@ import { deflateSync, strFromU8, strToU8 } from 'fflate';
 const base64url = (bytes) =>
   btoa(strFromU8(bytes, true)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 
-/** @param {string} text @returns {string} raw deflate, as base64url */
+/**
+ * @param {string} text
+ * @returns {string} raw deflate, as base64url
+ */
 export const pack = (text) => base64url(deflateSync(strToU8(text)));
 
 /**

@@ -24,11 +24,18 @@ const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '
 const BY_REGION = 'regions';
 const TICKS_PER_SECOND = 1_000_000;
 
-/** @param {number} first @param {number} last @returns {string[]} the whole numbers between them */
+/**
+ * @param {number} first
+ * @param {number} last
+ * @returns {string[]} the whole numbers between them
+ */
 export const wholeNumbers = (first, last) =>
   Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
 
-/** @param {string} time such as `250ms` @returns {string} in the reader's language */
+/**
+ * @param {string} time such as `250ms`
+ * @returns {string} in the reader's language
+ */
 export function durationText(time) {
   const seconds = amountOf(time) / TICKS_PER_SECOND;
   const amount = formatNumber(seconds < 1 ? seconds * 1000 : seconds);
@@ -38,9 +45,13 @@ export function durationText(time) {
 /** @param {string} share such as `0.05` */
 export const percentText = (share) => formatPercent(amountOf(share));
 
-/** A control that sets one key of the scenario and nothing else.
- * @param {Valid} valid @param {string} key
- * @param {Omit<Control, 'name' | 'value' | 'change'>} looks @returns {Control} */
+/**
+ * A control that sets one key of the scenario and nothing else.
+ * @param {Valid} valid
+ * @param {string} key
+ * @param {Omit<Control, 'name' | 'value' | 'change'>} looks
+ * @returns {Control}
+ */
 export const setting = ({ values }, key, looks) => ({
   name: key,
   value: values[key],
@@ -48,8 +59,13 @@ export const setting = ({ values }, key, looks) => ({
   ...looks,
 });
 
-/** Faulty nodes that were chosen one by one stay, as far as they exist. The last nodes join them.
- * @param {Valid} valid @param {number} n @param {number} count of faulty nodes @returns {Changes} */
+/**
+ * Faulty nodes that were chosen one by one stay, as far as they exist. The last nodes join them.
+ * @param {Valid} valid
+ * @param {number} n
+ * @param {number} count of faulty nodes
+ * @returns {Changes}
+ */
 export function faultyChanges({ faulty, given, values }, n, count) {
   if (count === 0 && faulty.length === 0) return {};
   if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
@@ -59,10 +75,12 @@ export function faultyChanges({ faulty, given, values }, n, count) {
   return { t: null, faulty: [...candidates].slice(0, count).sort((a, b) => a - b) };
 }
 
-/** How many nodes there are, and how many of them are faulty. At least one is not.
+/**
+ * How many nodes there are, and how many of them are faulty. At least one is not.
  * @param {Valid} valid
  * @param {{ most: number, least?: number, faultyMost?: number }} range of the number of nodes
- * @returns {Control[]} */
+ * @returns {Control[]}
+ */
 export const sizeControls = (valid, { most, least = 3, faultyMost = most - 1 }) => [
   {
     name: 'n',
@@ -97,7 +115,10 @@ export const lossControl = (valid) =>
     textOf: percentText,
   });
 
-/** @param {Valid} valid @returns {Control} */
+/**
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 export const delayControl = ({ values }) => ({
   name: 'delay',
   form: 'slider',
@@ -108,5 +129,9 @@ export const delayControl = ({ values }) => ({
   change: (delay) => ({ delay, network: null, latency: null, regions: null }),
 });
 
-/** The same scenario with the next seed. @param {Valid} valid @returns {Changes} */
+/**
+ * The same scenario with the next seed.
+ * @param {Valid} valid
+ * @returns {Changes}
+ */
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });

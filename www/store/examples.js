@@ -26,11 +26,16 @@ export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
   })),
 );
 
-/** It is asked at every tick, so it remembers the last answer.
- * @type {{ scenario: string, example?: Example }} */
+/**
+ * It is asked at every tick, so it remembers the last answer.
+ * @type {{ scenario: string, example?: Example }}
+ */
 let known = { scenario: '' };
 
-/** @param {string} scenario @returns {Example | undefined} the example that has the same run */
+/**
+ * @param {string} scenario
+ * @returns {Example | undefined} the example that has the same run
+ */
 export function exampleOf(scenario) {
   if (known.scenario !== scenario) {
     known = { scenario, example: EXAMPLES.find(({ text }) => sameRun(text, scenario)) };

@@ -12,8 +12,10 @@
 /** @import { Commands } from './commands/index.js' */
 /** @import { State } from './state.js' */
 
-/** @typedef {{ id: string, on: string[], file: string, change?: Record<string, string> }} Question
- *   stands `on` the pages of some algorithms, and opens the example in `file` */
+/**
+ * @typedef {{ id: string, on: string[], file: string, change?: Record<string, string> }} Question
+ *   stands `on` the pages of some algorithms, and opens the example in `file`
+ */
 /** @typedef {Mount<{ commands: Commands }>} FamilyView */
 
 /**
@@ -56,8 +58,10 @@
 /**
  * A setting that can vary.
  * @typedef {object} Axis
- * @property {string} key @property {string} label
- * @property {number[]} values @property {'share' | 'ms'} [unit]
+ * @property {string} key
+ * @property {string} label
+ * @property {number[]} values
+ * @property {'share' | 'ms'} [unit]
  * @property {number} [current] the value of the run on the page, if it is not that of the key
  * @property {(value: number) => Record<string, number>} [tied] settings that vary with it. Then
  *   there is no second axis

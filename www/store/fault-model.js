@@ -18,19 +18,27 @@ import { programOf } from './state.js';
 
 const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
-/** A counterexample has settings that the checker chose. They must not narrow what comes next.
- * @param {State} state @returns {string} the scenario that the reader set up */
+/**
+ * A counterexample has settings that the checker chose. They must not narrow what comes next.
+ * @param {State} state
+ * @returns {string} the scenario that the reader set up
+ */
 export const baseScenario = ({ scenario, check: { opened } }) =>
   opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
-/** @param {string} program @returns {Record<string, string> | null} what its first line states */
+/**
+ * @param {string} program
+ * @returns {Record<string, string> | null} what its first line states
+ */
 export function firstLineOf(program) {
   const line = FIRST_LINE.exec(program)?.[1];
   return line === undefined ? null : paramsOf(line.trim().replace(/\s+/g, '&'));
 }
 
-/** @param {State} state
- * @returns {Record<string, string>} what the first line states, or without one, the scenario */
+/**
+ * @param {State} state
+ * @returns {Record<string, string>} what the first line states, or without one, the scenario
+ */
 function statedModel(state) {
   const stated = programOf(state) && firstLineOf(state.program.text);
   if (stated) return stated;
@@ -43,7 +51,10 @@ function statedModel(state) {
   );
 }
 
-/** @param {State} state @returns {Record<string, string>} the model, with defaults */
+/**
+ * @param {State} state
+ * @returns {Record<string, string>} the model, with defaults
+ */
 export function modelOf(state) {
   const { values = {}, faulty = [] } = state.preview?.valid ?? {};
   const {
@@ -59,8 +70,11 @@ export function modelOf(state) {
   return { ...own, channels: 'reliable', ...statedModel(state) };
 }
 
-/** The edit of the program that states values in its first line. A new `f` also replaces `t`.
- * @param {State} state @param {Record<string, string>} changes */
+/**
+ * The edit of the program that states values in its first line. A new `f` also replaces `t`.
+ * @param {State} state
+ * @param {Record<string, string>} changes
+ */
 export function firstLineEdit(state, changes) {
   const pairs = Object.entries({
     ...statedModel(state),
@@ -72,7 +86,10 @@ export function firstLineEdit(state, changes) {
   return { from: 0, to, insert: `# bivouac: ${words.join(' ')}\n` };
 }
 
-/** @param {State} state @returns {string} the scenario for the checker */
+/**
+ * @param {State} state
+ * @returns {string} the scenario for the checker
+ */
 export function checkText(state) {
   // An assignment has its own models.
   if (addressInRun(state)) return scenarioWith({ py: state.program.text });
@@ -111,10 +128,16 @@ export function checkText(state) {
   return withParams(settings, { graph_seed, t_max: t, ...model });
 }
 
-/** @param {State} state @returns {boolean} whether the run on the page is the one that was found */
+/**
+ * @param {State} state
+ * @returns {boolean} whether the run on the page is the one that was found
+ */
 export const showsCounterexample = ({ scenario, check: { report } }) =>
   !!report?.scenario && sameRun(report.scenario, scenario);
 
-/** @param {State} state @returns {boolean} whether the last check is about what is on the page */
+/**
+ * @param {State} state
+ * @returns {boolean} whether the last check is about what is on the page
+ */
 export const isChecked = (state) =>
   state.check.text !== '' && sameRun(state.check.text, checkText(state));

@@ -29,8 +29,11 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  */
 /** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
 
-/** The name of a message in the fault schedule: sender, receiver and count.
- * @param {Run} run @param {number} message */
+/**
+ * The name of a message in the fault schedule: sender, receiver and count.
+ * @param {Run} run
+ * @param {number} message
+ */
 function messageName({ trace, index }, message) {
   const { from, to } = trace.messages;
   let count = 0;
@@ -41,8 +44,11 @@ function messageName({ trace, index }, message) {
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
-/** @param {RunMoment} moment @param {Fault} fault
- * @returns {string} as docs/scenarios.md writes it */
+/**
+ * @param {RunMoment} moment
+ * @param {Fault} fault
+ * @returns {string} as docs/scenarios.md writes it
+ */
 function entryOf({ run, now }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;
@@ -60,8 +66,10 @@ function entryOf({ run, now }, fault) {
   return `${fault.kind}-${fault.node}-${at}${payload}`;
 }
 
-/** The entries that have already taken effect, and all lies of the nodes that are Byzantine now.
- * @param {RunMoment} moment */
+/**
+ * The entries that have already taken effect, and all lies of the nodes that are Byzantine now.
+ * @param {RunMoment} moment
+ */
 const keptEntries = ({ run, now }) =>
   (run.report.schedule ?? [])
     .filter(
@@ -71,7 +79,11 @@ const keptEntries = ({ run, now }) =>
     )
     .map(({ text }) => text);
 
-/** @param {RunMoment} moment @param {Fault} fault @returns {EditedRun} */
+/**
+ * @param {RunMoment} moment
+ * @param {Fault} fault
+ * @returns {EditedRun}
+ */
 export function addFault(moment, fault) {
   const { from, to } = moment.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
@@ -83,16 +95,23 @@ export function addFault(moment, fault) {
   };
 }
 
-/** @param {RunMoment} moment @param {number} index in the fault schedule @returns {EditedRun} */
+/**
+ * @param {RunMoment} moment
+ * @param {number} index in the fault schedule
+ * @returns {EditedRun}
+ */
 export function removeFault({ run, scenario, now }, index) {
   const entries = (run.report.schedule ?? []).map(({ text }) => text);
   entries.splice(index, 1);
   return { text: withParams(scenario, { schedule: entries }), edit: { kind: 'remove', tick: now } };
 }
 
-/** A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
+/**
+ * A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
  * letters of the alphabet are left out, because they are inputs and decisions.
- * @param {RunMoment} moment @returns {string} */
+ * @param {RunMoment} moment
+ * @returns {string}
+ */
 export function nextCommand({ run: { index }, now }) {
   const letters = 'xyzpqrst';
   const sent = index.faults.all
@@ -105,23 +124,36 @@ export function nextCommand({ run: { index }, now }) {
   }
 }
 
-/** Whether a fault can still change a message.
- * @param {Run} run @param {number} message @param {number} tick */
+/**
+ * Whether a fault can still change a message.
+ * @param {Run} run
+ * @param {number} message
+ * @param {number} tick
+ */
 export function isInTransit({ trace: { messages, header } }, message, tick) {
   const isSent = header.outcomes[messages.outcome[message]] !== 'withheld';
   return isSent && messages.queued[message] <= tick && tick < messages.arrived[message];
 }
 
-/** The changes that make a node faulty from the start, or honest and without its lies.
- * @param {string} text @param {Valid} valid @param {number} node @returns {Changes} */
+/**
+ * The changes that make a node faulty from the start, or honest and without its lies.
+ * @param {string} text
+ * @param {Valid} valid
+ * @param {number} node
+ * @returns {Changes}
+ */
 function toggledFromStart(text, valid, node) {
   const faulty = new Set(valid.faulty);
   if (!faulty.delete(node)) faulty.add(node);
   return { faulty: [...faulty].sort((a, b) => a - b), t: null, ...withoutLies(text, node) };
 }
 
-/** Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
- * @param {RunMoment} moment @param {number} node @returns {EditedRun} */
+/**
+ * Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
+ * @param {RunMoment} moment
+ * @param {number} node
+ * @returns {EditedRun}
+ */
 export function toggleFaulty(moment, node) {
   const { run, scenario, valid, now } = moment;
   const wasFaulty = run.index.faults.faulty(now, node);
@@ -134,9 +166,14 @@ export function toggleFaulty(moment, node) {
   return { text, edit: { kind, node, tick: now } };
 }
 
-/** Gives some nodes of a vote another value at the start.
- * @param {Run} run @param {string} scenario @param {number[]} nodes @param {string} value its letter
- * @returns {EditedRun} */
+/**
+ * Gives some nodes of a vote another value at the start.
+ * @param {Run} run
+ * @param {string} scenario
+ * @param {number[]} nodes
+ * @param {string} value its letter
+ * @returns {EditedRun}
+ */
 export function setInputs({ trace: { header } }, scenario, nodes, value) {
   const inputs = header.inputs.map((input) => header.values[input]);
   for (const node of nodes) inputs[node] = value;
@@ -146,9 +183,14 @@ export function setInputs({ trace: { header } }, scenario, nodes, value) {
   };
 }
 
-/** Adds the edge between two nodes, or removes it. The scenario then lists all its edges.
- * @param {Run} run @param {string} scenario @param {number} node @param {number} peer
- * @returns {EditedRun} */
+/**
+ * Adds the edge between two nodes, or removes it. The scenario then lists all its edges.
+ * @param {Run} run
+ * @param {string} scenario
+ * @param {number} node
+ * @param {number} peer
+ * @returns {EditedRun}
+ */
 export function toggleEdge({ trace: { header } }, scenario, node, peer) {
   const ids = [...Array(header.n).keys()];
   const listed = header.complete
@@ -165,13 +207,19 @@ export function toggleEdge({ trace: { header } }, scenario, node, peer) {
   };
 }
 
-/** @param {string} target @param {string} code of a value, or x for silence @returns {string} */
+/**
+ * @param {string} target
+ * @param {string} code of a value, or x for silence
+ * @returns {string}
+ */
 export const lieEntry = (target, code) =>
   code === 'x' ? `drop-${target}` : `alter-${target}-says-${code}`;
 
 /**
  * Sets what a Byzantine node says in some of its messages.
- * @param {RunMoment} moment @param {number} node @param {string[]} targets of pending messages
+ * @param {RunMoment} moment
+ * @param {number} node
+ * @param {string[]} targets of pending messages
  * @param {string | null} value null leaves it to the node's strategy
  * @returns {EditedRun}
  */
@@ -204,7 +252,9 @@ export function setLies(moment, node, targets, value) {
 
 /**
  * The messages that a node will send after a moment; at the very start all of them.
- * @param {Run} run @param {number} node @param {number} tick
+ * @param {Run} run
+ * @param {number} node
+ * @param {number} tick
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
 export function pendingMessages({ trace, index, report }, node, tick) {

@@ -19,32 +19,53 @@ export const NO_HISTORY = Object.freeze({ steps: [], at: -1 });
 
 const STEPS_MAX = 60;
 
-/** @param {History} history @returns {Step | null} */
+/**
+ * @param {History} history
+ * @returns {Step | null}
+ */
 export const current = ({ steps, at }) => steps[at] ?? null;
 
-/** @param {History} history @returns {Step | null} where an undo goes */
+/**
+ * @param {History} history
+ * @returns {Step | null} where an undo goes
+ */
 export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
 
-/** @param {History} history @returns {Step | null} where a redo goes */
+/**
+ * @param {History} history
+ * @returns {Step | null} where a redo goes
+ */
 export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 
-/** A digest and a title belong to one run, so a changed run loses them. A title that the reader
+/**
+ * A digest and a title belong to one run, so a changed run loses them. A title that the reader
  * wrote stays: the first scenario that had it was made here, or none had it yet.
- * @param {History} history @param {string} text @returns {string} */
+ * @param {History} history
+ * @param {string} text
+ * @returns {string}
+ */
 export function withoutStaleLabels({ steps }, text) {
   const { title } = paramsOf(text);
   const isOwn = steps.find((step) => paramsOf(step.text).title === title)?.madeHere ?? true;
   return withoutParams(text, isOwn ? ['d'] : ['d', 'title']);
 }
 
-/** Changes the current step. @param {History} history @param {Partial<Step>} change
- * @returns {History} */
+/**
+ * Changes the current step.
+ * @param {History} history
+ * @param {Partial<Step>} change
+ * @returns {History}
+ */
 const changed = ({ steps, at }, change) => ({
   steps: steps.with(at, { ...steps[at], ...change }),
   at,
 });
 
-/** Notes where the playhead stands. @param {History} history @param {number} tick */
+/**
+ * Notes where the playhead stands.
+ * @param {History} history
+ * @param {number} tick
+ */
 export function withPlayhead(history, tick) {
   const step = current(history);
   return step === null || step.tick === tick ? history : changed(history, { tick });

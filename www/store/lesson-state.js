@@ -38,8 +38,11 @@ import { listenerOf } from '../trace/run.js';
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'diagram'];
 
-/** A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
- * because a comment may answer the question. @type {Show} */
+/**
+ * A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
+ * because a comment may answer the question.
+ * @type {Show}
+ */
 export const SHOW_ALL = {
   view: 'stage',
   follow: null,
@@ -89,14 +92,19 @@ const OPENING = Object.freeze({
   attempts: [],
 });
 
-/** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
+/**
+ * @param {Pick<State, 'lesson'>} state
+ * @param {string} part one of `STEP_PARTS`
+ */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
 /** With these parts, the reader acts at the nodes: in any way, or only at their timers. */
 export const ACTING_PARTS = ['actions', 'timeouts'];
 
-/** Whether a step lets the reader act at the nodes now. A question must be answered first.
- * @param {Pick<State, 'lesson'>} state */
+/**
+ * Whether a step lets the reader act at the nodes now. A question must be answered first.
+ * @param {Pick<State, 'lesson'>} state
+ */
 export const invitesActions = ({ lesson }) =>
   lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
 
@@ -116,13 +124,18 @@ export function followedNode({ lesson, selection }, run) {
 /** Among so few nodes, the messages of all are shown even if one node is followed. */
 const FEW_NODES = 4;
 
-/** Whether only the messages to the followed node are shown.
- * @param {{ followedNode: number | null, trace: Run['trace'] }} scene */
+/**
+ * Whether only the messages to the followed node are shown.
+ * @param {{ followedNode: number | null, trace: Run['trace'] }} scene
+ */
 export const isFiltered = ({ followedNode: node, trace }) =>
   node !== null && trace.header.n > FEW_NODES;
 
-/** @param {LessonState | null} lesson null if it opens now @param {Partial<LessonState>} change
- * @returns {LessonState} */
+/**
+ * @param {LessonState | null} lesson null if it opens now
+ * @param {Partial<LessonState>} change
+ * @returns {LessonState}
+ */
 export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...change });
 
 /** Actions that show more of a run than its start. */
@@ -131,7 +144,9 @@ const REVEALING = ['play', 'seek', 'tick', 'select'];
 /**
  * A lesson has no settings. Nor does it show the answer before the reader has given
  * one.
- * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
+ * @param {Pick<State, 'lesson'>} state
+ * @param {Action} action
+ * @returns {boolean}
  */
 export function isBlockedByLesson({ lesson }, action) {
   if (!lesson) return false;

@@ -21,10 +21,16 @@ export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */
 /** @param {string | null} name */
 export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
 
-/** @param {LibraryAlgorithm} algorithm @param {string} [key] of a scenario; else the first one */
+/**
+ * @param {LibraryAlgorithm} algorithm
+ * @param {string} [key] of a scenario; else the first one
+ */
 export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0]) =>
   `v=2&alg=${name}&${scenarios[key].settings}`;
 
-/** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
+/**
+ * @param {string} scenario
+ * @returns {string} the program that it contains or names, or nothing
+ */
 export const programIn = (scenario) =>
   paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');

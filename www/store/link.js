@@ -78,18 +78,25 @@ export function addressOf(href, text, options = {}) {
   return text.length <= LINK_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
 }
 
-/** @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
- *   `packed` is empty */
+/**
+ * @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
+ *   `packed` is empty
+ */
 
-/** Chat tools leave out punctuation at the end of a link, so a packed text is never at the end.
+/**
+ * Chat tools leave out punctuation at the end of a link, so a packed text is never at the end.
  * @param {Pick<LessonState, 'name' | 'packed' | 'step'>} lesson
- * @returns {string} the fragment, without # */
+ * @returns {string} the fragment, without #
+ */
 export function lessonAddress({ name, packed, step }) {
   if (packed) return `lesson-text=${packed}.${step + 1}`;
   return `lesson=${name}${step > 0 ? `.${step + 1}` : ''}`;
 }
 
-/** @param {string} text a fragment @returns {LessonAddress | null} */
+/**
+ * @param {string} text a fragment
+ * @returns {LessonAddress | null}
+ */
 export function lessonIn(text) {
   const found = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
   if (!found) return null;
@@ -101,13 +108,19 @@ export function lessonIn(text) {
   };
 }
 
-/** Reads `assignment=floodset`. See assignment.js.
- * @param {string} text a fragment @returns {string | undefined} the address of the assignment */
+/**
+ * Reads `assignment=floodset`. See assignment.js.
+ * @param {string} text a fragment
+ * @returns {string | undefined} the address of the assignment
+ */
 export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
 /** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
 
-/** @param {State} state @returns {ViewOptions} the options that differ from the default */
+/**
+ * @param {State} state
+ * @returns {ViewOptions} the options that differ from the default
+ */
 export function viewOptionsOf({ view, stage: { layout, follow } }) {
   return {
     ...(view === INITIAL_STATE.view ? {} : { view }),
@@ -116,7 +129,10 @@ export function viewOptionsOf({ view, stage: { layout, follow } }) {
   };
 }
 
-/** @param {string} href @returns {Pick<State, 'view' | 'stage'>} the options in an address */
+/**
+ * @param {string} href
+ * @returns {Pick<State, 'view' | 'stage'>} the options in an address
+ */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;
   const [view = INITIAL_STATE.view, layout, follow] = VIEW_OPTIONS.map(

@@ -9,7 +9,11 @@ import { decodeValue, encodeValue, isEditable, withParams } from '../trace/scena
 
 const FIRST_LINE = /#[ \t]*bivouac:.*/;
 
-/** @param {Draft} draft @param {Pick<Client, 'parse'>} client @returns {Promise<Draft>} */
+/**
+ * @param {Draft} draft
+ * @param {Pick<Client, 'parse'>} client
+ * @returns {Promise<Draft>}
+ */
 async function converted(draft, client) {
   // The rest of a draft may have errors, and then the core would not keep it.
   const py = `${FIRST_LINE.exec(draft.text)?.[0] ?? ''}\ndef start(me):\n    pass\n`;
@@ -24,9 +28,12 @@ async function converted(draft, client) {
   };
 }
 
-/** The worker answers in order, so this is done before a run that is opened afterwards looks for
+/**
+ * The worker answers in order, so this is done before a run that is opened afterwards looks for
  * its draft. If the worker is broken, the drafts wait for the next visit.
- * @param {Documents} documents @param {Pick<Client, 'parse'>} client */
+ * @param {Documents} documents
+ * @param {Pick<Client, 'parse'>} client
+ */
 export function convertOldDrafts(documents, client) {
   const old = documents.drafts().filter(({ base }) => !isEditable(base));
   return Promise.allSettled(

@@ -6,15 +6,20 @@ import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state
 
 /** @import { Action, Target, State } from './state.js' */
 
-/** What stays selected when a run changes. Only an edit of the faults keeps the messages.
- * @param {State} state */
+/**
+ * What stays selected when a run changes. Only an edit of the faults keeps the messages.
+ * @param {State} state
+ */
 function selectionAfterEdit({ opened, selection }) {
   if (['controls', 'settings'].includes(opened?.from ?? ''))
     return selection?.kind === 'node' ? selection : null;
   return ['faults', 'history'].includes(opened?.from ?? '') ? selection : null;
 }
 
-/** @param {State} state @param {string} text the scenario that was opened */
+/**
+ * @param {State} state
+ * @param {string} text the scenario that was opened
+ */
 function historyWith({ history, opened }, text) {
   if (!text || !opened) return history;
   const { from, edit } = opened;
@@ -25,14 +30,21 @@ function historyWith({ history, opened }, text) {
   });
 }
 
-/** @param {Target | null} target @param {number} n @param {number} messages */
+/**
+ * @param {Target | null} target
+ * @param {number} n
+ * @param {number} messages
+ */
 function ifInRun(target, n, messages) {
   const counts = { node: n, message: messages };
   return target !== null && target.id < counts[target.kind] ? target : null;
 }
 
-/** Whether a selection on the stage opens Details. A lesson has no tabs, and a reader of a program
- * stays with its code. @param {State} state */
+/**
+ * Whether a selection on the stage opens Details. A lesson has no tabs, and a reader of a program
+ * stays with its code.
+ * @param {State} state
+ */
 const opensDetails = ({ lesson, view, preview }) =>
   !lesson && !(view === 'code' && preview?.valid?.has_program);
 
@@ -123,7 +135,8 @@ const CHANGES = {
 };
 
 /**
- * @param {State} state @param {Action} action
+ * @param {State} state
+ * @param {Action} action
  * @returns {State} the same object when nothing changed
  */
 export function reduce(state, action) {

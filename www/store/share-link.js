@@ -11,14 +11,20 @@ const PACK_FROM = 400;
 /** The compressed text may have at most this share of the plain length. */
 const PACKED_SHARE = 0.8;
 
-/** The hash FNV-1a with 32 bits. @param {string} text */
+/**
+ * The hash FNV-1a with 32 bits.
+ * @param {string} text
+ */
 export function fnv1a(text) {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash >>> 0;
 }
 
-/** The same checksum as in the core. @param {string} text */
+/**
+ * The same checksum as in the core.
+ * @param {string} text
+ */
 export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(16).padStart(4, '0');
 
 /**

@@ -10,13 +10,18 @@ import { decodeValue } from '../trace/scenario.js';
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
 
-/** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
- *   | 'failed' | 'invalid'} Phase invalid: the program has an error, and cannot run */
-/** @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or
- *   hovered */
+/**
+ * @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped' | 'failed' |
+ *   'invalid'} Phase invalid: the program has an error, and cannot run
+ */
+/**
+ * @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or hovered
+ */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
-/** @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}`
- *   | null} DialogName a term is the glossary, opened at this entry */
+/**
+ * @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}` |
+ *   null} DialogName a term is the glossary, opened at this entry
+ */
 /**
  * What the reader has chosen in the toolbar of the stage. The family says what it means.
  * @typedef {object} StageOptions
@@ -43,14 +48,17 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {InputError | null} error why it cannot run
  * @property {OpenAssignment | null} assignment the one that was read last
  */
-/** @typedef {{ address: string, content: Assignment, isFromFile?: boolean }} OpenAssignment see
- *   assignment.js */
+/**
+ * @typedef {{ address: string, content: Assignment, isFromFile?: boolean }} OpenAssignment see
+ *   assignment.js
+ */
 
 /**
  * The check of an algorithm, or of the cases of an assignment: its progress and its result.
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
- * @property {boolean} isBusy @property {number | null} done the share of the work, if it is known
+ * @property {boolean} isBusy
+ * @property {number | null} done the share of the work, if it is known
  * @property {string} message what it does now, or why it has ended early
  * @property {CheckReport | null} report
  * @property {(Grade | null)[]} grades of each case; null until it is known
@@ -65,14 +73,18 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
- * @property {number} now the playhead, a tick @property {number} ticks the last tick
+ * @property {number} now the playhead, a tick
+ * @property {number} ticks the last tick
  * @property {number | null} entry of the story, if one was chosen among those at the playhead
  * @property {boolean} isStep the playhead has come here by a single step
- * @property {boolean} playing @property {number} speed
- * @property {Target | null} selection @property {Target | null} hover
+ * @property {boolean} playing
+ * @property {number} speed
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {StageOptions} stage
  * @property {string} view the name of the view that was chosen
- * @property {Theme} theme @property {DialogName} dialog
+ * @property {Theme} theme
+ * @property {DialogName} dialog
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
  * @property {EditedProgram} program what the editor for programs holds
@@ -154,29 +166,41 @@ export const INITIAL_STATE = Object.freeze({
   lesson: null,
 });
 
-/** @param {{ preview: Preview | null }} state
- * @returns {string} the program of the run, empty if it has none */
+/**
+ * @param {{ preview: Preview | null }} state
+ * @returns {string} the program of the run, empty if it has none
+ */
 export const programOf = ({ preview }) =>
   preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
 
-/** @param {Pick<State, 'phase' | 'preview'>} state
- * @returns the settings on the page; null if they stand in for those of a program with an error */
+/**
+ * @param {Pick<State, 'phase' | 'preview'>} state
+ * @returns the settings on the page; null if they stand in for those of a program with an error
+ */
 export const usableSettings = ({ phase, preview }) =>
   (phase !== 'invalid' && preview?.valid) || null;
 
-/** @param {string} code @param {string} message @returns {Action} shows a notice above the run */
+/**
+ * @param {string} code
+ * @param {string} message
+ * @returns {Action} shows a notice above the run
+ */
 export const showNotice = (code, message) => ({
   type: 'notice',
   notice: { code, key: null, message },
 });
 
-/** @param {Target | null} a @param {Target | null} b */
+/**
+ * @param {Target | null} a
+ * @param {Target | null} b
+ */
 export function sameTarget(a, b) {
   return a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 }
 
 /**
- * @param {State} state @param {number} tick
+ * @param {State} state
+ * @param {number} tick
  * @returns {number} the nearest tick of the run
  */
 export function clampTick(state, tick) {

@@ -66,7 +66,10 @@ export function groupItems(items, groupOf, count) {
 
 /**
  * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.
- * @param {Groups} groups @param {number} group @param {Numbers} key by item @param {number} limit
+ * @param {Groups} groups
+ * @param {number} group
+ * @param {Numbers} key by item
+ * @param {number} limit
  */
 export function itemsUpTo({ start, items }, group, key, limit) {
   const from = start[group];
@@ -75,7 +78,10 @@ export function itemsUpTo({ start, items }, group, key, limit) {
 
 /**
  * The last of `itemsUpTo`, without making an array: a frame asks this for every node.
- * @param {Groups} groups @param {number} group @param {Numbers} key by item @param {number} limit
+ * @param {Groups} groups
+ * @param {number} group
+ * @param {Numbers} key by item
+ * @param {number} limit
  */
 export function lastUpTo({ start, items }, group, key, limit) {
   const end = upperBoundBy(items, key, limit, start[group], start[group + 1]);
@@ -84,7 +90,9 @@ export function lastUpTo({ start, items }, group, key, limit) {
 
 /**
  * Sums weights with prefix sums, so that each sum takes one search.
- * @param {Groups} groups @param {Numbers} key by item @param {(item: number) => number} weight
+ * @param {Groups} groups
+ * @param {Numbers} key by item
+ * @param {(item: number) => number} weight
  * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`
  */
 export function sumsUpTo({ start, items }, key, weight) {
@@ -96,7 +104,10 @@ export function sumsUpTo({ start, items }, key, weight) {
 
 /**
  * Like `Map.groupBy`, which Node 20 lacks.
- * @template T, K @param {Iterable<T>} items @param {(item: T) => K} keyOf @returns {Map<K, T[]>}
+ * @template T, K
+ * @param {Iterable<T>} items
+ * @param {(item: T) => K} keyOf
+ * @returns {Map<K, T[]>}
  */
 export function groupBy(items, keyOf) {
   const groups = new Map();

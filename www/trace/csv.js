@@ -11,8 +11,10 @@ import { reportedValue } from './votes.js';
 
 const LINES = 4000;
 
-/** @param {Trace} trace
- * @returns {Generator<string, void>} the heading, then some lines at a time */
+/**
+ * @param {Trace} trace
+ * @returns {Generator<string, void>} the heading, then some lines at a time
+ */
 export function* csvOf(trace) {
   const { events, fields, fields_utf8: bytes } = trace;
   const columns = /** @type {[string, Column][]} */ (
@@ -34,7 +36,12 @@ export function* csvOf(trace) {
   }
 }
 
-/** @param {Trace} trace @param {string} key @param {Column} column @returns {Writer} */
+/**
+ * @param {Trace} trace
+ * @param {string} key
+ * @param {Column} column
+ * @returns {Writer}
+ */
 function writerOf({ header }, key, column) {
   if (key === 'kind') return (event) => header.kinds[column[event]];
   if (key === 'value') return (event) => written(reportedValue(header, column[event]));

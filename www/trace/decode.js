@@ -107,7 +107,11 @@ export function absent(column) {
   return 2 ** (8 * column.BYTES_PER_ELEMENT) - 1;
 }
 
-/** @param {Column} column @param {number} index @returns {number | null} null if it is empty */
+/**
+ * @param {Column} column
+ * @param {number} index
+ * @returns {number | null} null if it is empty
+ */
 export function present(column, index) {
   const value = column[index];
   return value === undefined || value === absent(column) ? null : value;
@@ -115,7 +119,12 @@ export function present(column, index) {
 
 const UTF8 = new TextDecoder();
 
-/** @param {Texts} texts @param {Bytes} bytes @param {number} at @returns {string} empty if none */
+/**
+ * @param {Texts} texts
+ * @param {Bytes} bytes
+ * @param {number} at
+ * @returns {string} empty if none
+ */
 export function textAt({ length, start, end }, { byte }, at) {
   return at < length ? UTF8.decode(byte.subarray(start[at], end[at])) : '';
 }
@@ -155,7 +164,10 @@ export function readTables(trace, wanted) {
  */
 function readTable({ header, buffer, start }, name, keys) {
   const { length = 0, columns = {} } = header.tables?.[name] ?? {};
-  /** @param {string} key @returns {Column} */
+  /**
+   * @param {string} key
+   * @returns {Column}
+   */
   function read(key) {
     const column = columns[key];
     if (!column) return new Uint32Array();

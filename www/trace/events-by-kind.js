@@ -4,12 +4,14 @@ import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 
-/** @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence'
- *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' |
- *   'offline' | 'online' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' |
- *   'reorganise' | 'confirm' | 'reverse' | 'ship' | 'corrupt' | 'restore' | 'cut_link' | 'crash' |
- *   'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal' | 'duplicate' | 'inject' |
- *   'fire_early' | 'request'} Kind */
+/**
+ * @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence' | 'decide' |
+ *   'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'offline' | 'online'
+ *   | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise' | 'confirm'
+ *   | 'reverse' | 'ship' | 'corrupt' | 'restore' | 'cut_link' | 'crash' | 'drop' | 'delay' |
+ *   'alter' | 'restart' | 'partition' | 'heal' | 'duplicate' | 'inject' | 'fire_early' | 'request'}
+ *   Kind
+ */
 /**
  * @typedef {Object} EventsByKind
  * @property {(...kinds: Kind[]) => Uint32Array} events  of any of these kinds, in order
@@ -39,7 +41,8 @@ export const byKind = memoizeWeak(({ header, events }) => {
 
 /**
  * @param {Uint32Array} one
- * @param {Uint32Array} other @returns {Uint32Array<ArrayBuffer>} sorted
+ * @param {Uint32Array} other
+ * @returns {Uint32Array<ArrayBuffer>} sorted
  */
 function merge(one, other) {
   const both = new Uint32Array(one.length + other.length);

@@ -7,8 +7,10 @@ import { groupBy } from './binary-search.js';
 /** @import { Trace } from './decode.js' */
 /** @import { Kind, EventsByKind } from './events-by-kind.js' */
 
-/** @typedef {{event: number, tick: number, kind: Kind, node: number, peer: number | null,
- *   message: number | null}} AppliedFault */
+/**
+ * @typedef {{event: number, tick: number, kind: Kind, node: number, peer: number | null, message:
+ *   number | null}} AppliedFault
+ */
 /**
  * @typedef {Object} Faults
  * @property {AppliedFault[]} all  in order

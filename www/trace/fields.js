@@ -12,42 +12,66 @@ import { textAt } from './decode.js';
  * @typedef {[string, Data]} Field
  */
 
-/** @param {Trace} trace @param {number} id a message @returns {string} empty if it has none */
+/**
+ * @param {Trace} trace
+ * @param {number} id a message
+ * @returns {string} empty if it has none
+ */
 export function kindOf({ header, messages }, id) {
   return header.message_kinds[messages.kind[id]]?.name ?? '';
 }
 
-/** Whether the messages of a run say values. If not, their kinds have classes, such as `control`.
- * @param {Trace} trace */
+/**
+ * Whether the messages of a run say values. If not, their kinds have classes, such as `control`.
+ * @param {Trace} trace
+ */
 export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
 
-/** The kind that a program gave to a message. Other kinds have their own sentences and signs.
- * @param {Trace} trace @param {number} id @returns {string} empty if there is none */
+/**
+ * The kind that a program gave to a message. Other kinds have their own sentences and signs.
+ * @param {Trace} trace
+ * @param {number} id
+ * @returns {string} empty if there is none
+ */
 export function programKindOf({ header, messages }, id) {
   const kind = header.program ? header.message_kinds[messages.kind[id]] : null;
   return kind && !kind.class ? kind.name : '';
 }
 
-/** @param {Trace} trace @param {number} id a message @returns {Field[]} all but its kind */
+/**
+ * @param {Trace} trace
+ * @param {number} id a message
+ * @returns {Field[]} all but its kind
+ */
 export function fieldsOf(trace, id) {
   const fields = Object.entries(JSON.parse(textAt(trace.fields, trace.fields_utf8, id) || '{}'));
   return fields.filter(([name, data]) => name !== 'kind' || data !== kindOf(trace, id));
 }
 
-/** The value of a program's message, if it is data such as a list and so stands among the fields.
- * @param {Trace} trace @param {number | null} id @returns {string} empty if it is not */
+/**
+ * The value of a program's message, if it is data such as a list and so stands among the fields.
+ * @param {Trace} trace
+ * @param {number | null} id
+ * @returns {string} empty if it is not
+ */
 export function valueFieldOf(trace, id) {
   if (id === null || !trace.header.program) return '';
   const field = fieldsOf(trace, id).find(([name]) => name === 'value');
   return field ? shortText(field[1]) : '';
 }
 
-/** @param {Field[]} fields @returns {string} such as `term=2, last=(1, 3)` */
+/**
+ * @param {Field[]} fields
+ * @returns {string} such as `term=2, last=(1, 3)`
+ */
 export function fieldsText(fields) {
   return fields.map(([name, data]) => `${name}=${dataText(data)}`).join(', ');
 }
 
-/** @param {Data} data @returns {string} in the notation of Python */
+/**
+ * @param {Data} data
+ * @returns {string} in the notation of Python
+ */
 export function dataText(data) {
   const list = (/** @type {Data[]} */ items) => items.map(dataText).join(', ');
   if (data === null) return 'None';
@@ -64,14 +88,20 @@ export function dataText(data) {
   return record ? `(${fieldsText(record)})` : repr;
 }
 
-/** As in Python, but without quotes and spaces, and only the name of a member of an enum.
- * @param {Data} data */
+/**
+ * As in Python, but without quotes and spaces, and only the name of a member of an enum.
+ * @param {Data} data
+ */
 export function shortText(data) {
   if (typeof data === 'string') return data;
   const text = dataText(data);
   return /^<?\w+\.([A-Za-z_]\w*)(: .*>)?$/.exec(text)?.[1] ?? text.replace(/'|(?<=,) /g, '');
 }
 
-/** @param {string} text @param {number} most @returns {string} at most so many characters */
+/**
+ * @param {string} text
+ * @param {number} most
+ * @returns {string} at most so many characters
+ */
 export const clipped = (text, most) =>
   text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text;

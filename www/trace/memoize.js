@@ -2,7 +2,8 @@
 
 /**
  * Keeps the last result, as long as the arguments are the same.
- * @template {any[]} A @template R
+ * @template {any[]} A
+ * @template R
  * @param {(...args: A) => R} make
  * @returns {(...args: A) => R}
  */
@@ -19,7 +20,8 @@ export function memoizeLast(make) {
 
 /**
  * Keeps one result for each object, as long as the object itself is in use.
- * @template {object} O @template R
+ * @template {object} O
+ * @template R
  * @param {(object: O) => R} make
  * @returns {(object: O) => R}
  */

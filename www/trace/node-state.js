@@ -20,8 +20,10 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
     ...groupItems(all, trace.changes.node, trace.header.n),
     names: all.map((at) => textAt(trace.change_names, trace.change_names_utf8, at)),
     values: all.map((at) => textAt(trace.change_values, trace.change_values_utf8, at)),
-    /** The last answer for each node: most frames ask for the same.
-     * @type {Map<number, {end: number, state: NodeState}>} */
+    /**
+     * The last answer for each node: most frames ask for the same.
+     * @type {Map<number, {end: number, state: NodeState}>}
+     */
     last: new Map(),
   };
 });
@@ -31,16 +33,25 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
   changes.kind.includes(header.change_kinds.indexOf('timer_set')),
 );
 
-/** The last moment of a run includes the timers that fire after its last event.
- * @param {Trace} trace @param {number} tick */
+/**
+ * The last moment of a run includes the timers that fire after its last event.
+ * @param {Trace} trace
+ * @param {number} tick
+ */
 const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 
-/** @param {Trace} trace @param {number} tick @returns {boolean} whether states are known then */
+/**
+ * @param {Trace} trace
+ * @param {number} tick
+ * @returns {boolean} whether states are known then
+ */
 export const hasStates = (trace, tick) =>
   until(trace, tick) < (trace.header.changes_truncated ?? Infinity);
 
 /**
- * @param {Trace} trace @param {number} tick @param {number} node
+ * @param {Trace} trace
+ * @param {number} tick
+ * @param {number} node
  * @returns {NodeState | null} null until the node has acted
  */
 export function stateAt(trace, tick, node) {
@@ -61,13 +72,19 @@ export function stateAt(trace, tick, node) {
   return state;
 }
 
-/** @param {Trace} trace @param {Iterable<number>} past changes of one node
- * @returns {NodeState} */
+/**
+ * @param {Trace} trace
+ * @param {Iterable<number>} past changes of one node
+ * @returns {NodeState}
+ */
 function stateAfter(trace, past) {
   const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
   /** @type {Map<string, string>} */
   const fields = new Map();
-  /** The timers of each name, the next one first. @type {Map<string, NodeState['timers']>} */
+  /**
+   * The timers of each name, the next one first.
+   * @type {Map<string, NodeState['timers']>}
+   */
   const timers = new Map();
   for (const at of past) {
     const [kind, name, value] = [header.change_kinds[changes.kind[at]], names[at], values[at]];
@@ -90,9 +107,13 @@ function stateAfter(trace, past) {
   };
 }
 
-/** The changes of a node up to a tick, in order.
- * @param {Trace} trace @param {number} tick @param {number} node
- * @param {'field' | 'timer_fired'} kind */
+/**
+ * The changes of a node up to a tick, in order.
+ * @param {Trace} trace
+ * @param {number} tick
+ * @param {number} node
+ * @param {'field' | 'timer_fired'} kind
+ */
 export function changesOf(trace, tick, node, kind) {
   const byNode = indexOf(trace);
   const { header, changes } = trace;
@@ -120,8 +141,11 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   );
 });
 
-/** @param {Trace} trace @param {string[]} fields
- * @returns {number} the most of these fields that a node has after any tick */
+/**
+ * @param {Trace} trace
+ * @param {string[]} fields
+ * @returns {number} the most of these fields that a node has after any tick
+ */
 export function mostAtOnce(trace, fields) {
   const { names, values, start, items } = indexOf(trace);
   const { time, kind } = trace.changes;
@@ -138,6 +162,9 @@ export function mostAtOnce(trace, fields) {
   return most;
 }
 
-/** @param {Data} data @returns {Data[]} the items of a list or a tuple, or else itself */
+/**
+ * @param {Data} data
+ * @returns {Data[]} the items of a list or a tuple, or else itself
+ */
 export const itemsOf = (data) =>
   Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);

@@ -62,9 +62,12 @@ function section(trace, from, to) {
   return { from, to, pace: Math.min(usual, Math.max(span / LEAST_MS, transit / LONG_TRANSIT_MS)) };
 }
 
-/** Regions grow fast at first, and then ever more slowly. So each section has as many rounds as all
+/**
+ * Regions grow fast at first, and then ever more slowly. So each section has as many rounds as all
  * before it, and takes little longer than the one before. The last one also has the rounds that
- * are left. @param {Trace} trace */
+ * are left.
+ * @param {Trace} trace
+ */
 function sectionsOfRounds({ header: { round_spans: spans } }) {
   /** @type {PlaybackSection[]} */
   const sections = [];
@@ -101,20 +104,31 @@ export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   return [...prelude, main];
 });
 
-/** @param {Trace} trace @returns {number} the tick at which something happens first: before a
- * client acts, nodes only connect */
+/**
+ * @param {Trace} trace
+ * @returns {number} the tick at which something happens first: before a client acts, nodes only
+ *   connect
+ */
 export function startOf(trace) {
   const first = trace.events.time[byKind(trace).events('produce')[0]] ?? 0;
   return first < trace.header.ticks ? first : 0;
 }
 
-/** @param {Trace} trace @param {number} tick @returns {PlaybackSection} the section at the tick */
+/**
+ * @param {Trace} trace
+ * @param {number} tick
+ * @returns {PlaybackSection} the section at the tick
+ */
 export function playbackSectionAt(trace, tick) {
   const all = playbackSections(trace);
   return all.find(({ to }) => tick < to) ?? all[all.length - 1];
 }
 
-/** @param {Trace} trace @param {number} tick @returns {number} ticks per millisecond at 1x */
+/**
+ * @param {Trace} trace
+ * @param {number} tick
+ * @returns {number} ticks per millisecond at 1x
+ */
 export const playbackSpeedAt = (trace, tick) => playbackSectionAt(trace, tick).pace;
 
 /** When the state of a node changes or a fault happens, ascending. */
@@ -125,7 +139,10 @@ const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { t
   ).sort(),
 );
 
-/** @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick */
+/**
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ */
 function isRoutine(run, tick) {
   const [ticks, delay] = [changeTicks(run), delayOf(run.trace)];
   const next = ticks[upperBound(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
@@ -135,7 +152,9 @@ function isRoutine(run, tick) {
 /**
  * Plays a run for some time. Where nodes only wait, as for a timer or a block, it hurries
  * to the next event.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick @param {number} real in ms at 1x
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ * @param {number} real in ms at 1x
  * @returns {number} the tick afterwards
  */
 export function playedFor(run, tick, real) {

@@ -8,16 +8,23 @@
 
 /** @typedef {{ trace: Trace, index: Index, report: Report, family: Family }} Run */
 
-/** @param {Trace['header']} header @param {number} node @returns {number[]} ascending */
+/**
+ * @param {Trace['header']} header
+ * @param {number} node
+ * @returns {number[]} ascending
+ */
 export function neighboursOf({ complete, edges, n }, node) {
   if (complete) return [...Array(n).keys()].filter((other) => other !== node);
   const own = edges.filter((edge) => edge[0] === node || edge[1] === node);
   return own.map(([one, other]) => (one === node ? other : one)).sort((a, b) => a - b);
 }
 
-/** The node that a view is about if the reader has chosen none: the first of some that is not
+/**
+ * The node that a view is about if the reader has chosen none: the first of some that is not
  * faulty and receives messages, or else any such node.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number[]} [preferred] */
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number[]} [preferred]
+ */
 export function listenerOf({ trace: { header }, index }, preferred = []) {
   const listens = (/** @type {number} */ id) =>
     id < header.n && !header.faulty.includes(id) && index.arrivals(Infinity, id).length > 0;

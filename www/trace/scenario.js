@@ -9,10 +9,15 @@ import { parseTime, writeTime } from './time.js';
 
 /** @import { ParamRole } from '../pkg/types.js' */
 
-/** New values by key. Null, undefined and an empty list remove the key.
- * @typedef {Record<string, string | number | (string | number)[] | null | undefined>} Changes */
+/**
+ * New values by key. Null, undefined and an empty list remove the key.
+ * @typedef {Record<string, string | number | (string | number)[] | null | undefined>} Changes
+ */
 
-/** @param {...ParamRole} roles @returns {string[]} the keys that have one of them */
+/**
+ * @param {...ParamRole} roles
+ * @returns {string[]} the keys that have one of them
+ */
 export const keysOf = (...roles) =>
   PARAMS.filter(({ role }) => roles.some((one) => one === role)).map(({ key }) => key);
 
@@ -22,7 +27,11 @@ const pairsOf = (text) => text.split('&').filter(Boolean);
 /** @param {string} pair */
 const keyOf = (pair) => pair.split('=', 1)[0];
 
-/** @param {string} value @param {string} [key] @returns {string} escaped as the core does it */
+/**
+ * @param {string} value
+ * @param {string} [key]
+ * @returns {string} escaped as the core does it
+ */
 export function encodeValue(value, key) {
   const kept = key === 'schedule' ? /%(2C|27|28|29|3D)/g : /%2C/g;
   return encodeURIComponent(value)
@@ -30,7 +39,10 @@ export function encodeValue(value, key) {
     .replace(kept, decodeURIComponent);
 }
 
-/** A value with wrong escapes stays as it is. The core reports the error. @param {string} value */
+/**
+ * A value with wrong escapes stays as it is. The core reports the error.
+ * @param {string} value
+ */
 export function decodeValue(value) {
   try {
     return decodeURIComponent(value);
@@ -39,21 +51,29 @@ export function decodeValue(value) {
   }
 }
 
-/** @param {string} text @returns {Record<string, string>} what the text itself says, unescaped,
- * unchecked and without defaults */
+/**
+ * @param {string} text
+ * @returns {Record<string, string>} what the text itself says, unescaped, unchecked and without
+ *   defaults
+ */
 export const paramsOf = (text) =>
   Object.fromEntries(
     pairsOf(text).map((pair) => [keyOf(pair), decodeValue(pair.slice(keyOf(pair).length + 1))]),
   );
 
-/** Whether a text can be changed. The core must first unpack a packed text, and convert an old one.
- * @param {string} text */
+/**
+ * Whether a text can be changed. The core must first unpack a packed text, and convert an old one.
+ * @param {string} text
+ */
 export function isEditable(text) {
   const { v, z } = paramsOf(text);
   return v !== '1' && z === undefined;
 }
 
-/** Commas in parentheses and quotes belong to their item. @param {string} [value] of a list */
+/**
+ * Commas in parentheses and quotes belong to their item.
+ * @param {string} [value] of a list
+ */
 export function listOf(value = '') {
   const items = [''];
   let depth = 0;
@@ -65,14 +85,18 @@ export function listOf(value = '') {
   return items.map((item) => item.trim()).filter(Boolean);
 }
 
-/** @param {string} value a number, a percentage or a time
- * @returns {number} a share for a percentage, and ticks for a time */
+/**
+ * @param {string} value a number, a percentage or a time
+ * @returns {number} a share for a percentage, and ticks for a time
+ */
 export const amountOf = (value) =>
   parseTime(value) ?? (value.endsWith('%') ? Number(`${value.slice(0, -1)}e-2`) : Number(value));
 
 /**
  * Changes a scenario. A key keeps its position, and a new key comes last.
- * @param {string} text @param {Changes} changes @returns {string}
+ * @param {string} text
+ * @param {Changes} changes
+ * @returns {string}
  */
 export function withParams(text, changes) {
   const pending = new Map(Object.entries(changes));
@@ -88,35 +112,56 @@ export function withParams(text, changes) {
   return [...pairs, ...[...pending.keys()].flatMap(take)].join('&');
 }
 
-/** @param {string} text @param {readonly string[]} keys */
+/**
+ * @param {string} text
+ * @param {readonly string[]} keys
+ */
 export const withoutParams = (text, keys) =>
   withParams(text, Object.fromEntries(keys.map((key) => [key, null])));
 
-/** @param {Changes} params @returns {string} a new scenario */
+/**
+ * @param {Changes} params
+ * @returns {string} a new scenario
+ */
 export const scenarioWith = (params) => withParams('v=2', params);
 
-/** @param {string} text @param {number} tick @returns {string} the scenario that opens there */
+/**
+ * @param {string} text
+ * @param {number} tick
+ * @returns {string} the scenario that opens there
+ */
 export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTime(tick) : null });
 
-/** A link can name a moment, such as `at=first-lie`. The core knows only times.
+/**
+ * A link can name a moment, such as `at=first-lie`. The core knows only times.
  * @param {string} text
- * @returns {{ plain: string, moment: string | null }} the text for the core, and the name */
+ * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
+ */
 export function withoutMoment(text) {
   const { at = '' } = paramsOf(text);
   if (!/^[a-z]+(-[a-z]+)+$/.test(at)) return { plain: text, moment: null };
   return { plain: withoutParams(text, ['at', 'c']), moment: at };
 }
 
-/** @param {string} text @returns {string} what determines its run, whatever the order of keys */
+/**
+ * @param {string} text
+ * @returns {string} what determines its run, whatever the order of keys
+ */
 const runKey = (text) =>
   pairsOf(withoutParams(text.trim(), keysOf('text', 'label')))
     .sort()
     .join('&');
 
-/** @param {string} one @param {string} other */
+/**
+ * @param {string} one
+ * @param {string} other
+ */
 export const sameRun = (one, other) => runKey(one) === runKey(other);
 
-/** @param {string} text @returns {string} the text for people: without its code */
+/**
+ * @param {string} text
+ * @returns {string} the text for people: without its code
+ */
 export function shortened(text) {
   const short = (/** @type {string} */ pair) =>
     keysOf('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
@@ -126,8 +171,10 @@ export function shortened(text) {
 /** The types of the parameters that name nodes, count them, or have an item for each. */
 const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
-/** @param {string} text @returns {string} without what fits only one number of nodes or of faulty
- * nodes */
+/**
+ * @param {string} text
+ * @returns {string} without what fits only one number of nodes or of faulty nodes
+ */
 export function withoutSize(text) {
   const given = paramsOf(text);
   const unfit = PARAMS.filter(
@@ -154,8 +201,12 @@ export function lieIn(entry) {
   return found && { from: Number(found[2]), target: found[1] };
 }
 
-/** Without any lies, faulty nodes that told only those follow their usual strategy again.
- * @param {string} text @param {number} [node] only its lies @returns {Changes} they remove lies */
+/**
+ * Without any lies, faulty nodes that told only those follow their usual strategy again.
+ * @param {string} text
+ * @param {number} [node] only its lies
+ * @returns {Changes} they remove lies
+ */
 export function withoutLies(text, node) {
   const { schedule, strategy } = paramsOf(text);
   const all = listOf(schedule);

@@ -32,7 +32,12 @@ const known = memoizeWeak(() => ({}));
  */
 export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(trace, index, by));
 
-/** @param {Trace} trace @param {Index} index @param {TimeScaleKind} by @returns {TimeScale} */
+/**
+ * @param {Trace} trace
+ * @param {Index} index
+ * @param {TimeScaleKind} by
+ * @returns {TimeScale}
+ */
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'rounds') return byRounds(index.roundBands(), ticks);
@@ -61,9 +66,17 @@ function byRounds(bands, ticks) {
   return times.length > 1 ? linear(times, heights) : linear([0, 1], [0, 1]);
 }
 
-/** @param {Numbers} times @param {Numbers} heights @returns {TimeScale} linear between these */
+/**
+ * @param {Numbers} times
+ * @param {Numbers} heights
+ * @returns {TimeScale} linear between these
+ */
 function linear(times, heights) {
-  /** @param {Numbers} from @param {Numbers} to @param {number} at */
+  /**
+   * @param {Numbers} from
+   * @param {Numbers} to
+   * @param {number} at
+   */
   const across = (from, to, at) => {
     const i = Math.min(Math.max(upperBound(from, at), 1), from.length - 1);
     const u = (at - from[i - 1]) / (from[i] - from[i - 1]);
@@ -76,9 +89,13 @@ function linear(times, heights) {
   };
 }
 
-/** For a slider from 0 to 1. Half of its length is proportional to time, and half is divided equally
+/**
+ * For a slider from 0 to 1. Half of its length is proportional to time, and half is divided equally
  * between some ticks. So ticks that lie close together can be told apart.
- * @param {number[]} ticks ascending @param {number} end the last tick @returns {TimeScale} */
+ * @param {number[]} ticks ascending
+ * @param {number} end the last tick
+ * @returns {TimeScale}
+ */
 export function spreadOut(ticks, end) {
   const times = [...new Set([0, ...ticks, Math.max(end, 1)])];
   const last = times.length - 1;
@@ -88,9 +105,13 @@ export function spreadOut(ticks, end) {
   );
 }
 
-/** Stretches a scale so that some ticks have given heights. Of several, the last counts.
- * @param {TimeScale} scale @param {{ tick: number, height: number }[]} marks both ascending
- * @param {number} after the height that follows the last mark @returns {TimeScale} */
+/**
+ * Stretches a scale so that some ticks have given heights. Of several, the last counts.
+ * @param {TimeScale} scale
+ * @param {{ tick: number, height: number }[]} marks both ascending
+ * @param {number} after the height that follows the last mark
+ * @returns {TimeScale}
+ */
 export function stretched(scale, marks, after) {
   const outer = linear(
     [-1, ...marks.map(({ tick }) => scale.height(tick)), scale.length + 1],

@@ -6,15 +6,24 @@ export const MS = 1000;
 /** @type {Record<string, number>} */
 const UNITS = { us: 1, ms: MS, s: 1000 * MS, min: 60_000 * MS };
 
-/** @param {{ ms: number }} moment of a report @returns {number} */
+/**
+ * @param {{ ms: number }} moment of a report
+ * @returns {number}
+ */
 export const tickOf = ({ ms }) => Math.round(ms * MS);
 
-/** @param {string} [text] such as `1.5s` @returns {number | null} ticks; null if it is no time */
+/**
+ * @param {string} [text] such as `1.5s`
+ * @returns {number | null} ticks; null if it is no time
+ */
 export function parseTime(text = '') {
   const found = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
   return found && Math.round(Number(found[1]) * UNITS[found[2]]);
 }
 
-/** @param {number} ticks @returns {string} as the core writes it in a scenario */
+/**
+ * @param {number} ticks
+ * @returns {string} as the core writes it in a scenario
+ */
 export const writeTime = (ticks) =>
   ticks >= UNITS.s && ticks % MS === 0 ? `${ticks / UNITS.s}s` : `${ticks / MS}ms`;

@@ -19,11 +19,18 @@ import { tickOf } from './time.js';
 /** @type {Judged} */
 const OPEN = { verdict: 'open' };
 
-/** A deadline may come after the last event. The playhead stops at that event.
- * @param {{ ticks: number }} header @param {{ ms: number }} moment @param {number} tick */
+/**
+ * A deadline may come after the last event. The playhead stops at that event.
+ * @param {{ ticks: number }} header
+ * @param {{ ms: number }} moment
+ * @param {number} tick
+ */
 export const hasCome = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
-/** @param {Trace} trace @returns {Timeline} */
+/**
+ * @param {Trace} trace
+ * @returns {Timeline}
+ */
 export function timeline({ header, events }) {
   const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);

@@ -16,8 +16,10 @@ import { voteHistory } from './votes.js';
 /** @import { Timeline } from './timeline.js' */
 /** @import { VoteHistory } from './votes.js' */
 
-/** @typedef {InTransit & Knowledge & Timeline & Provenance
- *   & {votes: VoteHistory, faults: Faults}} Index */
+/**
+ * @typedef {InTransit & Knowledge & Timeline & Provenance & {votes: VoteHistory, faults: Faults}}
+ *   Index
+ */
 
 /**
  * @param {Trace} trace

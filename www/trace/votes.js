@@ -48,7 +48,8 @@ export const LETTERS = 'abcdefgh';
 /**
  * The name by which views know a value. It is a letter, or for a literal of Python the letter whose
  * colour it has, a colon, and the literal: `c:(1, 2)`.
- * @param {{values: string[]}} header @param {number | null} value  by number
+ * @param {{values: string[]}} header
+ * @param {number | null} value by number
  */
 export function valueName(header, value) {
   const text = reportedValue(header, value);
@@ -56,14 +57,23 @@ export function valueName(header, value) {
   return `${LETTERS[value % LETTERS.length]}:${text}`;
 }
 
-/** @param {{values: string[]}} header @returns {string[]} by number */
+/**
+ * @param {{values: string[]}} header
+ * @returns {string[]} by number
+ */
 export const valueNames = (header) => header.values.map((_, i) => valueName(header, i) ?? '');
 
-/** @param {string} name of a value @returns {string} empty for a letter */
+/**
+ * @param {string} name of a value
+ * @returns {string} empty for a letter
+ */
 export const literalOf = (name) => name.slice(2);
 
-/** How the schedule writes a value: by its position among the scenario's values.
- * @param {import('../pkg/types.js').Header} header @param {string} name */
+/**
+ * How the schedule writes a value: by its position among the scenario's values.
+ * @param {import('../pkg/types.js').Header} header
+ * @param {string} name
+ */
 export function valueCode(header, name) {
   const index = header.program ? valueNames(header).indexOf(name) : -1;
   return index < 0 ? name : (LETTERS[index] ?? `v${index + 1}`);
@@ -86,7 +96,11 @@ export function voteHistory(trace, kinds) {
     ? ofReceivers(trace, kinds, ends)
     : { holds: kinds.events('hold'), rounds: events.round };
   const byNode = groupItems(holds, events.node, header.n);
-  /** @param {ArrayLike<number>} key @param {number} limit @param {number} node */
+  /**
+   * @param {ArrayLike<number>} key
+   * @param {number} limit
+   * @param {number} node
+   */
   const upTo = (key, limit, node) => {
     const event = lastUpTo(byNode, node, key, limit);
     if (event !== undefined) return events.value[event];
@@ -114,7 +128,9 @@ export function voteHistory(trace, kinds) {
 /**
  * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a
  * decision names no round, so the round follows from its time.
- * @param {Trace} trace @param {EventsByKind} kinds @param {number[]} ends
+ * @param {Trace} trace
+ * @param {EventsByKind} kinds
+ * @param {number[]} ends
  */
 function ofReceivers({ events }, kinds, ends) {
   const rounds = events.round.slice();
@@ -168,7 +184,9 @@ function decisionRounds({ header, events }, list, roundOf) {
 /**
  * The votes that count for a node, newest first: the last one of each sender, and where rounds have
  * phases, only those of the newest phase. Clients send, but do not vote.
- * @param {import('./run.js').Run} run @param {number} tick @param {number} node
+ * @param {import('./run.js').Run} run
+ * @param {number} tick
+ * @param {number} node
  * @returns {number[]} messages
  */
 export function latestVotes({ trace: { header, events, messages }, index }, tick, node) {

@@ -8,7 +8,10 @@ import { formatNumber, t } from '../i18n/index.js';
 
 /** @import { Valid, Condition, Preview } from '../pkg/types.js' */
 
-/** The sentence of each condition that the core names. @type {Record<string, string>} */
+/**
+ * The sentence of each condition that the core names.
+ * @type {Record<string, string>}
+ */
 const CONDITIONS = {
   'n>=3m+1': 'generals',
   'm>=traitors': 'depth',
@@ -20,14 +23,18 @@ const CONDITIONS = {
   'block_gap>=10*delay': 'block-gap',
 };
 
-/** The core writes counts as text, because they can be too large for a number.
- * @param {string} count */
+/**
+ * The core writes counts as text, because they can be too large for a number.
+ * @param {string} count
+ */
 const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)) : count);
 /** @param {string} count */
 const countArgs = (count) => ({ count: formatCount(count), single: count === '1' });
 
-/** A condition `left >= right` of an algorithm, and whether it holds.
- * @param {Condition} condition */
+/**
+ * A condition `left >= right` of an algorithm, and whether it holds.
+ * @param {Condition} condition
+ */
 export function condition({ name, left, right, holds }) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / 1000));
   const args = { left, right, leftMs, rightMs, below: right - 1 };
@@ -36,8 +43,10 @@ export function condition({ name, left, right, holds }) {
     <span>${t(`condition-${CONDITIONS[name]}.${holds ? 'holds' : 'broken'}`, args)}</span></li>`;
 }
 
-/** For how many faulty nodes a program is written. Nobody knows whether it tolerates them.
- * @param {Condition} condition */
+/**
+ * For how many faulty nodes a program is written. Nobody knows whether it tolerates them.
+ * @param {Condition} condition
+ */
 const aim = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
@@ -45,11 +54,18 @@ const aim = ({ left, right }) =>
 export const conditionList = ({ conditions, has_program }) =>
   html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
 
-/** How many messages a run sends. @param {Valid['cost']} cost */
+/**
+ * How many messages a run sends.
+ * @param {Valid['cost']} cost
+ */
 export const messageCount = ({ exact, messages }) =>
   t(exact ? 'cost-exact' : 'cost-estimate', countArgs(messages));
 
-/** Why a scenario cannot run. @param {Preview | null} preview @returns {string} */
+/**
+ * Why a scenario cannot run.
+ * @param {Preview | null} preview
+ * @returns {string}
+ */
 export function refusalOf(preview) {
   const wrong = preview?.errors.find(({ code }) => code !== 'E_COST');
   if (wrong) return errorText(wrong);
@@ -59,8 +75,11 @@ export function refusalOf(preview) {
   return t(cost.exact ? 'cost-refused-exact' : 'cost-refused-estimate', counts);
 }
 
-/** What a run costs, if that is much, and the nearest ones that can run.
- * @param {Valid} valid @param {(changes: Record<string, string | null>) => void} change */
+/**
+ * What a run costs, if that is much, and the nearest ones that can run.
+ * @param {Valid} valid
+ * @param {(changes: Record<string, string | null>) => void} change
+ */
 export function costCard(valid, change) {
   const { cost } = valid;
   if (cost.band !== 'ask' && cost.band !== 'refuse') return null;

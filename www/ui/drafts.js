@@ -10,13 +10,17 @@ import { paramsOf } from '../trace/scenario.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 
-/** @typedef {{ documents: Documents,
- *   openDraft: (draft: Draft) => void }} DraftServices */
+/**
+ * @typedef {{ documents: Documents, openDraft: (draft: Draft) => void }} DraftServices
+ */
 
 const TITLE_MAX = 80;
 
-/** The title of its assignment. Else its first line that is no fault model, which is usually a
- * comment. @param {Draft} draft */
+/**
+ * The title of its assignment. Else its first line that is no fault model, which is usually a
+ * comment.
+ * @param {Draft} draft
+ */
 function titleOf({ text, base }) {
   const { assignment, title } = paramsOf(base);
   const line = /[^#\s].*/.exec(text.replace(/^# bivouac:.*/, ''))?.[0];
@@ -33,10 +37,17 @@ const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
 /** @param {Draft} draft */
 const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
 
-/** @param {Store} store @param {DraftServices} services @param {() => void} redraw
- * @returns {() => unknown} the body of the dialog */
+/**
+ * @param {Store} store
+ * @param {DraftServices} services
+ * @param {() => void} redraw
+ * @returns {() => unknown} the body of the dialog
+ */
 export function draftsDialog(store, { documents, openDraft }, redraw) {
-  /** The deleted drafts, the last one first. @type {Draft[]} */
+  /**
+   * The deleted drafts, the last one first.
+   * @type {Draft[]}
+   */
   const removed = [];
   /** @param {Draft} draft */
   function remove(draft) {
@@ -83,9 +94,12 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
   };
 }
 
-/** Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
+/**
+ * Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
  * the page.
- * @param {HTMLElement} el @param {Documents} documents */
+ * @param {HTMLElement} el
+ * @param {Documents} documents
+ */
 export function mountWarning(el, documents) {
   /** @type {Draft[]} */
   let unsaved = [];

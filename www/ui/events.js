@@ -29,8 +29,12 @@ import { tickOf } from '../trace/time.js';
 /** The most characters of fields in a sentence. */
 const FIELDS_MAX = 200;
 
-/** Decodes an event. `letter` names the value that is sent or decided, `held` the one that an
- * honest sender would have sent. @param {Run} run @param {number} event */
+/**
+ * Decodes an event. `letter` names the value that is sent or decided, `held` the one that an
+ * honest sender would have sent.
+ * @param {Run} run
+ * @param {number} event
+ */
 export function eventOf({ trace, index }, event) {
   const { header, events, messages } = trace;
   const message = present(events.message, event);
@@ -50,11 +54,17 @@ export function eventOf({ trace, index }, event) {
   };
 }
 
-/** @param {Run['trace']} trace @param {number} message */
+/**
+ * @param {Run['trace']} trace
+ * @param {number} message
+ */
 const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
 
-/** The kind that a program gave to a message. One without a kind or a value goes by its fields.
- * @param {Run['trace']} trace @param {number} message */
+/**
+ * The kind that a program gave to a message. One without a kind or a value goes by its fields.
+ * @param {Run['trace']} trace
+ * @param {number} message
+ */
 function nameOf(trace, message) {
   const kind = programKindOf(trace, message);
   if (kind || !trace.header.program || valueFieldOf(trace, message)) return kind;
@@ -62,8 +72,12 @@ function nameOf(trace, message) {
   return letter === 'u' ? fieldsIn(trace, message) : '';
 }
 
-/** @param {Run} run @param {RunEvent} event @param {EventWords} [own]
- * @returns {string[]} the variants of a sentence that fit, the most specific first */
+/**
+ * @param {Run} run
+ * @param {RunEvent} event
+ * @param {EventWords} [own]
+ * @returns {string[]} the variants of a sentence that fit, the most specific first
+ */
 function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   return [
     index.faults.detail(id)?.payload && 'payload',
@@ -75,7 +89,11 @@ function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   ].flatMap((variant) => variant || []);
 }
 
-/** @param {Run} run @param {number} message @returns {string} empty if nobody signed it */
+/**
+ * @param {Run} run
+ * @param {number} message
+ * @returns {string} empty if nobody signed it
+ */
 export function signersText({ trace, index }, message) {
   const names = index.signers(message).map(nodeNamesOf(trace.header).name);
   if (names.length === 0) return '';
@@ -83,8 +101,11 @@ export function signersText({ trace, index }, message) {
   return t('event-signed', { signers });
 }
 
-/** The arguments that every sentence about an event can use.
- * @param {Run} run @param {RunEvent} event */
+/**
+ * The arguments that every sentence about an event can use.
+ * @param {Run} run
+ * @param {RunEvent} event
+ */
 export function argumentsOf(run, event) {
   const { trace, index } = run;
   const { id, kind, node, peer, message, held } = event;
@@ -108,7 +129,11 @@ export function argumentsOf(run, event) {
   };
 }
 
-/** What happened, with the markup of coloredText. @param {Run} run @param {number} at */
+/**
+ * What happened, with the markup of coloredText.
+ * @param {Run} run
+ * @param {number} at
+ */
 export function eventText(run, at) {
   const event = eventOf(run, at);
   const own = run.family.event?.(run, event);
@@ -135,7 +160,10 @@ export function eventText(run, at) {
   );
 }
 
-/** Joins the sentences that apply. @param {...(string | false | null | undefined)} parts */
+/**
+ * Joins the sentences that apply.
+ * @param {...(string | false | null | undefined)} parts
+ */
 export const sentences = (...parts) => parts.filter(Boolean).join(' ');
 
 /** A printed line is no event, so that it does not change the digest. It belongs to its node's
@@ -155,8 +183,11 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
   return byEvent;
 });
 
-/** An event and what programs printed with it.
- * @param {Run} run @param {number} event */
+/**
+ * An event and what programs printed with it.
+ * @param {Run} run
+ * @param {number} event
+ */
 export function eventWithOutput(run, event) {
   const { name } = nodeNamesOf(run.trace.header);
   const printed = printedByEvent(run).get(event) ?? [];
@@ -166,8 +197,11 @@ export function eventWithOutput(run, event) {
   );
 }
 
-/** The shape of an event's value, its time and its sentence.
- * @param {Run} run @param {number} event */
+/**
+ * The shape of an event's value, its time and its sentence.
+ * @param {Run} run
+ * @param {number} event
+ */
 function eventSentence(run, event) {
   const { letter, tick } = eventOf(run, event);
   const text = coloredText(eventWithOutput(run, event));
@@ -178,8 +212,12 @@ function eventSentence(run, event) {
     </span>`;
 }
 
-/** An event in a list. It highlights its message under the pointer, and a click goes to its moment.
- * @param {Store} store @param {Run} run @param {number} event */
+/**
+ * An event in a list. It highlights its message under the pointer, and a click goes to its moment.
+ * @param {Store} store
+ * @param {Run} run
+ * @param {number} event
+ */
 export function eventButton(store, run, event, { classes = '', isCurrent = false } = {}) {
   const { message, lie, tick } = eventOf(run, event);
   const hover = (/** @type {number | null} */ id) =>
@@ -192,8 +230,11 @@ export function eventButton(store, run, event, { classes = '', isCurrent = false
   </button>`;
 }
 
-/** The error with which a program has ended, with its node and its time.
- * @param {Run} run @returns {string} empty without an error */
+/**
+ * The error with which a program has ended, with its node and its time.
+ * @param {Run} run
+ * @returns {string} empty without an error
+ */
 export function failureText({ report, trace }) {
   const failure = report.output?.error;
   if (!failure) return '';

@@ -33,9 +33,11 @@ import { MS, tickOf } from '../trace/time.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from './view.js' */
 
-/** What all parts of a menu need.
- * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'>
- *   & { name: (node: number) => string, isOver: boolean }} Menu */
+/**
+ * What all parts of a menu need.
+ * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'> & { name: (node:
+ *   number) => string, isOver: boolean }} Menu
+ */
 
 /** How many messages in transit, and how many pending messages, a node's menu shows. */
 const IN_TRANSIT_MAX = 8;
@@ -43,8 +45,13 @@ const PENDING_MAX = 24;
 /** How many other values a message's menu offers as buttons. */
 const BUTTONS_MAX = 8;
 
-/** @param {State} state @param {Store} store @param {Run} run
- * @param {Pick<Commands, 'openEdited'>} commands @returns {Menu | null} */
+/**
+ * @param {State} state
+ * @param {Store} store
+ * @param {Run} run
+ * @param {Pick<Commands, 'openEdited'>} commands
+ * @returns {Menu | null}
+ */
 function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
   if (!valid || !run.trace.header.has_messages) return null;
@@ -56,18 +63,29 @@ function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdit
 /** @param {unknown} text */
 const note = (text) => html`<p class="small quiet">${text}</p>`;
 
-/** It gets the focus of a button that goes.
- * @param {string} name @param {string} title @param {unknown} body */
+/**
+ * It gets the focus of a button that goes.
+ * @param {string} name
+ * @param {string} title
+ * @param {unknown} body
+ */
 const section = (name, title, body) => html`<section class="part faults" data-faults=${name}
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
-/** @param {Menu} menu @param {Fault} fault */
+/**
+ * @param {Menu} menu
+ * @param {Fault} fault
+ */
 const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
   @click=${() => menu.openEdited(addFault(menu, fault))}>${t(`fault-add.${fault.kind}`)}</button>`;
 
-/** A form for a fault that needs a value.
- * @param {Menu} menu @param {Fault['kind']} kind @param {unknown} field with the name `value`
- * @param {(value: string) => Fault} faultWith */
+/**
+ * A form for a fault that needs a value.
+ * @param {Menu} menu
+ * @param {Fault['kind']} kind
+ * @param {unknown} field with the name `value`
+ * @param {(value: string) => Fault} faultWith
+ */
 function faultForm(menu, kind, field, faultWith) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
@@ -78,19 +96,29 @@ function faultForm(menu, kind, field, faultWith) {
     ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
 }
 
-/** @param {Menu} menu @returns {string[]} the names of the values that a message can have */
+/**
+ * @param {Menu} menu
+ * @returns {string[]} the names of the values that a message can have
+ */
 const valuesOf = ({ run, valid }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
   ...(valid.proposals ? ['u'] : []),
 ];
 
-/** @param {Run} run @param {string} value its name, or x for silence */
+/**
+ * @param {Run} run
+ * @param {string} value its name, or x for silence
+ */
 function choiceText(run, value) {
   if (value === 'u') return t('fault-no-proposal');
   return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
 
-/** Says what an edit has changed. @param {FaultEdit} edit @param {Run} run */
+/**
+ * Says what an edit has changed.
+ * @param {FaultEdit} edit
+ * @param {Run} run
+ */
 export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
   const { name } = nodeNamesOf(run.trace.header);
   return tFor(run.trace.header, `fault-edited.${kind}`, {
@@ -102,7 +130,11 @@ export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
   });
 }
 
-/** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
+/**
+ * What a group of messages is about.
+ * @param {Run} run
+ * @param {MessageGroup} group
+ */
 export function subjectOf({ trace: { header, hops }, index }, { path, round, phase, kinds }) {
   if (kinds.size > 0) return [...kinds].join(', ');
   const { name } = nodeNamesOf(header);
@@ -116,8 +148,13 @@ export function subjectOf({ trace: { header, hops }, index }, { path, round, pha
   return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
 }
 
-/** Chooses what a node says in one message, or in all of a group.
- * @param {Menu} menu @param {number} node @param {string} id @param {PendingMessage[]} lines */
+/**
+ * Chooses what a node says in one message, or in all of a group.
+ * @param {Menu} menu
+ * @param {number} node
+ * @param {string} id
+ * @param {PendingMessage[]} lines
+ */
 function lieSelect(menu, node, id, lines) {
   const [{ to, says }] = lines;
   const isAll = lines.length > 1;
@@ -140,7 +177,11 @@ function lieSelect(menu, node, id, lines) {
     </select></li>`;
 }
 
-/** The messages that a Byzantine node has not sent yet. @param {Menu} menu @param {number} node */
+/**
+ * The messages that a Byzantine node has not sent yet.
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function lieForms(menu, node) {
   const forms = [];
   let [total, omitted] = [0, 0];
@@ -161,7 +202,10 @@ function lieForms(menu, node) {
     ${omitted > 0 ? note(t('fault-omitted', { count: omitted })) : nothing}</details>`;
 }
 
-/** @param {Menu} menu @param {number} node */
+/**
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function cutForm(menu, node) {
   const { n, edges } = menu.run.trace.header;
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
@@ -175,7 +219,10 @@ function cutForm(menu, node) {
   return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
 
-/** @param {Menu} menu @param {number} node */
+/**
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function requestForm(menu, node) {
   if (!menu.run.trace.header.program?.request) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
@@ -183,7 +230,11 @@ function requestForm(menu, node) {
   return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
 }
 
-/** The value of a message, or its type if it has no value. @param {Run} run @param {number} id */
+/**
+ * The value of a message, or its type if it has no value.
+ * @param {Run} run
+ * @param {number} id
+ */
 function contentOf({ trace }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
   const kind = programKindOf(trace, id);
@@ -192,7 +243,11 @@ function contentOf({ trace }, id) {
   return html`<code>${kindOf(trace, id)}</code>`;
 }
 
-/** Buttons that select the messages from and to a node. @param {Menu} menu @param {number} node */
+/**
+ * Buttons that select the messages from and to a node.
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function messagesInTransit({ run, now, name, dispatch }, node) {
   const { from, to } = run.trace.messages;
   const all = [...run.index.inFlight(now), ...run.index.waiting(now, node).ids];
@@ -211,13 +266,19 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
     ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
 }
 
-/** @param {Menu} menu @param {number} node */
+/**
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function canTimeOut({ run: { trace, index }, now, isOver }, node) {
   if (isOver || index.faults.crashed(now, node) || !hasTimers(trace)) return false;
   return !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
 }
 
-/** One button for each node. None moves while the run plays. @param {Menu} menu */
+/**
+ * One button for each node. None moves while the run plays.
+ * @param {Menu} menu
+ */
 function timeoutButtons(menu) {
   const button = (/** @type {number} */ node) => html`<button data-timeout=${node}
     ?disabled=${!canTimeOut(menu, node)}
@@ -227,9 +288,12 @@ function timeoutButtons(menu) {
   return section('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
 }
 
-/** The faults of a node that take one click, as far as they have an effect now. Each has its own
+/**
+ * The faults of a node that take one click, as far as they have an effect now. Each has its own
  * place in the list, so that a button with the focus does not become an unrelated one.
- * @param {Menu} menu @param {number} node */
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function nodeButtons(menu, node) {
   const { run, now, isOver } = menu;
   const { trace } = run;
@@ -251,7 +315,11 @@ function nodeButtons(menu, node) {
   return possible.map((fault) => (fault ? button(fault) : nothing));
 }
 
-/** Makes a node faulty or honest. @param {Menu} menu @param {number} node */
+/**
+ * Makes a node faulty or honest.
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function roleButton(menu, node) {
   const when = menu.now === 0 ? 'start' : 'now';
   const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
@@ -259,7 +327,10 @@ function roleButton(menu, node) {
     >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
 }
 
-/** @param {Menu} menu @param {number} node */
+/**
+ * @param {Menu} menu
+ * @param {number} node
+ */
 function nodeForms(menu, node) {
   if (menu.run.index.faults.crashed(menu.now, node)) return nothing;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
@@ -268,9 +339,14 @@ function nodeForms(menu, node) {
     ${canLie ? lieForms(menu, node) : nothing}`;
 }
 
-/** All that the reader can do to a node at the playhead.
- * @param {State} state @param {Store} store @param {Run} run @param {number} node
- * @param {Commands} commands */
+/**
+ * All that the reader can do to a node at the playhead.
+ * @param {State} state
+ * @param {Store} store
+ * @param {Run} run
+ * @param {number} node
+ * @param {Commands} commands
+ */
 export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
   if (!menu) return nothing;
@@ -282,8 +358,10 @@ export function nodeFaultMenu(state, store, run, node, commands) {
   return section('node', t('fault-title'), body);
 }
 
-/** The buttons of a step that invites them: for the selected node, or for all timers.
- * @type {Mount<Pick<Commands, 'openEdited'>>} */
+/**
+ * The buttons of a step that invites them: for the selected node, or for all timers.
+ * @type {Mount<Pick<Commands, 'openEdited'>>}
+ */
 export const lessonActions = defineView(({ store }, commands) => ({
   reads: ['lesson', 'selection', 'now', store.run],
   render(state) {
@@ -300,7 +378,10 @@ export const lessonActions = defineView(({ store }, commands) => ({
   },
 }));
 
-/** @param {Menu} menu @param {number} message */
+/**
+ * @param {Menu} menu
+ * @param {number} message
+ */
 function alterButtons(menu, message) {
   const { header, messages } = menu.run.trace;
   const says = valueName(header, messages.value[message]);
@@ -313,7 +394,11 @@ function alterButtons(menu, message) {
     <span>${t('fault-label.alter')}</span>${others.slice(0, BUTTONS_MAX).map(button)}</div>`;
 }
 
-/** Gives a program's message any value. @param {Menu} menu @param {number} message */
+/**
+ * Gives a program's message any value.
+ * @param {Menu} menu
+ * @param {number} message
+ */
 function alterForm(menu, message) {
   if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
   const field = html`<label for="alter-value">${t('fault-label.literal')}</label>
@@ -325,7 +410,10 @@ function alterForm(menu, message) {
   }));
 }
 
-/** @param {Menu} menu @param {number} message */
+/**
+ * @param {Menu} menu
+ * @param {number} message
+ */
 function messageActions(menu, message) {
   const { run, dispatch } = menu;
   if (run.index.faults.isExtra(message)) return nothing;
@@ -337,7 +425,10 @@ function messageActions(menu, message) {
       @click=${() => dispatch({ type: 'seek', now: sentAt })}>${t('fault-go-to-sending')}</button>`;
     return note([t('fault-not-in-transit'), isInTransit(run, message, sentAt) ? seek : nothing]);
   }
-  /** @param {string} ms @returns {Fault} */
+  /**
+   * @param {string} ms
+   * @returns {Fault}
+   */
   const delayBy = (ms) => ({ kind: 'delay', message, value: tickOf({ ms: Number(ms) }) });
   const latency = Math.max(1, arrived[message] - sentAt);
   const field = html`<label for="delay-ms">${t('fault-label.delay')}</label>
@@ -351,9 +442,14 @@ function messageActions(menu, message) {
     ${alterButtons(menu, message)}${alterForm(menu, message)}`;
 }
 
-/** The faults that a message has, and those that it can get at the playhead.
- * @param {State} state @param {Store} store @param {Run} run @param {number} message
- * @param {Commands} commands */
+/**
+ * The faults that a message has, and those that it can get at the playhead.
+ * @param {State} state
+ * @param {Store} store
+ * @param {Run} run
+ * @param {number} message
+ * @param {Commands} commands
+ */
 export function messageFaultMenu(state, store, run, message, commands) {
   const menu = menuOf(state, store, run, commands);
   if (!menu) return nothing;
@@ -364,8 +460,13 @@ export function messageFaultMenu(state, store, run, message, commands) {
   return section('message', t('fault-title'), [applied, messageActions(menu, message)]);
 }
 
-/** The fault schedule. Each entry can be removed. For one without effect, the list says why.
- * @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */
+/**
+ * The fault schedule. Each entry can be removed. For one without effect, the list says why.
+ * @param {State} state
+ * @param {Store} store
+ * @param {Run} run
+ * @param {Commands} commands
+ */
 export function faultList(state, store, run, commands) {
   const entries = run.report.schedule ?? [];
   const menu = entries.length > 0 && menuOf(state, store, run, commands);

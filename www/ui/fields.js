@@ -8,29 +8,48 @@ import { setting } from '../store/controls.js';
 /** @import { Valid } from '../pkg/types.js' */
 /** @typedef {{ family?: string }} Named a scenario or an algorithm */
 
-/** A family may have its own words for a setting. The checker names those of the fault model.
- * @param {Named} named @param {string} name `key` or `key.option` */
+/**
+ * A family may have its own words for a setting. The checker names those of the fault model.
+ * @param {Named} named
+ * @param {string} name `key` or `key.option`
+ */
 function wordFor({ family }, name) {
   const id = [`param-${family}-${name}`, `param-${name}`, `check-model-${name}`].find(has);
   return id && t(id);
 }
 
-/** The name of a setting for readers. @param {Named} named @param {string} key */
+/**
+ * The name of a setting for readers.
+ * @param {Named} named
+ * @param {string} key
+ */
 export const labelOf = (named, key) => wordFor(named, key) ?? key;
 
-/** The name of a setting's value for readers.
- * @param {Named} named @param {string} key @param {string} option */
+/**
+ * The name of a setting's value for readers.
+ * @param {Named} named
+ * @param {string} key
+ * @param {string} option
+ */
 export const optionName = (named, key, option) => wordFor(named, `${key}.${option}`) ?? option;
 
-/** The options of a `select`. @param {readonly string[]} values
- * @param {string | undefined} selected @param {(value: string) => string} nameOf */
+/**
+ * The options of a `select`.
+ * @param {readonly string[]} values
+ * @param {string | undefined} selected
+ * @param {(value: string) => string} nameOf
+ */
 export const options = (values, selected, nameOf) =>
   values.map(
     (one) => html`<option value=${one} .selected=${live(one === selected)}>${nameOf(one)}</option>`,
   );
 
-/** A control for some of the values of a setting, with their usual names.
- * @param {Valid} valid @param {string} key @param {string[]} positions */
+/**
+ * A control for some of the values of a setting, with their usual names.
+ * @param {Valid} valid
+ * @param {string} key
+ * @param {string[]} positions
+ */
 export const choiceControl = (valid, key, positions) =>
   setting(valid, key, {
     form: 'select',

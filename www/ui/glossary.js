@@ -8,7 +8,10 @@ import { suffixesOf, t } from '../i18n/index.js';
 /** A link to the glossary: the term, and perhaps the word that is shown. */
 export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 
-/** @param {string} sentence @param {Store} store */
+/**
+ * @param {string} sentence
+ * @param {Store} store
+ */
 export function withGlossaryLinks(sentence, store) {
   const found = [];
   let rest = sentence;
@@ -24,8 +27,10 @@ export function withGlossaryLinks(sentence, store) {
   return [...found, rest];
 }
 
-/** The content of the glossary dialog. It marks the term that the reader asked about.
- * @param {Store} store */
+/**
+ * The content of the glossary dialog. It marks the term that the reader asked about.
+ * @param {Store} store
+ */
 export function glossary(store) {
   const asked = store.state().dialog;
   return html`<p class="dialog-intro">${t('glossary-intro')}</p>

@@ -6,7 +6,10 @@ import { html } from 'lit';
 /** The least distance from the edge of the window, and from the button, in px. */
 const GAP = 6;
 
-/** Puts a menu that opens below its button. @param {Event} event */
+/**
+ * Puts a menu that opens below its button.
+ * @param {Event} event
+ */
 function place({ target }) {
   const list = /** @type {HTMLElement} */ (target);
   const { left, bottom } = /** @type {Element} */ (

@@ -33,8 +33,11 @@ export const nodeNamesOf = (header) => ({
 /** A longer list of nodes is only counted. */
 export const LISTED_MAX = 7;
 
-/** @param {Header} header @param {number[]} nodes
- * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes" */
+/**
+ * @param {Header} header
+ * @param {number[]} nodes
+ * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes"
+ */
 export function nodesText(header, nodes) {
   if (nodes.length === 1) return nodeNamesOf(header).name(nodes[0]);
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
@@ -45,13 +48,20 @@ export function nodesText(header, nodes) {
   return tFor(header, 'node-list', { list });
 }
 
-/** @param {Pick<State, 'preview'>} state @param {number} node @returns {string} for headings */
+/**
+ * @param {Pick<State, 'preview'>} state
+ * @param {number} node
+ * @returns {string} for headings
+ */
 export function fullName({ preview }, node) {
   const valid = preview?.valid;
   return valid ? capitalize(nodeNamesOf({ ...valid, n: valid.n + valid.clients }).name(node)) : '';
 }
 
-/** @param {State} state @returns {string} */
+/**
+ * @param {State} state
+ * @returns {string}
+ */
 export function titleOf(state) {
   const valid = state.preview?.valid;
   if (!valid) return '';
@@ -65,7 +75,11 @@ export function titleOf(state) {
   });
 }
 
-/** @param {Trace} trace @param {number} id @returns {string} such as "Node 1 to node 2" */
+/**
+ * @param {Trace} trace
+ * @param {number} id
+ * @returns {string} such as "Node 1 to node 2"
+ */
 export function messageName({ header, messages }, id) {
   const { name } = nodeNamesOf(header);
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
@@ -74,7 +88,10 @@ export function messageName({ header, messages }, id) {
 /** From this tick on, a time is written in seconds. */
 const SECONDS_FROM = 10_000_000;
 
-/** @param {number} tick @returns {string} with its unit */
+/**
+ * @param {number} tick
+ * @returns {string} with its unit
+ */
 export function timeText(tick) {
   if (tick >= SECONDS_FROM) {
     const seconds = formatNumber(tick / 1_000_000, { maximumFractionDigits: 2 });
@@ -84,5 +101,9 @@ export function timeText(tick) {
   return t('name-milliseconds', { ms });
 }
 
-/** @param {string[]} names @param {number} node @returns {string} */
+/**
+ * @param {string[]} names
+ * @param {number} node
+ * @returns {string}
+ */
 export const nodeName = (names, node) => names[node] || String(node);

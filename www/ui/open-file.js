@@ -27,14 +27,22 @@ export async function readFile(file) {
   return { kind: 'scenario', text: text.trim().replace(/^#/, '') };
 }
 
-/** Opens a file, or says why it cannot. @param {File} file @param {Store} store
- * @param {Commands} commands */
+/**
+ * Opens a file, or says why it cannot.
+ * @param {File} file
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 export const openFile = (file, store, commands) =>
   readFile(file).then(commands.openFile, ({ message }) =>
     store.dispatch(showNotice('E_FILE', message)),
   );
 
-/** The button that opens a file. @param {Store} store @param {Commands} commands */
+/**
+ * The button that opens a file.
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 export function fileInput(store, commands) {
   const choose = (/** @type {Event} */ event) => {
     const input = /** @type {HTMLInputElement} */ (event.target);

@@ -12,10 +12,17 @@ import { serialize, svgPen } from '../draw/svg.js';
 const FOOT = 26;
 const SHARP = 2;
 
-/** @param {Picture} picture @returns {Size} with the caption */
+/**
+ * @param {Picture} picture
+ * @returns {Size} with the caption
+ */
 const framed = ({ size }) => ({ width: size.width, height: size.height + FOOT });
 
-/** @param {Pen} pen @param {Picture} picture @param {string} caption */
+/**
+ * @param {Pen} pen
+ * @param {Picture} picture
+ * @param {string} caption
+ */
 function onPaper(pen, picture, caption) {
   const { width, height } = framed(picture);
   pen.rect(0, 0, width, height).paint('paper');
@@ -25,15 +32,23 @@ function onPaper(pen, picture, caption) {
   pen.text(caption, 12, height - 9, 'note', { size });
 }
 
-/** @param {Picture} picture @param {string} caption @param {Palette} palette @returns {Blob} */
+/**
+ * @param {Picture} picture
+ * @param {string} caption
+ * @param {Palette} palette
+ * @returns {Blob}
+ */
 export function asSvg(picture, caption, palette) {
   const { pen, tree } = svgPen(framed(picture), palette);
   onPaper(pen, picture, caption);
   return new Blob([serialize(tree)], { type: 'image/svg+xml' });
 }
 
-/** Whether a canvas returns the pixels that were drawn. A browser that prevents fingerprinting
- * returns noise. @param {CanvasRenderingContext2D} context */
+/**
+ * Whether a canvas returns the pixels that were drawn. A browser that prevents fingerprinting
+ * returns noise.
+ * @param {CanvasRenderingContext2D} context
+ */
 function isReadable(context) {
   const colours = ['#102030', '#f0e0d0'];
   const drawn = colours.flatMap((colour, x) => {
@@ -46,7 +61,9 @@ function isReadable(context) {
 }
 
 /**
- * @param {Picture} picture @param {string} caption @param {Palette} palette
+ * @param {Picture} picture
+ * @param {string} caption
+ * @param {Palette} palette
  * @param {HTMLCanvasElement} canvas to draw on
  * @returns {Promise<Blob | null>} null if the browser does not allow it
  */

@@ -8,8 +8,10 @@ export const QR_MAX = 1000;
 /** The white margin, in squares, that the standard asks for. */
 const MARGIN = 4;
 
-/** @param {string} text @returns {{ size: number, path: string }} the number of squares on a side,
- * and their SVG path */
+/**
+ * @param {string} text
+ * @returns {{ size: number, path: string }} the number of squares on a side, and their SVG path
+ */
 export function qrPath(text) {
   const { size, get } = generate(text);
   let path = '';
@@ -24,7 +26,10 @@ export function qrPath(text) {
   return { size, path };
 }
 
-/** @param {string} link @param {string} label */
+/**
+ * @param {string} link
+ * @param {string} label
+ */
 export function qrPicture(link, label) {
   const { size, path } = qrPath(link);
   const side = size + 2 * MARGIN;

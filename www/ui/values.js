@@ -12,7 +12,10 @@ import { literalOf, valueName, valueNames } from '../trace/votes.js';
 const LITERAL_MAX = 24;
 const COUNTS_MAX = 10;
 
-/** @param {string} letter @returns {string} its shape as a path in a box of 10 */
+/**
+ * @param {string} letter
+ * @returns {string} its shape as a path in a box of 10
+ */
 function outline(letter) {
   const at = (/** @type {number} */ part) => (5 + 4.5 * part).toFixed(1);
   const corners = CORNERS[valueStyle(letter).shape].map(([x, y]) => `${at(x)} ${at(y)}`);
@@ -25,12 +28,19 @@ export function shape(letter) {
     d=${outline(letter)} /></svg>`;
 }
 
-/** @param {{ family: string }} subject @param {string} letter
- * @returns {string} the word that a family has for a value, such as “attack”; else empty */
+/**
+ * @param {{ family: string }} subject
+ * @param {string} letter
+ * @returns {string} the word that a family has for a value, such as “attack”; else empty
+ */
 export const wordOf = ({ family }, letter) =>
   has(`${family}-word.${letter}`) ? t(`${family}-word.${letter}`) : '';
 
-/** A value in a vote. @param {string | null} letter @param {string} [otherwise] */
+/**
+ * A value in a vote.
+ * @param {string | null} letter
+ * @param {string} [otherwise]
+ */
 export function letterLabel(letter, otherwise = '—') {
   if (letter === null) return html`<span class="quiet">${otherwise}</span>`;
   const literal = literalOf(letter);
@@ -41,8 +51,12 @@ export function letterLabel(letter, otherwise = '—') {
   return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
 }
 
-/** A value as an argument of a sentence, which coloredText colours: its word, or else its
- * letter. @param {{ family: string }} subject @param {string | null} letter */
+/**
+ * A value as an argument of a sentence, which coloredText colours: its word, or else its
+ * letter.
+ * @param {{ family: string }} subject
+ * @param {string | null} letter
+ */
 export function markedValue(subject, letter) {
   if (letter === null) return t('value-none');
   // Braces would end the markup. Python escapes these two noncharacters, so no value has them.
@@ -50,12 +64,19 @@ export function markedValue(subject, letter) {
   return `{${letter[0]}:${wordOf(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
 }
 
-/** A value of a run as an argument of a sentence.
- * @param {Header} header @param {number | null} value */
+/**
+ * A value of a run as an argument of a sentence.
+ * @param {Header} header
+ * @param {number | null} value
+ */
 export const valueText = (header, value) => markedValue(header, valueName(header, value));
 
-/** A value of a run.
- * @param {Header} header @param {number | null} value @param {string} [otherwise] */
+/**
+ * A value of a run.
+ * @param {Header} header
+ * @param {number | null} value
+ * @param {string} [otherwise]
+ */
 export function valueLabel(header, value, otherwise) {
   const letter = valueName(header, value);
   const word = letter && wordOf(header, letter);
@@ -63,8 +84,11 @@ export function valueLabel(header, value, otherwise) {
   return html`<b class="value value-${letter}">${shape(letter)} ${capitalize(word)}</b>`;
 }
 
-/** How often each value occurs, in the order of values.
- * @param {Header} header @param {(number | null)[]} values */
+/**
+ * How often each value occurs, in the order of values.
+ * @param {Header} header
+ * @param {(number | null)[]} values
+ */
 export function countValues(header, values) {
   const letters = values.map((value) => valueName(header, value));
   return [...new Set([...valueNames(header), 't', 'u'])]
@@ -72,8 +96,11 @@ export function countValues(header, values) {
     .filter(({ count }) => count > 0);
 }
 
-/** The same as an argument of a sentence, such as "A ×3 · B ×2".
- * @param {Header} header @param {(number | null)[]} values */
+/**
+ * The same as an argument of a sentence, such as "A ×3 · B ×2".
+ * @param {Header} header
+ * @param {(number | null)[]} values
+ */
 export function countsText(header, values) {
   const counts = countValues(header, values).map(({ letter, count }) =>
     countedValue(letter, formatNumber(count), markedValue(header, letter)),
@@ -106,14 +133,20 @@ export function coloredText(sentence) {
   );
 }
 
-/** A sentence about a key. If the sentence begins with the key, the key is shown as code.
- * @param {string} sentence @param {string | null} key */
+/**
+ * A sentence about a key. If the sentence begins with the key, the key is shown as code.
+ * @param {string} sentence
+ * @param {string | null} key
+ */
 export function withKeyAsCode(sentence, key) {
   if (!key || !sentence.startsWith(key) || !' :'.includes(sentence[key.length])) return sentence;
   return html`<code>${key}</code>${sentence.slice(key.length)}`;
 }
 
-/** @param {string} sentence @returns {string} */
+/**
+ * @param {string} sentence
+ * @returns {string}
+ */
 export function plainText(sentence) {
   return segments(sentence)
     .map((piece) => piece.text)

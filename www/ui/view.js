@@ -106,11 +106,17 @@ export const switchView = (choose) => (el, store, services) => {
   };
 };
 
-/** @param {View} view @param {State} state */
+/**
+ * @param {View} view
+ * @param {State} state
+ */
 const inputsOf = ({ reads }, state) =>
   reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
 
-/** Whether new elements would lose the reader's focus or scroll position. @param {Element} el */
+/**
+ * Whether new elements would lose the reader's focus or scroll position.
+ * @param {Element} el
+ */
 const isInUse = (el) =>
   el.contains(el.ownerDocument.activeElement) ||
   [...el.querySelectorAll('*')].some((child) => child.scrollTop > 0 || child.scrollLeft > 0);
@@ -147,7 +153,11 @@ export function paint(target, picture) {
   show(target, tree);
 }
 
-/** Fills a canvas with a picture. @param {HTMLCanvasElement} canvas @param {Picture} picture */
+/**
+ * Fills a canvas with a picture.
+ * @param {HTMLCanvasElement} canvas
+ * @param {Picture} picture
+ */
 export function paintCanvas(canvas, { size, draw }) {
   const context = canvas.getContext('2d');
   if (!context) return;
@@ -160,8 +170,11 @@ export function paintCanvas(canvas, { size, draw }) {
   draw(canvasPen(context, readPalette(getComputedStyle(canvas))));
 }
 
-/** Reads `data-node` or `data-message` under the pointer.
- * @param {Pick<Event, 'target'>} event @returns {Target | null} */
+/**
+ * Reads `data-node` or `data-message` under the pointer.
+ * @param {Pick<Event, 'target'>} event
+ * @returns {Target | null}
+ */
 export function selectionAt({ target }) {
   for (const kind of /** @type {const} */ (['node', 'message'])) {
     const id = /** @type {Element} */ (target)
@@ -172,8 +185,11 @@ export function selectionAt({ target }) {
   return null;
 }
 
-/** Selects what was clicked. A click on the button of the selection clears the selection.
- * @param {Store} store @param {Event} event */
+/**
+ * Selects what was clicked. A click on the button of the selection clears the selection.
+ * @param {Store} store
+ * @param {Event} event
+ */
 export function selectClicked(store, event) {
   const clicked = selectionAt(event);
   if (!clicked) return;
@@ -183,8 +199,11 @@ export function selectClicked(store, event) {
   store.dispatch({ type: 'select', target: isSelected && isButton ? null : clicked });
 }
 
-/** Highlights in all views what the pointer is over in this one.
- * @param {Host} host @param {(event: PointerEvent) => Target | null} [hitTest] */
+/**
+ * Highlights in all views what the pointer is over in this one.
+ * @param {Host} host
+ * @param {(event: PointerEvent) => Target | null} [hitTest]
+ */
 export function trackHover({ el, store, signal }, hitTest = selectionAt) {
   /** @param {Target | null} target */
   const hover = (target) => {
@@ -195,22 +214,33 @@ export function trackHover({ el, store, signal }, hitTest = selectionAt) {
   el.addEventListener('pointerleave', () => hover(null), { signal });
 }
 
-/** While the mouse is over a list, only the reader scrolls it. On a touch screen `:hover` stays
- * after a tap, so it does not count. @param {Element} el */
+/**
+ * While the mouse is over a list, only the reader scrolls it. On a touch screen `:hover` stays
+ * after a tap, so it does not count.
+ * @param {Element} el
+ */
 export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: coarse)').matches;
 
-/** @param {Event} event of an `input` or a `select` @returns {string} */
+/**
+ * @param {Event} event of an `input` or a `select`
+ * @returns {string}
+ */
 export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
 
-/** How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
- * frame cannot see by how much. @param {Window} view @returns {number} */
+/**
+ * How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
+ * frame cannot see by how much.
+ * @param {Window} view
+ * @returns {number}
+ */
 const pixelRatio = ({ devicePixelRatio, document }) =>
   devicePixelRatio * ('inDeck' in document.documentElement.dataset ? 2 : 1);
 
 /**
  * Calls a function when the resolution changes: the window moved to another screen, or the page was
  * zoomed.
- * @param {Pick<Window, 'devicePixelRatio' | 'matchMedia'>} view @param {() => void} changed
+ * @param {Pick<Window, 'devicePixelRatio' | 'matchMedia'>} view
+ * @param {() => void} changed
  * @returns {() => void} stops watching
  */
 export function watchPixelRatio(view, changed) {

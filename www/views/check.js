@@ -13,14 +13,21 @@ import { defineView } from '../ui/view.js';
 /** @import { Check } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** It is not announced, because it changes all the time. @param {Check} check */
+/**
+ * It is not announced, because it changes all the time.
+ * @param {Check} check
+ */
 export const progress = ({ isBusy, message, done }) =>
   isBusy
     ? html`<label class="check-progress small"><progress value=${done ?? nothing}></progress>
       ${message}</label>`
     : nothing;
 
-/** A green or a red line. @param {boolean} isGood @param {string} text */
+/**
+ * A green or a red line.
+ * @param {boolean} isGood
+ * @param {string} text
+ */
 export const resultLine = (isGood, text) =>
   html`<b class=${isGood ? 'check-held' : 'check-violated'}>${
     icons.verdict[isGood ? 'held' : 'violated']
@@ -34,7 +41,10 @@ function headline({ result, violation, runs, exhaustive }) {
     : t(`core-check.${result}`, { property, runs });
 }
 
-/** The line opens to say what was searched. @param {Check} check */
+/**
+ * The line opens to say what was searched.
+ * @param {Check} check
+ */
 export function result({ report, message }) {
   if (!report) return message;
   const { violation, model, exhaustive } = report;
@@ -44,7 +54,10 @@ export function result({ report, message }) {
     <p class="small">${notes.join(' ')}</p></details>`;
 }
 
-/** One button starts and stops, so that it keeps the focus. @type {Mount<Commands>} */
+/**
+ * One button starts and stops, so that it keeps the focus.
+ * @type {Mount<Commands>}
+ */
 export const mount = defineView(({ store }, { check, stopCheck }) => ({
   reads: ['check', 'preview', 'lesson', 'phase'],
   render(state) {

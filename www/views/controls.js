@@ -23,14 +23,21 @@ import { defineView, inputValue } from '../ui/view.js';
 
 /** @typedef {(control: Control, move: (position: string) => void) => unknown} Form */
 
-/** The buttons go to the next position. A typed number may be between two positions; if it is out
- * of range, it becomes the nearest one within it. @type {Form} */
+/**
+ * The buttons go to the next position. A typed number may be between two positions; if it is out
+ * of range, it becomes the nearest one within it.
+ * @type {Form}
+ */
 function stepper({ name, label, value, positions }, move) {
   const [least, most] = [Number(positions[0]), Number(positions.at(-1))];
   const within = (/** @type {number} */ number) => String(Math.min(Math.max(number, least), most));
   const less = positions.findLast((position) => +position < +value);
   const more = positions.find((position) => +position > +value);
-  /** A disabled button would lose the focus. @param {'less' | 'more'} way @param {string} [next] */
+  /**
+   * A disabled button would lose the focus.
+   * @param {'less' | 'more'} way
+   * @param {string} [next]
+   */
   const button = (way, next) => html`<button class="ghost" data-step=${way} tabindex="-1"
     aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!next}
     @click=${() => next && move(next)}
@@ -54,7 +61,10 @@ function select({ name, value, positions, textOf = String }, move) {
     >${options(all, value, textOf)}</select>`;
 }
 
-/** For a value between two positions, the knob stands at the lower one. @type {Form} */
+/**
+ * For a value between two positions, the knob stands at the lower one.
+ * @type {Form}
+ */
 function slider({ name, value, positions, textOf = String }, move) {
   const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
   return html`<span class="slider"><input id="control-${name}" type="range"
@@ -66,7 +76,10 @@ function slider({ name, value, positions, textOf = String }, move) {
 
 const FORMS = { stepper, select, slider };
 
-/** @param {State} state @param {Commands} commands */
+/**
+ * @param {State} state
+ * @param {Commands} commands
+ */
 function examples({ preview, scenario }, { openRun }) {
   const own = EXAMPLES.filter(({ algorithm }) => algorithm === preview?.valid?.algorithm);
   if (own.length === 0) return nothing;
@@ -82,8 +95,10 @@ function examples({ preview, scenario }, { openRun }) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
-  /** The positions that the reader chose, by control, until their runs are shown.
-   * @type {Map<string, string>} */
+  /**
+   * The positions that the reader chose, by control, until their runs are shown.
+   * @type {Map<string, string>}
+   */
   const chosen = new Map();
   /** How many changes have no run yet. */
   let pending = 0;
@@ -98,8 +113,11 @@ export const mount = defineView(({ store, update }, { commands }) => {
     update();
   }
 
-  /** The change is computed later, from the scenario that the changes before it have made.
-   * @param {Control} control @param {string} position */
+  /**
+   * The change is computed later, from the scenario that the changes before it have made.
+   * @param {Control} control
+   * @param {string} position
+   */
   function move({ name }, position) {
     const { family } = store.state();
     chosen.set(name, position);

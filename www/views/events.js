@@ -21,8 +21,12 @@ const OVERSCAN = 3;
 /** How many events one press of a button searches, so that the page never hangs. */
 const SEARCHED_MAX = 20_000;
 
-/** The height of the list, the rows to render, and the offset of the first one.
- * @param {number} length @param {number} scrollTop @param {number} viewport its height */
+/**
+ * The height of the list, the rows to render, and the offset of the first one.
+ * @param {number} length
+ * @param {number} scrollTop
+ * @param {number} viewport its height
+ */
 export function windowOf(length, scrollTop, viewport) {
   const height = Math.min(length * ROW_PX, HEIGHT_PX_MAX);
   const scale = height > viewport ? (length * ROW_PX - viewport) / (height - viewport) : 1;
@@ -34,7 +38,8 @@ export function windowOf(length, scrollTop, viewport) {
 
 /**
  * Searches forwards or backwards from an event, and continues at the other end.
- * @param {Run} run @param {string} query
+ * @param {Run} run
+ * @param {string} query
  * @param {{ from: number, step: 1 | -1, limit?: number }} options
  */
 export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
@@ -49,15 +54,23 @@ export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
   return { event: null, searched: count };
 }
 
-/** The match if the playhead is still there, or else the last event up to the playhead.
- * @param {Store} store @param {number | null} match */
+/**
+ * The match if the playhead is still there, or else the last event up to the playhead.
+ * @param {Store} store
+ * @param {number | null} match
+ */
 function currentEvent(store, match = null) {
   const [times, now] = [store.run()?.trace.events.time ?? [], store.state().now];
   return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
 }
 
-/** Goes to the next match. @param {Store} store @param {Search} last @param {1 | -1} step
- * @returns {Search} */
+/**
+ * Goes to the next match.
+ * @param {Store} store
+ * @param {Search} last
+ * @param {1 | -1} step
+ * @returns {Search}
+ */
 function continueSearch(store, last, step) {
   const run = store.run();
   if (!run) return last;
@@ -68,7 +81,11 @@ function continueSearch(store, last, step) {
   return { query: last.query, event, searched: skipped + searched };
 }
 
-/** @param {Store} store @param {Search} search @param {(search: Search) => void} onChange */
+/**
+ * @param {Store} store
+ * @param {Search} search
+ * @param {(search: Search) => void} onChange
+ */
 function searchBar(store, search, onChange) {
   const { event: id, searched } = search;
   const isComplete = searched >= (store.run()?.trace.events.length ?? 0);
@@ -90,7 +107,12 @@ function searchBar(store, search, onChange) {
   </form>`;
 }
 
-/** @param {Store} store @param {Run} run @param {number} event @param {number | null} match */
+/**
+ * @param {Store} store
+ * @param {Run} run
+ * @param {number} event
+ * @param {number | null} match
+ */
 function eventRow(store, run, event, match) {
   const current = currentEvent(store);
   const classes = [

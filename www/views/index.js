@@ -15,8 +15,11 @@ import * as story from './story/list.js';
 /** From left to right. Each has the name of the view with which it opens. */
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
-/** A view whose code is loaded when it is first opened.
- * @param {() => Promise<{ mount: FamilyView }>} load @returns {FamilyView} */
+/**
+ * A view whose code is loaded when it is first opened.
+ * @param {() => Promise<{ mount: FamilyView }>} load
+ * @returns {FamilyView}
+ */
 const lazy = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => render(null, el);
@@ -33,15 +36,19 @@ const lazy = (load) => (el, store, services) => {
 
 const spacetime = lazy(() => import('./spacetime/view.js'));
 
-/** @param {Pick<Store, 'run'>} store
- * @returns {FamilyView | null} the family's, if the run has one */
+/**
+ * @param {Pick<Store, 'run'>} store
+ * @returns {FamilyView | null} the family's, if the run has one
+ */
 export function ownDiagram(store) {
   const run = store.run();
   return run && run.family.diagram(run);
 }
 
-/** By their name in links (`?view=name`) and in the id of their title (`view-name`).
- * @type {Record<string, { tab: string, mount: FamilyView }>} */
+/**
+ * By their name in links (`?view=name`) and in the id of their title (`view-name`).
+ * @type {Record<string, { tab: string, mount: FamilyView }>}
+ */
 export const VIEWS = {
   story: { tab: 'story', mount: story.mount },
   details: { tab: 'details', mount: lazy(() => import('./details/view.js')) },
@@ -55,10 +62,15 @@ export const VIEWS = {
 /** What a link can name. */
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 
-/** The name of the view in the panel. A link may name the stage, or something unknown.
- * @param {Pick<State, 'view'>} state */
+/**
+ * The name of the view in the panel. A link may name the stage, or something unknown.
+ * @param {Pick<State, 'view'>} state
+ */
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
-/** @param {Pick<State, 'preview'>} state @param {string} name */
+/**
+ * @param {Pick<State, 'preview'>} state
+ * @param {string} name
+ */
 export const viewTitle = ({ preview }, name) =>
   tFor(preview?.valid ?? { family: '' }, `view-${name}`);

@@ -19,8 +19,9 @@ const FAILURES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 
 /**
  * The text of an error report. It says nothing about the reader.
- * @param {State} state @param {Notice} notice @param {string} agent the name and version of the
- * browser
+ * @param {State} state
+ * @param {Notice} notice
+ * @param {string} agent the name and version of the browser
  */
 export function reportOf({ scenario, opened, description }, notice, agent) {
   const asked = opened?.text ?? '';
@@ -33,12 +34,20 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
   ].join('\n');
 }
 
-/** @param {string} name @param {string} text @param {() => void} act */
+/**
+ * @param {string} name
+ * @param {string} text
+ * @param {() => void} act
+ */
 const action = (name, text, act) =>
   html`<button class="plain link" data-action=${name} @click=${act}>${text}</button>`;
 
-/** What the reader can do about a notice.
- * @param {Notice} notice @param {Store} store @param {Commands} commands */
+/**
+ * What the reader can do about a notice.
+ * @param {Notice} notice
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 function remedy(notice, store, { stopEngine, waitForEngine }) {
   if (notice.code === 'QUIET') {
     return html`${action('halt', t('notice-stop'), stopEngine)}

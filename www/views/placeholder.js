@@ -8,7 +8,10 @@ import { defineView } from '../ui/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @param {State} state @param {Commands} commands */
+/**
+ * @param {State} state
+ * @param {Commands} commands
+ */
 function progressBar({ progress }, commands) {
   const { sent = 0, expected = null } = progress ?? {};
   const id = expected ? 'narration-progress' : 'narration-progress.open';

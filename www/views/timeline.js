@@ -17,7 +17,10 @@ import { stepFrom } from './story/step.js';
 
 const PAGE_STEP = 0.1;
 
-/** Where the ticks of the run are on the slider. @param {Store} store */
+/**
+ * Where the ticks of the run are on the slider.
+ * @param {Store} store
+ */
 function scaleOf(store) {
   const state = store.state();
   const ticks = storyOf(state, store.run()).map(({ tick }) => Math.min(tick, state.ticks));
@@ -30,8 +33,10 @@ function timeText({ now, ticks: end }) {
   return t('timeline-slider.duration', { now: inMs(now), end: inMs(end) });
 }
 
-/** Places the labels so that they do not touch, and hides those without space.
- * @param {HTMLElement} el */
+/**
+ * Places the labels so that they do not touch, and hides those without space.
+ * @param {HTMLElement} el
+ */
 function positionLabels(el) {
   const line = el.querySelector('.labels');
   if (!line) return;
@@ -54,7 +59,10 @@ function positionLabels(el) {
   });
 }
 
-/** @param {Store} store @param {PointerEvent} event */
+/**
+ * @param {Store} store
+ * @param {PointerEvent} event
+ */
 function seekTo(store, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
@@ -62,7 +70,10 @@ function seekTo(store, event) {
   store.dispatch({ type: 'seek', now: scaleOf(store).moment(along) });
 }
 
-/** @param {State} state @param {Store} store */
+/**
+ * @param {State} state
+ * @param {Store} store
+ */
 function slider(state, store) {
   const run = store.run();
   const ready = state.phase === 'ready' && run;
@@ -105,13 +116,21 @@ function slider(state, store) {
   </div>`;
 }
 
-/** @param {string} label @param {unknown} icon @param {() => void} onClick @param {boolean} off */
+/**
+ * @param {string} label
+ * @param {unknown} icon
+ * @param {() => void} onClick
+ * @param {boolean} off
+ */
 function button(label, icon, onClick, off, extra = '') {
   return html`<button class="tool ${extra}" aria-label=${label} title=${label} ?disabled=${off}
     @click=${onClick}>${icon}</button>`;
 }
 
-/** @param {State} state @param {Store} store */
+/**
+ * @param {State} state
+ * @param {Store} store
+ */
 function controls(state, store) {
   const off = state.phase !== 'ready';
   const seek = (/** @type {number} */ tick) => () => store.dispatch({ type: 'seek', now: tick });
@@ -140,7 +159,10 @@ function controls(state, store) {
 }
 
 export const mount = defineView(({ el, store }) => {
-  /** The story whose numbers are in place. @type {unknown} */
+  /**
+   * The story whose numbers are in place.
+   * @type {unknown}
+   */
   let positionedFor;
   const observer = new ResizeObserver(() => positionLabels(el));
   const onUpdate = (/** @type {State} */ state) => {

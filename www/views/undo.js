@@ -9,8 +9,12 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @param {'undo' | 'redo'} action @param {boolean} enabled @param {() => void} onClick
- * @param {string} keys */
+/**
+ * @param {'undo' | 'redo'} action
+ * @param {boolean} enabled
+ * @param {() => void} onClick
+ * @param {string} keys
+ */
 function button(action, enabled, onClick, keys) {
   const label = t(`history-${action}`);
   return html`<button class="tool" data-action=${action} aria-label=${label} title=${label}

@@ -19,8 +19,12 @@ import { defineView } from '../ui/view.js';
 /** More badges with the same verdict become one, unless they are violated. */
 const ALIKE_MAX = 4;
 
-/** The core's reason, with the values as the stage shows them. A family may have its own words.
- * @param {Header} header @param {Violation} violation @returns {string} for `coloredText` */
+/**
+ * The core's reason, with the values as the stage shows them. A family may have its own words.
+ * @param {Header} header
+ * @param {Violation} violation
+ * @returns {string} for `coloredText`
+ */
 export function reasonText(header, violation) {
   const values = violation.values.map((text) => {
     const index = text === 't' && !header.program ? TAMPERED : header.values.indexOf(text);
@@ -32,13 +36,19 @@ export function reasonText(header, violation) {
   return t(own, { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) });
 }
 
-/** @param {PropertyInfo} property @returns {string} what it demands */
+/**
+ * @param {PropertyInfo} property
+ * @returns {string} what it demands
+ */
 export const definitionText = ({ name, kind, definition }) =>
   t(`property-${definition}`, { name, kind });
 
-/** A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
- * @param {Pick<Header, 'properties'>} subject @param {string} name of a property, or of an error
- * @param {Verdict} verdict */
+/**
+ * A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
+ * @param {Pick<Header, 'properties'>} subject
+ * @param {string} name of a property, or of an error
+ * @param {Verdict} verdict
+ */
 export function labelOf({ properties }, name, verdict) {
   const isPython = properties.find((one) => one.name === name)?.definition === 'python';
   const property = titleOfProperty(name);
@@ -48,8 +58,12 @@ export function labelOf({ properties }, name, verdict) {
   return t(has(own) ? own : 'verdict-violated', { property });
 }
 
-/** @param {PropertyInfo} property @param {Verdict} verdict @param {string} [reason]
- * @returns {Badge} */
+/**
+ * @param {PropertyInfo} property
+ * @param {Verdict} verdict
+ * @param {string} [reason]
+ * @returns {Badge}
+ */
 function badgeOf(property, verdict, reason = '') {
   const { name, definition } = property;
   const own = `property-${definition}.${verdict}`;
@@ -58,8 +72,12 @@ function badgeOf(property, verdict, reason = '') {
   return { name, verdict, label, help: sentences(definitionText(property), here) };
 }
 
-/** Where many badges are held, or many are open, one stands for them.
- * @param {Badge[]} all @param {'held' | 'open'} verdict @returns {Badge[]} */
+/**
+ * Where many badges are held, or many are open, one stands for them.
+ * @param {Badge[]} all
+ * @param {'held' | 'open'} verdict
+ * @returns {Badge[]}
+ */
 function joined(all, verdict) {
   const alike = all.filter((badge) => badge.verdict === verdict);
   if (alike.length <= ALIKE_MAX) return all;
@@ -71,8 +89,12 @@ function joined(all, verdict) {
   ];
 }
 
-/** One for each property of a run, and one for each error up to this tick.
- * @param {Run} run @param {number} tick @returns {Badge[]} */
+/**
+ * One for each property of a run, and one for each error up to this tick.
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {Badge[]}
+ */
 export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
@@ -80,7 +102,10 @@ export function badges(run, tick) {
     const { verdict, violation } = run.index.verdict(tick, property.name);
     return badgeOf(property, verdict, violation && plainText(reasonText(header, violation)));
   });
-  /** @param {string} name @param {string} help */
+  /**
+   * @param {string} name
+   * @param {string} help
+   */
   const addError = (name, help) =>
     all.push({ name, verdict: 'violated', label: labelOf(header, name, 'violated'), help });
   if (output?.error && hasCome(header, output.error, tick)) addError('error', failureText(run));
@@ -88,7 +113,10 @@ export function badges(run, tick) {
   return all;
 }
 
-/** @param {State} state @param {Run | null} run */
+/**
+ * @param {State} state
+ * @param {Run | null} run
+ */
 export function verdicts({ now, preview }, run) {
   const all = run
     ? badges(run, now)

@@ -32,12 +32,19 @@ import { definitionText, reasonText } from './verdicts.js';
 /** So many nodes are described to screen readers. */
 const DESCRIBED_MAX = 12;
 
-/** @param {Run} run @param {number} tick @returns {string | null} the first violated property */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {string | null} the first violated property
+ */
 export const violationIn = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
-/** Until a question is answered, the playhead may still be that of the step before.
- * @param {State} state @returns {World[]} */
+/**
+ * Until a question is answered, the playhead may still be that of the step before.
+ * @param {State} state
+ * @returns {World[]}
+ */
 function worldsOf(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
@@ -49,7 +56,10 @@ function worldsOf(state) {
   });
 }
 
-/** One verdict: a violation, or else that of the most important property. @param {World} world */
+/**
+ * One verdict: a violation, or else that of the most important property.
+ * @param {World} world
+ */
 function mainVerdict(world) {
   const { run, tick } = world;
   const { header } = run.trace;
@@ -67,7 +77,10 @@ function mainVerdict(world) {
     <span class="world-long">${why}</span></span></p>`;
 }
 
-/** @param {World} world @param {number} i */
+/**
+ * @param {World} world
+ * @param {number} i
+ */
 function card(world, i) {
   const { run, tick, label, scene } = world;
   const described = Math.min(run.trace.header.n, DESCRIBED_MAX);
@@ -84,10 +97,17 @@ function card(world, i) {
 export const mount = defineView(({ el, update, signal }) => {
   // On a narrow stage, the reader chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
-  /** The arrangement of each small stage, for its last size. @type {WeakMap<Run, Arrangement>} */
+  /**
+   * The arrangement of each small stage, for its last size.
+   * @type {WeakMap<Run, Arrangement>}
+   */
   const arrangements = new WeakMap();
 
-  /** @param {World} world @param {Size} size @returns {Picture['draw']} */
+  /**
+   * @param {World} world
+   * @param {Size} size
+   * @returns {Picture['draw']}
+   */
   function stageOf({ run, scene }, size) {
     const known = arrangements.get(run);
     const fits =

@@ -9,7 +9,11 @@ const SERIES_RUNS = 5000;
 /** How often progress is reported. Drawing it takes as long as many runs. */
 const PROGRESS_MS = 500;
 
-/** @template {any[]} A @param {(...args: A) => void} report @returns {(...args: A) => void} */
+/**
+ * @template {any[]} A
+ * @param {(...args: A) => void} report
+ * @returns {(...args: A) => void}
+ */
 function throttled(report) {
   let reported = -Infinity;
   return (...args) => {
@@ -21,7 +25,8 @@ function throttled(report) {
 
 /**
  * The random search. If it is stopped, it returns what it has found so far.
- * @param {Pick<Pool, 'run'>} pool @param {string} text a scenario with a fault model
+ * @param {Pick<Pool, 'run'>} pool
+ * @param {string} text a scenario with a fault model
  * @param {number} runs the most that are tried
  * @param {{ signal?: AbortSignal, onProgress?: (tried: number) => void }} [options]
  * @returns {Promise<SeriesResult>}
@@ -60,10 +65,11 @@ export async function runSearch(pool, text, runs, { signal, onProgress } = {}) {
 
 /**
  * The exhaustive search. It runs in one worker.
- * @param {Pick<Pool, 'run'>} pool @param {string} text a program with a fault model
+ * @param {Pick<Pool, 'run'>} pool
+ * @param {string} text a program with a fault model
  * @param {number} runs how many random ones were tried before
- * @param {{ signal?: AbortSignal, onProgress?: (states: number) => void }} [options]
- *   `states` are those of the system and of single nodes together
+ * @param {{ signal?: AbortSignal, onProgress?: (states: number) => void }} [options] `states` are
+ *   those of the system and of single nodes together
  * @returns {Promise<CheckReport>}
  */
 export async function runExhaustive(pool, text, runs, { signal, onProgress } = {}) {

@@ -27,13 +27,20 @@ export class Client extends SupervisedWorker {
     return this.#description;
   }
 
-  /** The meaning, the cost and the errors of a text.
-   * @param {string} text @param {boolean} [file] only a link must begin with `v=2` */
+  /**
+   * The meaning, the cost and the errors of a text.
+   * @param {string} text
+   * @param {boolean} [file] only a link must begin with `v=2`
+   */
   parse(text, file = false) {
     return this.request({ parse: { text, file } });
   }
 
-  /** @param {string} text @param {WorkOptions<Progress>} [options] @returns {Promise<RunAnswer>} */
+  /**
+   * @param {string} text
+   * @param {WorkOptions<Progress>} [options]
+   * @returns {Promise<RunAnswer>}
+   */
   run(text, options = {}) {
     return this.request({ run: { text } }, options);
   }

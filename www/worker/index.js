@@ -7,7 +7,10 @@ import { Client } from './client.js';
 
 /** @import { WorkerEnvironment } from './supervised-worker.js' */
 
-/** @param {string} packed @returns {Response} what a server would answer */
+/**
+ * @param {string} packed
+ * @returns {Response} what a server would answer
+ */
 function unpacked(packed) {
   const letters = atob(packed);
   const bytes = new Uint8Array(letters.length);
@@ -19,7 +22,10 @@ function unpacked(packed) {
 /** @type {Promise<WebAssembly.Module> | null} */
 let core = null;
 
-/** Compiles the core, once for all workers. @param {Document} page */
+/**
+ * Compiles the core, once for all workers.
+ * @param {Document} page
+ */
 function loadCore(page) {
   if (!core) {
     // embed.html holds the core, gzipped and as base64.
@@ -40,7 +46,10 @@ async function download(url) {
   return response;
 }
 
-/** @param {() => Promise<Response>} get @returns {Promise<WebAssembly.Module>} */
+/**
+ * @param {() => Promise<Response>} get
+ * @returns {Promise<WebAssembly.Module>}
+ */
 async function compile(get) {
   try {
     return await WebAssembly.compileStreaming(get());
@@ -52,8 +61,10 @@ async function compile(get) {
 
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
-/** The first worker starts at once, so that it is ready when the page has loaded.
- * @param {Window & typeof globalThis} scope */
+/**
+ * The first worker starts at once, so that it is ready when the page has loaded.
+ * @param {Window & typeof globalThis} scope
+ */
 export function startEngine(scope) {
   // With Trusted Types, the address of a script must come from a policy.
   const plain = { createScriptURL: (/** @type {string} */ url) => url };

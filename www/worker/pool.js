@@ -29,7 +29,10 @@ const REPLACED = ['CRASH', 'NO_START', 'SILENT'];
 const TRIES_MAX = 3;
 const WORKERS_MAX = 8;
 
-/** @param {{ hardwareConcurrency?: number }} machine @returns {number} how many workers to start */
+/**
+ * @param {{ hardwareConcurrency?: number }} machine
+ * @returns {number} how many workers to start
+ */
 export function workerCountFor({ hardwareConcurrency }) {
   return Math.min(Math.max(Math.floor(hardwareConcurrency || 1), 1), WORKERS_MAX);
 }
@@ -40,7 +43,10 @@ export class Pool {
   /** @type {Task[]} */
   #queue = [];
 
-  /** @param {WorkerEnvironment} environment @param {number} size how many workers */
+  /**
+   * @param {WorkerEnvironment} environment
+   * @param {number} size how many workers
+   */
   constructor(environment, size) {
     this.#free = Array.from({ length: size }, () => new SupervisedWorker(environment));
   }
@@ -91,7 +97,10 @@ export class Pool {
     }
   }
 
-  /** @param {SupervisedWorker} worker @param {Task} task */
+  /**
+   * @param {SupervisedWorker} worker
+   * @param {Task} task
+   */
   async #work(worker, task) {
     const { request, signal, onProgress } = task;
     try {
@@ -104,8 +113,11 @@ export class Pool {
     this.#schedule();
   }
 
-  /** Gives a task to another worker, unless the task itself caused the failure.
-   * @param {Task} task @param {unknown} cause */
+  /**
+   * Gives a task to another worker, unless the task itself caused the failure.
+   * @param {Task} task
+   * @param {unknown} cause
+   */
   #retry(task, cause) {
     task.tries += 1;
     const lost = cause instanceof EngineError && REPLACED.includes(cause.code);
@@ -115,6 +127,9 @@ export class Pool {
   }
 }
 
-/** @param {Task} task @param {string} message */
+/**
+ * @param {Task} task
+ * @param {string} message
+ */
 const failed = ({ request, tries }, message) =>
   `${JSON.stringify(request).slice(0, 200)} failed ${tries} times. ${message}`;

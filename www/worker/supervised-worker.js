@@ -67,8 +67,10 @@ export class SupervisedWorker {
   #isWatching = false;
   #silentSeconds = 0;
   #stalled = false;
-  /** Is called when a run or a search has reported nothing for 5 s, and when that is over.
-   * @type {(stalled: boolean) => void} */
+  /**
+   * Is called when a run or a search has reported nothing for 5 s, and when that is over.
+   * @type {(stalled: boolean) => void}
+   */
   onStall = () => {};
 
   /** @param {WorkerEnvironment} environment */
@@ -154,7 +156,10 @@ export class SupervisedWorker {
     if (error.code === 'E_MEMORY') this.#fail(error);
   }
 
-  /** Ends the worker, and every open request with it. @param {unknown} reason */
+  /**
+   * Ends the worker, and every open request with it.
+   * @param {unknown} reason
+   */
   #fail(reason) {
     const open = [...this.#pending.values()];
     this.#pending.clear();
@@ -180,7 +185,10 @@ export class SupervisedWorker {
     this.#environment.setTimer(() => this.#stopByForce(id), STOP_MS);
   }
 
-  /** Other requests are sent again, to the next worker. @param {number} id */
+  /**
+   * Other requests are sent again, to the next worker.
+   * @param {number} id
+   */
   #stopByForce(id) {
     if (!this.#pending.delete(id)) return;
     this.#terminate();

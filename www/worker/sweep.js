@@ -22,8 +22,12 @@
 /** The runs of a cell are divided into so many tasks. */
 const TASKS = 10;
 
-/** @param {Pick<Pool, 'run'>} pool @param {Sweep} sweep @param {SweepOptions} [options]
- * @returns {Promise<RunSet[]>} one for each cell */
+/**
+ * @param {Pick<Pool, 'run'>} pool
+ * @param {Sweep} sweep
+ * @param {SweepOptions} [options]
+ * @returns {Promise<RunSet[]>} one for each cell
+ */
 export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {}) {
   const { axes, fact, marked, runs } = sweep;
   /** @type {string[][]} */
@@ -32,7 +36,10 @@ export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {})
   let done = 0;
   const onAnswer = () => onProgress?.(++done / (TASKS * cells.length));
 
-  /** @param {string} text @param {number} index */
+  /**
+   * @param {string} text
+   * @param {number} index
+   */
   async function runCell(text, index) {
     const tasks = Array.from({ length: TASKS }, (_, task) => ({
       sample: { text, fact, from: start(task), to: start(task + 1) },

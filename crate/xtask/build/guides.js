@@ -15,10 +15,16 @@ const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'LICENSE'];
 /** @typedef {{ name: string, title: string, about: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Group */
 
-/** @param {string} path @returns {string} */
+/**
+ * @param {string} path
+ * @returns {string}
+ */
 const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
 
-/** @param {string} text @returns {string} */
+/**
+ * @param {string} text
+ * @returns {string}
+ */
 const toHtml = (text) =>
   micromark(text, {
     allowDangerousHtml: true,
@@ -26,16 +32,20 @@ const toHtml = (text) =>
     htmlExtensions: [gfmTableHtml()],
   });
 
-/** The id of a heading, made as GitHub makes it, so that a link to it works in both places.
- * @param {string} title */
+/**
+ * The id of a heading, made as GitHub makes it, so that a link to it works in both places.
+ * @param {string} title
+ */
 export const idOf = (title) =>
   title
     .toLowerCase()
     .replace(/[^\w\s-]/g, '')
     .replace(/\s/g, '-');
 
-/** The list of README.md: each heading of the third level, with the guides below it.
- * @returns {Group[]} */
+/**
+ * The list of README.md: each heading of the third level, with the guides below it.
+ * @returns {Group[]}
+ */
 export const groupsOfGuides = () =>
   [...read('README.md').matchAll(/^### (.*)\n([^#]*)/gm)].map(([, heading, list]) => ({
     heading,
@@ -44,7 +54,10 @@ export const groupsOfGuides = () =>
     ),
   }));
 
-/** @param {string} name @returns {string} as HTML */
+/**
+ * @param {string} name
+ * @returns {string} as HTML
+ */
 const guide = (name) =>
   toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
@@ -54,7 +67,11 @@ const guide = (name) =>
       return `<${tag} id="${id}">${title}</${tag}>`;
     });
 
-/** @param {Group[]} groups @param {string} tag of each list @param {(entry: Entry) => string} item */
+/**
+ * @param {Group[]} groups
+ * @param {string} tag of each list
+ * @param {(entry: Entry) => string} item
+ */
 const lists = (groups, tag, item) =>
   groups
     .map(
@@ -63,7 +80,12 @@ const lists = (groups, tag, item) =>
     )
     .join('\n');
 
-/** @param {Group[]} groups @param {string} title @param {string} body @param {string} [here] */
+/**
+ * @param {Group[]} groups
+ * @param {string} title
+ * @param {string} body
+ * @param {string} [here]
+ */
 const page = (groups, title, body, here) => `<!doctype html>
 <html lang="en">
 <head>

@@ -28,8 +28,10 @@ function params() {
   return `[${[...new Set(rows)]}]`;
 }
 
-/** The scenarios of content/examples and of the library, each with its algorithm and family.
- * @param {ReturnType<typeof algorithm>[]} library */
+/**
+ * The scenarios of content/examples and of the library, each with its algorithm and family.
+ * @param {ReturnType<typeof algorithm>[]} library
+ */
 function examples(library) {
   const folder = new URL('content/examples/', WWW);
   const files = readdirSync(folder)

@@ -20,7 +20,10 @@ const OUTSIDE = [
   /^\s*<p id="not-started".*\n/gm,
 ];
 
-/** @param {string} text @param {(hex: string) => string} escape of a character beyond ASCII */
+/**
+ * @param {string} text
+ * @param {(hex: string) => string} escape of a character beyond ASCII
+ */
 const inAscii = (text, escape) =>
   text.replace(/\P{ASCII}/gu, (one) => escape(Number(one.codePointAt(0)).toString(16)));
 
@@ -30,7 +33,10 @@ const asciiScript = (/** @type {string} */ code) =>
   inAscii(code, (hex) => (hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`));
 const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${hex} `);
 
-/** @param {string} code @returns {string} the same, without what would end a script element */
+/**
+ * @param {string} code
+ * @returns {string} the same, without what would end a script element
+ */
 const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
 
 /**
@@ -54,8 +60,11 @@ function together(page, { script, style }) {
     .replace('</body>', () => body);
 }
 
-/** @param {Rolldown.OutputBundle} bundle @param {string} ending
- * @returns {string | Uint8Array} what the only file with this ending holds */
+/**
+ * @param {Rolldown.OutputBundle} bundle
+ * @param {string} ending
+ * @returns {string | Uint8Array} what the only file with this ending holds
+ */
 function contents(bundle, ending) {
   const [file, ...more] = Object.values(bundle).filter(({ fileName }) => fileName.endsWith(ending));
   if (!file || more.length > 0) {
@@ -64,7 +73,10 @@ function contents(bundle, ending) {
   return file.type === 'chunk' ? file.code : file.source;
 }
 
-/** @param {string} fileName of the one file @returns {Plugin} */
+/**
+ * @param {string} fileName of the one file
+ * @returns {Plugin}
+ */
 export const oneFile = (fileName) => ({
   name: 'bivouac-one-file',
   enforce: 'post',

@@ -21,13 +21,17 @@ const PAGE = [
   TRUSTED,
 ].join('; ');
 
-/** @param {string} text @returns {string} the source expression that allows exactly this text */
+/**
+ * @param {string} text
+ * @returns {string} the source expression that allows exactly this text
+ */
 const hashOf = (text) => `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
 
 /**
  * For the page in one file. It does not use 'self', because in a sandboxed frame WebKit would then
  * block the page's own script.
- * @param {string} script the only one that may run @param {string} style the only style sheet
+ * @param {string} script the only one that may run
+ * @param {string} style the only style sheet
  */
 export const embedPolicy = (script, style) =>
   [
@@ -44,16 +48,22 @@ export const embedPolicy = (script, style) =>
 
 const CHARSET = '<meta charset="utf-8">';
 
-/** @param {string} html @param {string} policy
- * @returns {string} with the policy before everything that it governs */
+/**
+ * @param {string} html
+ * @param {string} policy
+ * @returns {string} with the policy before everything that it governs
+ */
 export function guarded(html, policy) {
   if (!html.includes(CHARSET)) throw new Error('the page does not begin with its charset');
   const tag = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   return html.replace(CHARSET, `${CHARSET}\n  ${tag}`);
 }
 
-/** The Vite plugin that writes the policy into the built page. Vite's server adds scripts that the
- * policy would stop, so the page has no policy there. @type {import('vite').Plugin} */
+/**
+ * The Vite plugin that writes the policy into the built page. Vite's server adds scripts that the
+ * policy would stop, so the page has no policy there.
+ * @type {import('vite').Plugin}
+ */
 export const pagePolicy = {
   name: 'bivouac-page-policy',
   apply: 'build',

@@ -19,7 +19,10 @@ const mode = (/** @type {number} */ bits) => ({ os: UNIX, attrs: (0o100000 | bit
 /** @type {{ version: string }} */
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 
-/** @param {string} name @param {Record<string, string>} files paths by their name in the archive */
+/**
+ * @param {string} name
+ * @param {Record<string, string>} files paths by their name in the archive
+ */
 function zip(name, files, bits = 0o644) {
   const entries = Object.keys(files)
     .sort()
@@ -27,7 +30,10 @@ function zip(name, files, bits = 0o644) {
   writeFileSync(join(FOLDER, name), zipSync(Object.fromEntries(entries)));
 }
 
-/** Every file below a folder, by its path from there. @param {string} folder */
+/**
+ * Every file below a folder, by its path from there.
+ * @param {string} folder
+ */
 function below(folder) {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
   const paths = entries
@@ -45,7 +51,10 @@ function notes() {
   return `# Bivouac ${version}\n${part.slice(part.indexOf('\n'))}`;
 }
 
-/** @param {string} name of a file in the folder @returns {string} its line, as of sha256sum */
+/**
+ * @param {string} name of a file in the folder
+ * @returns {string} its line, as of sha256sum
+ */
 function checksum(name) {
   const hash = createHash('sha256').update(readFileSync(join(FOLDER, name)));
   return `${hash.digest('hex')}  ${name}\n`;

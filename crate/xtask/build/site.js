@@ -11,7 +11,10 @@ import { embed, page, worker } from './vite.config.js';
 const WWW = new URL('../../../www/', import.meta.url);
 const [, , folder] = process.argv;
 
-/** @param {import('vite').UserConfig} config @param {URL} into */
+/**
+ * @param {import('vite').UserConfig} config
+ * @param {URL} into
+ */
 async function bundle(config, into) {
   const outDir = fileURLToPath(into);
   await build({

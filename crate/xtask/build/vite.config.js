@@ -21,12 +21,16 @@ const withoutFonts = {
   Once: (sheet) => void sheet.walkAtRules('font-face', (rule) => void rule.remove()),
 };
 
-/** What the two forms of the page share. All its paths are relative, so it runs at any address.
- * @type {UserConfig} */
+/**
+ * What the two forms of the page share. All its paths are relative, so it runs at any address.
+ * @type {UserConfig}
+ */
 const shared = { root, base: './', resolve, css: { postcss: { plugins: [withoutFonts] } } };
 
-/** Preloads the chunks that main.js imports, so that the browser downloads them in parallel.
- * @type {import('vite').Plugin} */
+/**
+ * Preloads the chunks that main.js imports, so that the browser downloads them in parallel.
+ * @type {import('vite').Plugin}
+ */
 const preloadPage = {
   name: 'bivouac-preload-page',
   transformIndexHtml: {
@@ -44,7 +48,10 @@ const preloadPage = {
   },
 };
 
-/** The page in many files. @type {UserConfig} */
+/**
+ * The page in many files.
+ * @type {UserConfig}
+ */
 export const page = {
   ...shared,
   plugins: [catalogs, preloadPage, pagePolicy],
@@ -72,7 +79,10 @@ export const page = {
   },
 };
 
-/** The same page in one file, embed.html. @type {UserConfig} */
+/**
+ * The same page in one file, embed.html.
+ * @type {UserConfig}
+ */
 export const embed = {
   ...shared,
   plugins: [catalogs, oneFile('embed.html')],
@@ -87,7 +97,10 @@ export const embed = {
   },
 };
 
-/** The worker as one script that is no module. @type {UserConfig} */
+/**
+ * The worker as one script that is no module.
+ * @type {UserConfig}
+ */
 export const worker = {
   root,
   build: {

@@ -4,7 +4,10 @@
 const [n, m, runs] = process.argv.slice(2).map(Number);
 
 /**
- * @param {number} relays @param {number} sender @param {number} value @param {number[]} others
+ * @param {number} relays
+ * @param {number} sender
+ * @param {number} value
+ * @param {number[]} others
  * @returns {number[]} what each of the others takes for the sender's value
  */
 function oral(relays, sender, value, others) {

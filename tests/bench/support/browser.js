@@ -13,6 +13,9 @@ export async function inBrowser(work) {
   await work(browser).finally(() => browser.close());
 }
 
-/** A page with an empty cache. @param {Browser} browser */
+/**
+ * A page with an empty cache.
+ * @param {Browser} browser
+ */
 export const newPage = (browser) =>
   browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });

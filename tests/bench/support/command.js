@@ -6,8 +6,10 @@ import { spawnSync } from 'node:child_process';
 export const BIVOUAC = process.env.BIVOUAC ?? 'target/release/bivouac';
 export const PYTHON = process.env.PEERS_PYTHON ?? 'python3';
 
-/** @param {string[]} command
- * @returns what it printed, its wall time and processor time in ms, and its peak resident memory */
+/**
+ * @param {string[]} command
+ * @returns what it printed, its wall time and processor time in ms, and its peak resident memory
+ */
 export function timed(...command) {
   // GNU time knows only hundredths of a second, and bash nothing about memory.
   const script = 'TIMEFORMAT="%R %U %S"; time command time --format %M "$@"';
@@ -32,8 +34,12 @@ export function run(...scenario) {
   return { ...result, report: JSON.parse(result.printed) };
 }
 
-/** @param {string} scenario @param {number} seeds @param {number} [threads]
- * @returns also the columns of its table, and the mean number of messages in a run */
+/**
+ * @param {string} scenario
+ * @param {number} seeds
+ * @param {number} [threads]
+ * @returns also the columns of its table, and the mean number of messages in a run
+ */
 export function sweep(scenario, seeds, threads = 1) {
   const result = timed(BIVOUAC, 'sweep', scenario, `--seeds=${seeds}`, `--threads=${threads}`);
   const [names, values] = result.printed.split('\n').map((line) => line.split(','));

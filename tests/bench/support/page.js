@@ -20,7 +20,10 @@ const growth = all.filter((row) => row.table === 'growth');
 const waits = all.filter((row) => row.table === 'page');
 const ratios = all.filter((row) => row.table === 'ratios');
 
-/** @param {number} number @param {number} [digits] */
+/**
+ * @param {number} number
+ * @param {number} [digits]
+ */
 const short = (number, digits = 3) =>
   number.toLocaleString('en', { maximumSignificantDigits: digits });
 /** @param {number} ms */
@@ -33,7 +36,10 @@ const factor = ({ ours, theirs }) =>
   ours > theirs ? `${short(ours / theirs, 2)} × slower` : `${short(theirs / ours, 2)} × faster`;
 /** @param {string[][]} rows */
 const lines = (rows) => rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
-/** @param {string} program @returns {string} its name and version */
+/**
+ * @param {string} program
+ * @returns {string} its name and version
+ */
 const version = (program) =>
   execFileSync(program, ['--version'], { encoding: 'utf8' }).split(' ', 2).join(' ').trim();
 

@@ -18,7 +18,10 @@ export const [FRAME, CLICK, WAIT] = [17, 100, 1000];
  * @typedef {{ ms: number, megabytes: number }} Cost
  */
 
-/** @param {number[]} numbers @param {number} share */
+/**
+ * @param {number[]} numbers
+ * @param {number} share
+ */
 export function quantile(numbers, share) {
   if (numbers.length === 0) throw new Error('nothing was measured');
   const sorted = [...numbers].sort((one, other) => one - other);
@@ -30,7 +33,9 @@ export const median = (numbers) => quantile(numbers, 0.5);
 
 /**
  * Measures several things in turns, so that other programs on the machine slow all of them.
- * @template T @param {(() => T | Promise<T>)[]} ways @param {number} rounds
+ * @template T
+ * @param {(() => T | Promise<T>)[]} ways
+ * @param {number} rounds
  * @returns {Promise<T[][]>} for each way, the result of each round
  */
 export async function inTurns(ways, rounds) {
@@ -41,7 +46,10 @@ export async function inTurns(ways, rounds) {
   return results;
 }
 
-/** The median time of each way, in turns. @param {(() => number)[]} ways */
+/**
+ * The median time of each way, in turns.
+ * @param {(() => number)[]} ways
+ */
 export const race = async (...ways) => (await inTurns(ways, 5)).map(median);
 
 /** @param {Row} row */

@@ -1,6 +1,9 @@
 // Finds the texts of a page that lie on each other, or are cut off.
 
-/** Runs in the page. @returns {string[]} what lies on what, and what is cut off */
+/**
+ * Runs in the page.
+ * @returns {string[]} what lies on what, and what is cut off
+ */
 export function troubles() {
   /** @typedef {{ text: string, node: Text, box: DOMRect }} Line */
   /** @type {Line[]} */
@@ -9,7 +12,10 @@ export function troubles() {
   const found = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const area = (/** @type {DOMRect} */ { width, height }) => width * height;
-  /** @param {DOMRect} a @param {DOMRect} b */
+  /**
+   * @param {DOMRect} a
+   * @param {DOMRect} b
+   */
   function shared(a, b) {
     const [x, y] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
     return new DOMRect(

@@ -13,7 +13,10 @@ const PAUSE_MS = 110;
 /** @param {Page} page */
 const isFirefox = (page) => page.context().browser()?.browserType().name() === 'firefox';
 
-/** Call this before the page opens. @param {Page} page */
+/**
+ * Call this before the page opens.
+ * @param {Page} page
+ */
 export async function watchSaves(page) {
   if (!isFirefox(page)) return;
   await page.addInitScript(() => {
@@ -35,7 +38,11 @@ export async function watchSaves(page) {
   });
 }
 
-/** @param {Page} page @param {() => Promise<void>} press @returns {Promise<File>} */
+/**
+ * @param {Page} page
+ * @param {() => Promise<void>} press
+ * @returns {Promise<File>}
+ */
 async function caught(page, press) {
   await page.evaluate(() => Object.assign(window, { saved: null }));
   await press();
@@ -44,8 +51,12 @@ async function caught(page, press) {
   return { name, bytes: Buffer.from(address.split(',')[1] ?? '', 'base64') };
 }
 
-/** The file that the page saves after a click. @param {Page} page
- * @param {() => Promise<void>} press @returns {Promise<File>} */
+/**
+ * The file that the page saves after a click.
+ * @param {Page} page
+ * @param {() => Promise<void>} press
+ * @returns {Promise<File>}
+ */
 export async function saved(page, press) {
   if (isFirefox(page)) return caught(page, press);
   await page.waitForTimeout(PAUSE_MS);

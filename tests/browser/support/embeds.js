@@ -10,14 +10,23 @@ export const FOUR = 'v=2&alg=om&n=4&t=2&rule=flat&tie=first';
 /** The stored digest of that run. */
 export const FOUR_DIGEST = goldens().find(({ name }) => name === 'notebook-4-2')?.digest ?? '';
 
-/** @param {string} name of a file of the built site @returns {string} its address on the disk */
+/**
+ * @param {string} name of a file of the built site
+ * @returns {string} its address on the disk
+ */
 export const fileOf = (name) => new URL(`../../../dist/${name}`, import.meta.url).href;
 
-/** A frame that may only run scripts. @param {string} address */
+/**
+ * A frame that may only run scripts.
+ * @param {string} address
+ */
 export const sandbox = (address) =>
   `<iframe sandbox="allow-scripts" width="1200" height="680" src="${escapeXml(address)}"></iframe>`;
 
-/** A frame that contains the page, as in a notebook. @param {string} request query and fragment */
+/**
+ * A frame that contains the page, as in a notebook.
+ * @param {string} request query and fragment
+ */
 export const srcdoc = (request) =>
   `<iframe sandbox="allow-scripts" width="720" height="480" name="${escapeXml(request)}"
     srcdoc="${escapeXml(readFileSync(new URL(fileOf('embed.html')), 'utf8'))}"></iframe>`;

@@ -4,7 +4,10 @@ import { expect } from '@playwright/test';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
-/** @param {Page | FrameLocator} page @param {string} name of an algorithm in links */
+/**
+ * @param {Page | FrameLocator} page
+ * @param {string} name of an algorithm in links
+ */
 export async function openAlgorithm(page, name) {
   const button = page.locator(`[data-algorithm=${name}]`);
   await button.waitFor({ state: 'attached' });
@@ -13,14 +16,20 @@ export async function openAlgorithm(page, name) {
   await expect(button).toHaveAttribute('aria-current', 'true');
 }
 
-/** @param {Page} page @param {string} name of an example of the algorithm that is shown */
+/**
+ * @param {Page} page
+ * @param {string} name of an example of the algorithm that is shown
+ */
 export async function openExample(page, name) {
   await page.locator('[data-action=examples]').click();
   await page.locator(`[data-example=${name}]`).click();
 }
 
-/** Types into fields of All settings, and runs the result.
- * @param {Page} page @param {Record<string, string>} values by key */
+/**
+ * Types into fields of All settings, and runs the result.
+ * @param {Page} page
+ * @param {Record<string, string>} values by key
+ */
 export async function runSettings(page, values) {
   await page.locator('[data-action=settings]').click();
   for (const [key, value] of Object.entries(values)) await page.fill(`#field-${key}`, value);
@@ -28,11 +37,18 @@ export async function runSettings(page, values) {
   await expect(page.locator('#dialog')).toBeHidden();
 }
 
-/** @param {Page} page @param {'qr' | 'export' | 'embed'} part */
+/**
+ * @param {Page} page
+ * @param {'qr' | 'export' | 'embed'} part
+ */
 export async function openShare(page, part) {
   await page.locator('[data-action=share]').click();
   await page.locator(`[data-action=${part}]`).click();
 }
 
-/** Waits until the address has a setting. @param {Page} page @param {string} pair such as `n=4` */
+/**
+ * Waits until the address has a setting.
+ * @param {Page} page
+ * @param {string} pair such as `n=4`
+ */
 export const addressHas = (page, pair) => expect(page).toHaveURL(new RegExp(`[#&]${pair}(&|$)`));

@@ -6,11 +6,15 @@ import { parse, run } from '../../page/support/core.js';
 import { REFUSED, goldens, programs } from '../../page/support/scenarios.js';
 import { sampleOf } from '../../page/support/long.js';
 
-/** @typedef {{ name: string, text: string, codes: string, digest: string }} Step what the page
- *   must say of a link, and the digest of what it runs, empty where it runs nothing */
+/**
+ * @typedef {{ name: string, text: string, codes: string, digest: string }} Step what the page must
+ *   say of a link, and the digest of what it runs, empty where it runs nothing
+ */
 
-/** The page shows the cost of a run apart from its notices.
- * @param {string[]} codes */
+/**
+ * The page shows the cost of a run apart from its notices.
+ * @param {string[]} codes
+ */
 const shown = (codes) =>
   codes
     .filter((code) => code !== 'E_COST')
@@ -36,7 +40,10 @@ export function steps() {
   });
 }
 
-/** The scenarios that the page ships, and some programs. @returns {Step[]} */
+/**
+ * The scenarios that the page ships, and some programs.
+ * @returns {Step[]}
+ */
 export const goldenLinks = () =>
   [...goldens(), ...programs().filter((_, i) => i % 307 === 0)].map(
     ({ name, digest, scenario }) => {
@@ -106,9 +113,11 @@ export function programGroups() {
   );
 }
 
-/** Runs in hosts/empty.html. It calls the core directly: drawing thousands of runs takes long.
+/**
+ * Runs in hosts/empty.html. It calls the core directly: drawing thousands of runs takes long.
  * @param {{ scenario: string, digest: string }[]} runs
- * @returns {Promise<string[]>} the scenarios that have another digest in this browser */
+ * @returns {Promise<string[]>} the scenarios that have another digest in this browser
+ */
 export async function otherDigests(runs) {
   const core = await import(new URL('bivouac_wasm.js', location.href).href);
   await core.default({ module_or_path: 'bivouac_wasm_bg.wasm' });

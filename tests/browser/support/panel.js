@@ -4,7 +4,10 @@ import { VIEWS } from '../../../www/views/index.js';
 
 /** @import { Page } from '@playwright/test' */
 
-/** @param {Page} page @param {string} name */
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
 export async function openView(page, name) {
   const { tab } = VIEWS[name];
   await page.locator(`#tab-${tab}`).click();
@@ -18,7 +21,10 @@ export async function openView(page, name) {
     .waitFor({ state: 'attached' });
 }
 
-/** Opens each view of the panel, and yields its name. @param {Page} page */
+/**
+ * Opens each view of the panel, and yields its name.
+ * @param {Page} page
+ */
 export async function* eachView(page) {
   for (const name of Object.keys(VIEWS)) {
     await openView(page, name);

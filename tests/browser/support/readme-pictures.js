@@ -15,8 +15,10 @@ const PREVIEW = 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=154ms';
 /** How long the page may need to finish its transitions. */
 const SETTLE_MS = 1000;
 
-/** What a reader does after the link has opened.
- * @type {Record<string, (page: Page) => Promise<unknown>>} */
+/**
+ * What a reader does after the link has opened.
+ * @type {Record<string, (page: Page) => Promise<unknown>>}
+ */
 const STEPS = {
   async raft(page) {
     const position = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes')[0]);
@@ -31,8 +33,12 @@ const STEPS = {
 const site = await serve();
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 
-/** @param {string} file @param {string} link @param {{ width: number, height: number }} viewport
- * @param {(page: Page) => Promise<unknown>} [steps] */
+/**
+ * @param {string} file
+ * @param {string} link
+ * @param {{ width: number, height: number }} viewport
+ * @param {(page: Page) => Promise<unknown>} [steps]
+ */
 async function take(file, link, viewport, steps) {
   const page = await browser.newPage({ viewport, locale: 'en-US' });
   await page.goto(site.url + link);

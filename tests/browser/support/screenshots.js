@@ -30,7 +30,10 @@ const RUNS = [
 ];
 /** @type {Record<string, number>} */
 const MOMENTS = { start: 0, flight: 0.42, end: 1 };
-/** How each dialog opens. @type {Record<string, (page: Page) => Promise<unknown>>} */
+/**
+ * How each dialog opens.
+ * @type {Record<string, (page: Page) => Promise<unknown>>}
+ */
 const DIALOGS = {
   examples: (page) => page.locator('[data-action=examples]').click(),
   keys: (page) => page.keyboard.press('?'),
@@ -44,8 +47,10 @@ const DIALOGS = {
   },
 };
 
-/** States that take some steps to reach: a scenario, and the steps.
- * @type {Record<string, { run: string, go: (page: Page) => Promise<unknown> }>} */
+/**
+ * States that take some steps to reach: a scenario, and the steps.
+ * @type {Record<string, { run: string, go: (page: Page) => Promise<unknown> }>}
+ */
 const SCENES = {
   general: { run: 'notebook-4-2', go: (page) => choose(page, 3, 0.2) },
   message: {
@@ -78,8 +83,12 @@ const FRAMED = ['notebook-4-2', 'neighbours-cell', 'crash-gossip', 'double-spend
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** Selects a camp with the keyboard, at a moment. @param {Page} page @param {number} node
- * @param {number} share */
+/**
+ * Selects a camp with the keyboard, at a moment.
+ * @param {Page} page
+ * @param {number} node
+ * @param {number} share
+ */
 async function choose(page, node, share) {
   await seek(page, share);
   await page.locator('#stage canvas').focus();
@@ -91,20 +100,30 @@ const wanted = process.argv.slice(2);
 /** @param {string} name */
 const isCurrent = (name) => wanted.length === 0 || wanted.some((word) => name.includes(word));
 
-/** @param {Page} page @param {string} name */
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
 async function take(page, name) {
   await page.waitForTimeout(250);
   await page.screenshot({ path: new URL(`${name}.png`, OUT).pathname });
 }
 
-/** @param {Page} page @param {string} url @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} url
+ * @param {string} text
+ */
 async function open(page, url, text) {
   await page.goto('about:blank');
   await page.goto(`${url}#${text}`);
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 }
 
-/** @param {Page} page @param {number} share of the whole run */
+/**
+ * @param {Page} page
+ * @param {number} share of the whole run
+ */
 async function seek(page, share) {
   const slider = page.locator('[role=slider]');
   if (share >= 1) await page.keyboard.press('End');
@@ -116,8 +135,14 @@ async function seek(page, share) {
   await page.evaluate(() => window.scrollTo(0, 0));
 }
 
-/** The stage at three moments, then every tab at one. @param {Page} page @param {string} url
- * @param {string} run @param {string} text @param {string} look */
+/**
+ * The stage at three moments, then every tab at one.
+ * @param {Page} page
+ * @param {string} url
+ * @param {string} run
+ * @param {string} text
+ * @param {string} look
+ */
 async function views(page, url, run, text, look) {
   for (const [moment, share] of Object.entries(MOMENTS)) {
     const name = `${run}-${moment}-${look}`;
@@ -135,7 +160,12 @@ async function views(page, url, run, text, look) {
   }
 }
 
-/** @param {Page} page @param {string} url @param {string} text @param {string} look */
+/**
+ * @param {Page} page
+ * @param {string} url
+ * @param {string} text
+ * @param {string} look
+ */
 async function dialogs(page, url, text, look) {
   for (const [dialog, come] of Object.entries(DIALOGS)) {
     const name = `dialog-${dialog}-${look}`;
@@ -150,8 +180,12 @@ async function dialogs(page, url, text, look) {
   }
 }
 
-/** @param {Page} page @param {string} url @param {Map<string, string>} texts
- * @param {string} look */
+/**
+ * @param {Page} page
+ * @param {string} url
+ * @param {Map<string, string>} texts
+ * @param {string} look
+ */
 async function scenes(page, url, texts, look) {
   for (const [scene, { run, go }] of Object.entries(SCENES)) {
     const name = `scene-${scene}-${look}`;
@@ -162,8 +196,13 @@ async function scenes(page, url, texts, look) {
   }
 }
 
-/** The page in a frame. @param {Page} page @param {string} url
- * @param {Map<string, string>} texts @param {string} scheme */
+/**
+ * The page in a frame.
+ * @param {Page} page
+ * @param {string} url
+ * @param {Map<string, string>} texts
+ * @param {string} scheme
+ */
 async function frames(page, url, texts, scheme) {
   for (const [frame, [width, height]] of Object.entries(FRAMES)) {
     for (const run of FRAMED) {

@@ -14,7 +14,10 @@ const CORE = new URL('../../../www/pkg/', import.meta.url);
 /** @type {Record<string, string>} */
 const TYPES = { html: 'text/html', js: 'text/javascript', wasm: 'application/wasm' };
 
-/** Adds pages that only tests need, and the core for them. @returns {Plugin} */
+/**
+ * Adds pages that only tests need, and the core for them.
+ * @returns {Plugin}
+ */
 function hosts() {
   return {
     name: 'bivouac-test-hosts',
@@ -29,13 +32,19 @@ function hosts() {
   };
 }
 
-/** @param {string} path @returns {string} where Cargo has built it */
+/**
+ * @param {string} path
+ * @returns {string} where Cargo has built it
+ */
 export const built = (path) => resolve(root, '..', process.env.CARGO_TARGET_DIR ?? 'target', path);
 
 /** A core that fails when a scenario asks for it, as `cargo xtask test` builds it. */
 export const sabotaged = () => readFileSync(built('sabotage/bivouac_wasm_bg.wasm'));
 
-/** Vite would compress the core again for each page that a test opens. @type {Plugin} */
+/**
+ * Vite would compress the core again for each page that a test opens.
+ * @type {Plugin}
+ */
 const uncompressed = {
   name: 'bivouac-uncompressed',
   configurePreviewServer({ middlewares }) {
@@ -46,8 +55,11 @@ const uncompressed = {
   },
 };
 
-/** Answers every request for the core with another one.
- * @param {Buffer} core @returns {Plugin} */
+/**
+ * Answers every request for the core with another one.
+ * @param {Buffer} core
+ * @returns {Plugin}
+ */
 const exchange = (core) => ({
   name: 'exchange-core',
   configurePreviewServer({ middlewares }) {
@@ -59,10 +71,11 @@ const exchange = (core) => ({
   },
 });
 
-/** @param {{ port?: number, core?: Buffer, folder?: string,
- *   plugins?: Plugin[] }} [how]
- * with another core than the site's own, or another site
- * @returns {Promise<{ url: string, close: () => Promise<void> }>} */
+/**
+ * @param {{ port?: number, core?: Buffer, folder?: string, plugins?: Plugin[] }} [how] with another
+ *   core than the site's own, or another site
+ * @returns {Promise<{ url: string, close: () => Promise<void> }>}
+ */
 export async function serve({ port = 0, core, folder = '../dist', plugins = [] } = {}) {
   const server = await preview({
     configFile: false,

@@ -7,7 +7,10 @@ import { fileOf, FOUR, FOUR_DIGEST, sandbox, srcdoc } from './embeds.js';
 
 const DIGEST = 'return document.querySelector("[data-digest]")?.dataset.digest ?? ""';
 
-/** @param {() => import('./webkit.js').Browser} browser @param {() => string} site */
+/**
+ * @param {() => import('./webkit.js').Browser} browser
+ * @param {() => string} site
+ */
 export function embedTests(browser, site) {
   /** @param {string} url */
   async function digestAt(url) {

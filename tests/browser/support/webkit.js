@@ -8,10 +8,12 @@ import { setTimeout as pause } from 'node:timers/promises';
 const PATIENCE_MS = 60_000;
 const STEP_MS = 100;
 
-/** @typedef {{ open(url: string): Promise<void>, evaluate(body: string): Promise<unknown>,
+/**
+ * @typedef {{ open(url: string): Promise<void>, evaluate(body: string): Promise<unknown>,
  *   until(body: string): Promise<unknown>, enter(frame: number): Promise<void>, close():
  *   Promise<void> }} Browser after `enter`, scripts run in a frame of the page, until another page
- *   is opened */
+ *   is opened
+ */
 
 /** Debian keeps the browser that the driver starts in the library's own folder. */
 function program() {
@@ -33,7 +35,9 @@ function freePort() {
 
 /**
  * Repeats a question until the answer is neither an error nor empty.
- * @template T @param {() => Promise<T>} question @returns {Promise<T>}
+ * @template T
+ * @param {() => Promise<T>} question
+ * @returns {Promise<T>}
  */
 async function patiently(question) {
   const end = Date.now() + PATIENCE_MS;
@@ -47,7 +51,11 @@ async function patiently(question) {
   }
 }
 
-/** @param {string} url @param {string} method @param {object} [body] */
+/**
+ * @param {string} url
+ * @param {string} method
+ * @param {object} [body]
+ */
 async function call(url, method, body) {
   const response = await fetch(url, { method, body: body && JSON.stringify(body) });
   const { value } = /** @type {any} */ (await response.json());
@@ -55,7 +63,10 @@ async function call(url, method, body) {
   return value;
 }
 
-/** Starts the driver and a browser. @returns {Promise<Browser>} */
+/**
+ * Starts the driver and a browser.
+ * @returns {Promise<Browser>}
+ */
 export async function launch() {
   const port = await freePort();
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: 'ignore' });

@@ -14,7 +14,10 @@ const CIRCLES = svgOf(
   '<circle cx="100" cy="30" r="26" fill="none" stroke="black"/><circle cx="135" cy="30" r="26" fill="none" stroke="black"/>',
 );
 
-/** Its text begins in line 7. @param {string} text */
+/**
+ * Its text begins in line 7.
+ * @param {string} text
+ */
 export const stepWith = (text) => lessonText(prose(), text);
 
 export const MARKDOWN = String.raw`See [the paper](https://example.org/paper). It needs $n \ge 3f + 1$.
@@ -64,7 +67,10 @@ One of three.
 :::
 `;
 
-/** Each text is refused, and its error says this. @type {[string, string][]} */
+/**
+ * Each text is refused, and its error says this.
+ * @type {[string, string][]}
+ */
 export const REFUSED = [
   ['[a](javascript:alert(1))', '“javascript:alert(1)”. Allowed: an address that begins with'],
   ['[a](JaVa&#x53;cript&colon;alert(1))', 'JaVaScript:alert(1)'],

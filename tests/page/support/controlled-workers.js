@@ -27,24 +27,39 @@ export class ControlledWorker {
     this.onerror?.({ message });
   }
 
-  /** The last request of this name. @param {string} name */
+  /**
+   * The last request of this name.
+   * @param {string} name
+   */
   asked(name) {
     return this.heard.findLast(({ request }) => request?.[name]);
   }
-  /** @param {string} name @param {any} value */
+  /**
+   * @param {string} name
+   * @param {any} value
+   */
   answer(name, value) {
     this.#say(name, { type: 'answer', value });
   }
-  /** @param {string} name @param {any} value */
+  /**
+   * @param {string} name
+   * @param {any} value
+   */
   progress(name, value) {
     this.#say(name, { type: 'progress', value });
   }
-  /** @param {string} name @param {any} error */
+  /**
+   * @param {string} name
+   * @param {any} error
+   */
   fail(name, error) {
     this.#say(name, { type: 'failure', error });
   }
 
-  /** @param {string} name @param {object} response */
+  /**
+   * @param {string} name
+   * @param {object} response
+   */
   #say(name, response) {
     this.onmessage?.({ data: { id: this.asked(name)?.id, ...response } });
   }
@@ -56,7 +71,10 @@ export const settle = () =>
     setImmediate(resolve);
   });
 
-/** @param {Promise<unknown>} promise @returns {Promise<string>} the code it fails with */
+/**
+ * @param {Promise<unknown>} promise
+ * @returns {Promise<string>} the code it fails with
+ */
 export const codeOf = (promise) =>
   promise.then(
     () => 'no error',
@@ -81,7 +99,10 @@ export function controlledWorkers() {
     },
   };
 
-  /** Moves the clock, and runs the page's callbacks meanwhile. @param {number} ms */
+  /**
+   * Moves the clock, and runs the page's callbacks meanwhile.
+   * @param {number} ms
+   */
   function pass(ms) {
     const end = now + ms;
     for (;;) {
@@ -94,8 +115,10 @@ export function controlledWorkers() {
     now = end;
   }
 
-  /** Moves the clock as if the machine slept: each due timer is called once, at the end.
-   * @param {number} ms */
+  /**
+   * Moves the clock as if the machine slept: each due timer is called once, at the end.
+   * @param {number} ms
+   */
   function sleep(ms) {
     now += ms;
     const due = timers.filter(({ at }) => at <= now);

@@ -13,20 +13,37 @@ export const memoryBytes = () => core.memory.buffer.byteLength;
 
 export const describe = () => call({ describe: {} });
 
-/** Tests know which texts are valid, so they need not ask. @param {string} text @returns {any} */
+/**
+ * Tests know which texts are valid, so they need not ask.
+ * @param {string} text
+ * @returns {any}
+ */
 export const parse = (text) => call({ parse: { text, file: false } });
 
-/** Runs a scenario to its end. @param {string} text */
+/**
+ * Runs a scenario to its end.
+ * @param {string} text
+ */
 export const run = (text) => call({ run: { text } });
 
-/** @param {number} tick @param {number} node */
+/**
+ * @param {number} tick
+ * @param {number} node
+ */
 export const reportTree = (tick, node) => call({ report_tree: { tick, node } });
 
-/** @param {string} question as lessons ask it @param {string} text */
+/**
+ * @param {string} question as lessons ask it
+ * @param {string} text
+ */
 export const ask = (question, text) => call({ question: { question, text } });
 
-/** One fact about many runs of a scenario.
- * @param {string} text @param {string} fact @param {number} count */
+/**
+ * One fact about many runs of a scenario.
+ * @param {string} text
+ * @param {string} fact
+ * @param {number} count
+ */
 export function sample(text, fact, count) {
   const runs = call({ sample: { text, fact, from: 0, to: count } });
   return call({ run_set: { text, fact, marked: null, runs } });

@@ -13,11 +13,17 @@ import { catalogFiles } from '../../../www/i18n/catalogs.js';
  * @property {string[]} references the ids of the sentences and terms in it
  */
 
-/** @param {any} node of a syntax tree @returns {any[]} it and all below it */
+/**
+ * @param {any} node of a syntax tree
+ * @returns {any[]} it and all below it
+ */
 export const nodesOf = (node) =>
   typeof node === 'object' && node ? [node, ...Object.values(node).flatMap(nodesOf)] : [];
 
-/** @param {object} pattern @returns {Sentence} */
+/**
+ * @param {object} pattern
+ * @returns {Sentence}
+ */
 function describe(pattern) {
   const nodes = nodesOf(pattern);
   const all = (/** @type {string} */ type) => nodes.filter((node) => node.type === type);
@@ -38,8 +44,11 @@ function describe(pattern) {
   };
 }
 
-/** Fails on a syntax error, and on an id that is defined twice. A term's id begins with `-`.
- * @param {string} language @returns {Map<string, Sentence>} by id */
+/**
+ * Fails on a syntax error, and on an id that is defined twice. A term's id begins with `-`.
+ * @param {string} language
+ * @returns {Map<string, Sentence>} by id
+ */
 export function sentencesOf(language) {
   const sentences = new Map();
   const ids = new Set();

@@ -4,7 +4,8 @@ export const LONG = 'LONG_TESTS' in process.env;
 
 /**
  * @template T
- * @param {readonly T[]} cases @param {number} every how many cases one is enough for
+ * @param {readonly T[]} cases
+ * @param {number} every how many cases one is enough for
  * @returns {readonly T[]} all cases of a long run, otherwise a sample
  */
 export const sampleOf = (cases, every) =>

@@ -12,7 +12,11 @@ import { encode, kind, outcome, messageType } from './trace-buffer.js';
 const ITEM = 4 * 65536 + 1;
 export { ITEM };
 
-/** @param {string} name @param {number} time @param {object} rest */
+/**
+ * @param {string} name
+ * @param {number} time
+ * @param {object} rest
+ */
 const row = (name, time, rest) => ({ kind: kind(name), time, ...rest });
 
 const MESSAGES = [
@@ -151,5 +155,8 @@ export const smallIndex = () => withNetwork(smallNetwork());
 /** @param {string} text */
 export const realIndex = (text) => withNetwork(load(text));
 
-/** @param {number | null} id of a payment @returns a part of a state */
+/**
+ * @param {number | null} id of a payment
+ * @returns a part of a state
+ */
 export const following = (id) => ({ stage: { layout: 'network', follow: id?.toString() } });

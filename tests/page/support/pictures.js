@@ -23,10 +23,15 @@ import { storeAt } from './store.js';
 export const UNSENT = ['fifteen-ten'];
 
 /** @typedef {(store: Store, size: { width: number, height: number }) => Picture | null} Draw */
-/** @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
- *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept */
+/**
+ * @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
+ *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept
+ */
 
-/** The part of the diagram around the playhead. @type {Draw} */
+/**
+ * The part of the diagram around the playhead.
+ * @type {Draw}
+ */
 function spacetimePicture(store, size) {
   const run = /** @type {Run} */ (store.run());
   const { now } = store.state();
@@ -42,8 +47,10 @@ function treeOfGeneral(store, size) {
   return treePicture(scene, reportTree(scene.now, 1), size);
 }
 
-/** One moment for each way of drawing that tests of the texts do not cover.
- * @type {Kept[]} */
+/**
+ * One moment for each way of drawing that tests of the texts do not cover.
+ * @type {Kept[]}
+ */
 export const KEPT = [
   {
     name: 'stage-generals',
@@ -122,7 +129,10 @@ export const KEPT = [
   },
 ];
 
-/** One element a line, so that a change can be read. @param {string} svg */
+/**
+ * One element a line, so that a change can be read.
+ * @param {string} svg
+ */
 const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
 
 /** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as SVG */

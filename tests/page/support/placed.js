@@ -16,7 +16,10 @@ import { overlap } from '../../../www/draw/text-layout.js';
 const [WIDE, HIGH] = [0.95, 0.8];
 /** Texts of these styles are parts of a figure. */
 const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'pack-more', 'inbox-text'];
-/** Every other text is a `text`. @type {Record<string, Kind>} */
+/**
+ * Every other text is a `text`.
+ * @type {Record<string, Kind>}
+ */
 const KINDS = {
   name: 'name',
   'disc-name': 'name',
@@ -25,8 +28,10 @@ const KINDS = {
   'disc-letter': 'letter',
   'disc-count': 'letter',
 };
-/** What each kind may not cover. Messengers and their labels pass by counts and captions.
- * @type {Record<Kind, Kind[]>} */
+/**
+ * What each kind may not cover. Messengers and their labels pass by counts and captions.
+ * @type {Record<Kind, Kind[]>}
+ */
 const CLASHES = {
   name: ['name', 'label', 'text', 'peer', 'messenger'],
   label: ['label', 'camp', 'peer'],
@@ -42,7 +47,10 @@ const FLAG = { x: 0, y: 0, width: 28, height: 18 };
 /** The tents of a camp. */
 const TENTS = { x: -50, y: -44, width: 100, height: 50 };
 
-/** @param {Picture} picture @returns {Part[]} in px of the picture */
+/**
+ * @param {Picture} picture
+ * @returns {Part[]} in px of the picture
+ */
 function partsOf(picture) {
   /** @type {Part[]} */
   const parts = [];
@@ -50,9 +58,16 @@ function partsOf(picture) {
   let radius = 0;
   /** Whether what follows is a message between peers. */
   let flies = false;
-  /** The rectangle of a message that shows its kind. @type {Box | null} */
+  /**
+   * The rectangle of a message that shows its kind.
+   * @type {Box | null}
+   */
   let label = null;
-  /** @param {Kind} kind @param {string} what @param {Box & { style?: string }} box */
+  /**
+   * @param {Kind} kind
+   * @param {string} what
+   * @param {Box & { style?: string }} box
+   */
   const add = (kind, what, box) =>
     parts.push({
       style: box.style,
@@ -123,8 +138,10 @@ function partsOf(picture) {
   return parts;
 }
 
-/** The names that stand nearer to another peer than to their own, after which they are drawn.
- * @param {Part[]} parts */
+/**
+ * The names that stand nearer to another peer than to their own, after which they are drawn.
+ * @param {Part[]} parts
+ */
 function straysOf(parts) {
   const peers = parts.filter(({ kind }) => kind === 'peer');
   return parts.filter((name, position) => {
@@ -138,8 +155,11 @@ function straysOf(parts) {
   });
 }
 
-/** @param {Picture} picture @returns {string[]} the texts that lie on each other or beyond the
- *   picture, the names that something covers, and those that seem to belong to another peer */
+/**
+ * @param {Picture} picture
+ * @returns {string[]} the texts that lie on each other or beyond the picture, the names that
+ *   something covers, and those that seem to belong to another peer
+ */
 export function troublesOf(picture) {
   const { width, height } = picture.size;
   const parts = partsOf(picture);

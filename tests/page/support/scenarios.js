@@ -54,7 +54,10 @@ export const programs = () =>
     }));
   });
 
-/** @param {string} table @returns {string[][]} its rows without comments */
+/**
+ * @param {string} table
+ * @returns {string[][]} its rows without comments
+ */
 const rowsOf = (table) =>
   read(new URL(`${table}.tsv`, golden))
     .split('\n')

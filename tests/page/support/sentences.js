@@ -38,8 +38,10 @@ const FAULTS = [
     ',timeout-2-at-0.02ms,request-5-at-0.03ms,heal-at-0.04ms&until=1.5s',
 ];
 
-/** @returns {{ kinds: Set<string>, declared: string[], count: number }} the kinds of events that
- * were told, and all that the core has */
+/**
+ * @returns {{ kinds: Set<string>, declared: string[], count: number }} the kinds of events that
+ *   were told, and all that the core has
+ */
 export function tellEverything() {
   const texts = goldens()
     .filter(({ digest }) => digest !== REFUSED)

@@ -9,11 +9,17 @@ import { sceneOf } from '../../../www/views/stage/scene.js';
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Frame, Scene } from '../../../www/views/stage/scene.js' */
 
-/** @param {Pick<Run, 'trace' | 'index'>} run @param {object} [state] what differs from the start */
+/**
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {object} [state] what differs from the start
+ */
 export const sceneAt = (run, state) =>
   sceneOf(/** @type {Run} */ (run), { ...INITIAL_STATE, ...state });
 
-/** @param {Scene} scene @returns {Frame & {text: string, drawn: number[]}} */
+/**
+ * @param {Scene} scene
+ * @returns {Frame & {text: string, drawn: number[]}}
+ */
 export function draw(scene, size = { width: 1060, height: 700 }) {
   const frame = frameOf(scene, layOut(scene, size));
   const { pen, tree } = svgPen(size, LIGHT);

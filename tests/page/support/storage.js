@@ -2,7 +2,10 @@
 
 /** @import { Scope } from '../../../www/platform/documents.js' */
 
-/** @param {{ characters: number }} [quota] @returns {Storage} */
+/**
+ * @param {{ characters: number }} [quota]
+ * @returns {Storage}
+ */
 export function createStorage(quota = { characters: Infinity }) {
   const storage = Object.create({
     getItem: (/** @type {string} */ key) => storage[key] ?? null,
@@ -16,7 +19,11 @@ export function createStorage(quota = { characters: Infinity }) {
   return storage;
 }
 
-/** A tab that is not told what other tabs store. @param {Storage} localStorage @returns {Scope} */
+/**
+ * A tab that is not told what other tabs store.
+ * @param {Storage} localStorage
+ * @returns {Scope}
+ */
 export const tabWith = (localStorage) => ({
   localStorage,
   sessionStorage: createStorage(),

@@ -21,7 +21,11 @@ export const families = Object.fromEntries(
   await Promise.all(Object.keys(FAMILIES).map(async (name) => [name, await loadFamily(name)])),
 );
 
-/** @param {Run['trace']} trace @param {object} [report] @returns {Run} */
+/**
+ * @param {Run['trace']} trace
+ * @param {object} [report]
+ * @returns {Run}
+ */
 export const runOf = (trace, report = {}) => ({
   trace,
   index: indexTrace(trace),
@@ -29,7 +33,10 @@ export const runOf = (trace, report = {}) => ({
   family: families[trace.header.family],
 });
 
-/** @param {string} text @returns {Run} */
+/**
+ * @param {string} text
+ * @returns {Run}
+ */
 export function load(text) {
   const { buffer, report } = run(text);
   return runOf(decode(buffer), report);
@@ -63,21 +70,38 @@ export function storeAt(text, share = 0.5, change = {}) {
   };
 }
 
-/** The markup of Details. @param {Store} store @param {State['selection']} selection */
+/**
+ * The markup of Details.
+ * @param {Store} store
+ * @param {State['selection']} selection
+ */
 export const inspect = (store, selection) =>
   markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({}), call));
 
-/** @param {{ text: string, wrong?: string }} entry of a story @returns {string} */
+/**
+ * @param {{ text: string, wrong?: string }} entry of a story
+ * @returns {string}
+ */
 export const textOf = ({ text, wrong }) => plainText(sentences(text, wrong));
 
-/** The entries of a run's story, as texts. @param {Run} known */
+/**
+ * The entries of a run's story, as texts.
+ * @param {Run} known
+ */
 export const storyTexts = (known) => known.family.story(known).map(textOf);
 
-/** The last entry of a run's story. @param {Run} known */
+/**
+ * The last entry of a run's story.
+ * @param {Run} known
+ */
 export const endingOf = (known) => storyTexts(known).at(-1) ?? '';
 
-/** The sentence above the stage at a tick.
- * @param {Run} known @param {number} tick @param {Partial<State>} [change] */
+/**
+ * The sentence above the stage at a tick.
+ * @param {Run} known
+ * @param {number} tick
+ * @param {Partial<State>} [change]
+ */
 export function sentenceAt(known, tick, change) {
   const { ticks } = known.trace.header;
   return textOf(
@@ -85,9 +109,16 @@ export function sentenceAt(known, tick, change) {
   );
 }
 
-/** The sentence above the stage. @param {Pick<Store, 'state' | 'run'>} store */
+/**
+ * The sentence above the stage.
+ * @param {Pick<Store, 'state' | 'run'>} store
+ */
 export const sentenceIn = (store) => textOf(sentenceOf(store.state(), store.run()));
 
-/** The tick of a moment that a link can name. @param {Run} known @param {string} name */
+/**
+ * The tick of a moment that a link can name.
+ * @param {Run} known
+ * @param {string} name
+ */
 export const momentOf = (known, name) =>
   known.family.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;

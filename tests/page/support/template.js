@@ -1,6 +1,9 @@
 // The text of a template of the page, without a browser: its markup with all values filled in.
 
-/** @param {any} value a template, a list of them or what lit puts into one @returns {string} */
+/**
+ * @param {any} value a template, a list of them or what lit puts into one
+ * @returns {string}
+ */
 export function markupOf(value) {
   if (value === null || value === undefined || typeof value === 'function') return '';
   if (typeof value === 'symbol' || value === false) return '';

@@ -5,7 +5,10 @@ import { LIGHT } from '../../../www/draw/palette.js';
 
 const TOKENS = new URL('../../../www/style/tokens.css', import.meta.url);
 
-/** @param {RegExp} rule @returns {Map<string, string>} the tokens of one rule of the page */
+/**
+ * @param {RegExp} rule
+ * @returns {Map<string, string>} the tokens of one rule of the page
+ */
 function tokensOf(rule) {
   const [, body = ''] = rule.exec(readFileSync(TOKENS, 'utf8')) ?? [];
   return new Map(
@@ -21,7 +24,10 @@ export const NAMED = Object.fromEntries(
   ]),
 );
 
-/** The colours that a picture uses, light and dark, as its own style sheet. @param {string} svg */
+/**
+ * The colours that a picture uses, light and dark, as its own style sheet.
+ * @param {string} svg
+ */
 export function themed(svg) {
   const dark = tokensOf(/:root\[data-theme='dark'\] \{([^}]*)\}/);
   const used = [

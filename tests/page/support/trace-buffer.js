@@ -74,7 +74,10 @@ const TABLES = {
   },
   hops: { node: 'u16' },
 };
-/** Tables that are written only if the run has them. @type {typeof TABLES} */
+/**
+ * Tables that are written only if the run has them.
+ * @type {typeof TABLES}
+ */
 const CARRIED = {
   events: { about: 'u32' },
   messages: {
@@ -110,11 +113,20 @@ const CARRIED = {
   hashes: { letter: 'u8' },
 };
 
-/** @param {string} name @returns {number} */
+/**
+ * @param {string} name
+ * @returns {number}
+ */
 export const kind = (name) => KINDS.indexOf(name);
-/** @param {string} name @returns {number} */
+/**
+ * @param {string} name
+ * @returns {number}
+ */
 export const outcome = (name) => OUTCOMES.indexOf(name);
-/** @param {string} name @returns {number} */
+/**
+ * @param {string} name
+ * @returns {number}
+ */
 export const messageType = (name) => MESSAGE_KINDS.findIndex((one) => one.name === name);
 
 /**

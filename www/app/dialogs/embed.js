@@ -12,23 +12,35 @@ import { FRAME_PARAMETERS } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
 
-/** The HTML leaves out a parameter that has this value. @type {Record<string, string>} */
+/**
+ * The HTML leaves out a parameter that has this value.
+ * @type {Record<string, string>}
+ */
 const DEFAULTS = { controls: 'full', view: 'stage', autoplay: 'off' };
 const SANDBOX = 'allow-scripts allow-popups allow-downloads';
 
-/** @param {string} address @param {string} title */
+/**
+ * @param {string} address
+ * @param {string} title
+ */
 const iframeOf = (address, title) => `<iframe src="${escapeXml(address)}"
   title="${escapeXml(title)}" width="720" height="480" loading="lazy"
   sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`;
 
-/** @param {Store} store @param {() => void} redraw
+/**
+ * @param {Store} store
+ * @param {() => void} redraw
  * @param {(text: string, label: string, id: string) => unknown} copyField shows a text to copy
- * @returns {(home: string, text: string) => unknown} gets the page's address and the fragment */
+ * @returns {(home: string, text: string) => unknown} gets the page's address and the fragment
+ */
 export function embedPart(store, redraw, copyField) {
   /** @type {Record<string, string>} */
   const chosen = { ...DEFAULTS, controls: 'basic' };
 
-  /** @param {string} key @param {string[]} values */
+  /**
+   * @param {string} key
+   * @param {string[]} values
+   */
   function choice(key, values, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
     const choose = (/** @type {Event} */ event) => {
       chosen[key] = inputValue(event);

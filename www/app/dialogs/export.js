@@ -19,7 +19,11 @@ import { picture } from '../../views/stage/view.js';
 const PICTURE_SIZE = { width: 1200, height: 760 };
 const PARTS_PER_PAUSE = 8;
 
-/** The stage at this moment, its caption and its colours. @param {Store} store @param {Run} run */
+/**
+ * The stage at this moment, its caption and its colours.
+ * @param {Store} store
+ * @param {Run} run
+ */
 function stageOf(store, run) {
   const state = store.state();
   const caption = t('export-caption', {
@@ -33,7 +37,10 @@ function stageOf(store, run) {
   return /** @type {const} */ ([stage, caption, palette]);
 }
 
-/** A run can have millions of events, so the page may react in between. @param {Run} run */
+/**
+ * A run can have millions of events, so the page may react in between.
+ * @param {Run} run
+ */
 async function eventsOf({ trace }) {
   /** @type {Blob[]} */
   const blobs = [];
@@ -44,8 +51,11 @@ async function eventsOf({ trace }) {
   return new Blob(blobs, { type: 'text/csv' });
 }
 
-/** What can be saved of a run, by the ending of its file. Null: the browser does not allow it.
- * @param {Store} store @returns {Record<string, () => Blob | Promise<Blob | null>>} */
+/**
+ * What can be saved of a run, by the ending of its file. Null: the browser does not allow it.
+ * @param {Store} store
+ * @returns {Record<string, () => Blob | Promise<Blob | null>>}
+ */
 function filesOf(store) {
   const [state, run] = [store.state(), store.run()];
   return {
@@ -64,7 +74,11 @@ function filesOf(store) {
 /** A sandbox may forbid downloads, and the page cannot find out. */
 const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sandboxed') : '');
 
-/** @param {Store} store @param {() => void} redraw @returns {() => unknown} its template */
+/**
+ * @param {Store} store
+ * @param {() => void} redraw
+ * @returns {() => unknown} its template
+ */
 export function exportPart(store, redraw) {
   /** What was done last. */
   let status = '';

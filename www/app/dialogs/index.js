@@ -25,7 +25,10 @@ const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
 const tutorialLink = () => html`<p><a href="./docs/tutorial.html" target="_blank"
   rel="noopener">${t('lesson-tutorial')}</a></p>`;
 
-/** The assignments that come with Bivouac. @param {Commands} commands */
+/**
+ * The assignments that come with Bivouac.
+ * @param {Commands} commands
+ */
 async function assignmentList({ shippedAssignments, openAssignment }) {
   // If the worker is broken, the lessons are listed all the same.
   const all = await shippedAssignments().catch(() => []);
@@ -37,11 +40,14 @@ async function assignmentList({ shippedAssignments, openAssignment }) {
     )}</p>`;
 }
 
-/** Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
+/**
+ * Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then
  * another dialog may be open, so `close` counts only if there was no `cancel`.
- * @param {HTMLDialogElement} el @param {() => boolean} isShown whether a dialog should be open
- * @param {() => void} close */
+ * @param {HTMLDialogElement} el
+ * @param {() => boolean} isShown whether a dialog should be open
+ * @param {() => void} close
+ */
 function onLeaving(el, isShown, close) {
   for (const type of ['cancel', 'click']) {
     el.addEventListener(type, (event) => {

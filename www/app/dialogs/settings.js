@@ -21,11 +21,17 @@ import { inputValue } from '../../ui/view.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 
-/** @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[],
- *   change: (changes: Changes) => void }} Form `given` is what the draft itself says */
+/**
+ * @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[], change: (changes:
+ *   Changes) => void }} Form `given` is what the draft itself says
+ */
 
-/** Whether All settings has a field for it. The algorithm, the program and the fault model of a
- * check have places of their own. @param {Param} param @param {boolean} isProgram */
+/**
+ * Whether All settings has a field for it. The algorithm, the program and the fault model of a
+ * check have places of their own.
+ * @param {Param} param
+ * @param {boolean} isProgram
+ */
 function isOffered({ key, role, kind, prominent, algorithms, default: usual }, isProgram) {
   if (role === 'model')
     return prominent || (!isProgram && algorithms.length > 0 && usual.type === 'value');
@@ -34,9 +40,14 @@ function isOffered({ key, role, kind, prominent, algorithms, default: usual }, i
   return key !== 'alg' && role !== 'text' && role !== 'code';
 }
 
-/** The settings of a scenario: those that have an effect with its other values, and those that it
- * gives. @param {Description} description @param {Valid} valid
- * @param {Record<string, string>} given @returns {Param[]} */
+/**
+ * The settings of a scenario: those that have an effect with its other values, and those that it
+ * gives.
+ * @param {Description} description
+ * @param {Valid} valid
+ * @param {Record<string, string>} given
+ * @returns {Param[]}
+ */
 export function settingsOf({ params }, { algorithm, values, has_program }, given) {
   const own = params.filter(
     ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
@@ -49,8 +60,11 @@ export function settingsOf({ params }, { algorithm, values, has_program }, given
   return own.filter((param) => isOffered(param, has_program) && matters(param));
 }
 
-/** The text to begin with. If the opened text is wrong, it is that one, so that each error stands
- * at its field. @param {State} state */
+/**
+ * The text to begin with. If the opened text is wrong, it is that one, so that each error stands
+ * at its field.
+ * @param {State} state
+ */
 function textOf({ scenario, opened, preview }) {
   const asked = withParams(opened?.text ?? '', { c: null, at: null });
   return scenario && (preview?.ok || !isEditable(asked)) ? scenario : asked;
@@ -59,7 +73,11 @@ function textOf({ scenario, opened, preview }) {
 /** @param {InputError} error */
 const errorLine = (error) => html`<b>${withKeyAsCode(errorText(error), error.key)}</b>`;
 
-/** An empty field shows the default. @param {Form} form @param {Param} param */
+/**
+ * An empty field shows the default.
+ * @param {Form} form
+ * @param {Param} param
+ */
 function field({ given, valid, errors, change }, { key, kind }) {
   const error = errors.find((one) => one.key === key);
   const usual = decodeValue(valid.values[key] ?? '');
@@ -81,8 +99,11 @@ function field({ given, valid, errors, change }, { key, kind }) {
     }</p></div>`;
 }
 
-/** `repeat` keeps the element of each field, and so the focus, when other fields appear.
- * @param {Form} form @param {Param[]} params */
+/**
+ * `repeat` keeps the element of each field, and so the focus, when other fields appear.
+ * @param {Form} form
+ * @param {Param[]} params
+ */
 const groups = (form, params) =>
   repeat(
     groupBy(params, ({ role }) => role),
@@ -95,19 +116,32 @@ const groups = (form, params) =>
       )}</fieldset>`,
   );
 
-/** What keeps the draft from running, or will surprise its reader. @param {Preview} preview */
+/**
+ * What keeps the draft from running, or will surprise its reader.
+ * @param {Preview} preview
+ */
 const objections = ({ errors, notices }) => [
   ...errors.filter(({ code }) => code !== 'E_COST').map(errorLine),
   ...notices.map(noticeText),
 ];
 
-/** @param {Store} store @param {{ commands: Commands }} services @param {() => void} redraw */
+/**
+ * @param {Store} store
+ * @param {{ commands: Commands }} services
+ * @param {() => void} redraw
+ */
 export function settingsDialog(store, { commands }, redraw) {
   /** The draft, and the text that it began with. It outlives the dialog until that one changes. */
   let [text, original] = ['', ''];
-  /** The core's reading of the draft, which may be a moment late. @type {Preview | null} */
+  /**
+   * The core's reading of the draft, which may be a moment late.
+   * @type {Preview | null}
+   */
   let preview = null;
-  /** The last reading that knew the algorithm. @type {Valid | null} */
+  /**
+   * The last reading that knew the algorithm.
+   * @type {Valid | null}
+   */
   let valid = null;
 
   /** @param {string} typed */

@@ -17,15 +17,25 @@ import { exportPart } from './export.js';
 /** Some mail and chat programs cut longer links. */
 const MAIL_MAX = 2000;
 
-/** @param {State} state @returns {string} the fragment of the link */
+/**
+ * @param {State} state
+ * @returns {string} the fragment of the link
+ */
 const fragmentOf = (state) =>
   state.lesson ? linkText(state) : shareText({ ...state, scenario: scenarioToShare(state) });
 
-/** @param {string} name @param {unknown} content */
+/**
+ * @param {string} name
+ * @param {unknown} content
+ */
 const section = (name, content) => html`<details name="share">
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
-/** @param {Store} store @param {{ href: () => string }} services @param {() => void} redraw */
+/**
+ * @param {Store} store
+ * @param {{ href: () => string }} services
+ * @param {() => void} redraw
+ */
 export function shareDialog(store, { href }, redraw) {
   /** What the clipboard has got from here. */
   let copied = '';
@@ -40,7 +50,11 @@ export function shareDialog(store, { href }, redraw) {
     redraw();
   }
 
-  /** @param {string} text @param {string} label @param {string} id */
+  /**
+   * @param {string} text
+   * @param {string} label
+   * @param {string} id
+   */
   function copyField(text, label, id) {
     const select = (/** @type {Event} */ { target }) =>
       /** @type {HTMLInputElement} */ (target).select();

@@ -23,21 +23,32 @@ const MESSENGERS_MAX = 12;
 
 /** @typedef {{ n: number, traitors: number, m: number, valid: Valid }} Army */
 
-/** The depth is at most what the generals allow. @param {Army} army @returns {Changes} */
+/**
+ * The depth is at most what the generals allow.
+ * @param {Army} army
+ * @returns {Changes}
+ */
 function changesFor({ n, traitors, m, valid }) {
   const depth = Math.min(m, n - 2, DEPTH_MAX);
   const who = faultyChanges(valid, n, traitors);
   return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
-/** Another number of traitors gets the depth that tolerates them.
- * @param {Army} army @param {number} traitors @returns {Army} */
+/**
+ * Another number of traitors gets the depth that tolerates them.
+ * @param {Army} army
+ * @param {number} traitors
+ * @returns {Army}
+ */
 function withTraitors(army, traitors) {
   if (traitors === army.traitors) return army;
   return { ...army, traitors, m: traitors, n: Math.max(army.n, traitors + LOYAL_MIN) };
 }
 
-/** The commander becomes a traitor in place of the last one. @param {Army} army */
+/**
+ * The commander becomes a traitor in place of the last one.
+ * @param {Army} army
+ */
 function withTraitorCommander(army) {
   const others = army.valid.faulty.filter((id) => id !== COMMANDER);
   const traitors = army.traitors || 1;
@@ -45,7 +56,10 @@ function withTraitorCommander(army) {
   return { ...changesFor(withTraitors(army, traitors)), t: null, faulty };
 }
 
-/** @param {Army} army @returns {Control[]} */
+/**
+ * @param {Army} army
+ * @returns {Control[]}
+ */
 const armyControls = (army) => [
   {
     name: 'n',
@@ -66,7 +80,11 @@ const armyControls = (army) => [
   },
 ];
 
-/** @param {Army} army @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Army} army
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 const treasonControls = (army, { values, order, faulty }) => [
   {
     name: 'strategy',
@@ -98,7 +116,11 @@ const treasonControls = (army, { values, order, faulty }) => [
   },
 ];
 
-/** @param {Army} army @param {Valid} valid @returns {Control} */
+/**
+ * @param {Army} army
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 const ruleControl = ({ n, m }, { values }) => ({
   name: 'rule',
   form: 'select',
@@ -110,7 +132,10 @@ const ruleControl = ({ n, m }, { values }) => ({
     rule === 'flat' ? { rule } : { rule: null, m: rule, n: Math.max(n, +rule + 2) },
 });
 
-/** Two generals run a program, in which each round has one messenger. @param {Valid} valid */
+/**
+ * Two generals run a program, in which each round has one messenger.
+ * @param {Valid} valid
+ */
 const messengerControls = (valid) => [
   setting(valid, 'rounds', {
     form: 'stepper',
@@ -121,7 +146,10 @@ const messengerControls = (valid) => [
   delayControl(valid),
 ];
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 export function controls(valid) {
   const { n, m, faulty } = valid;
   if (m === undefined) return messengerControls(valid);

@@ -47,7 +47,10 @@ function table(generals, heard, { flat, recursive }) {
     <tbody>${ids.map(row)}</tbody>${heard ? total : nothing}</table>`;
 }
 
-/** @param {Run} run of OM(m) @param {number} tick */
+/**
+ * @param {Run} run of OM(m)
+ * @param {number} tick
+ */
 export function countsAt(run, tick) {
   const { header } = run.trace;
   const heard = Array.from({ length: header.n }, (_, node) => {
@@ -66,7 +69,10 @@ export function countsAt(run, tick) {
   return table(header, heard, { flat: soFar(flat), recursive: soFar(recursive) });
 }
 
-/** The result of a scenario that has too many messages. @param {Valid | null} [valid] */
+/**
+ * The result of a scenario that has too many messages.
+ * @param {Valid | null} [valid]
+ */
 export function forecast(valid) {
   if (valid?.forecast) {
     return html`<p class="note" data-forecast>${t('counts-forecast')}</p>

@@ -14,8 +14,11 @@ import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
 /** With more generals there is only the count. */
 const GENERALS_MAX = 13;
 
-/** An order as a word or a letter, or an empty place for one.
- * @param {string | null | undefined} value @param {{ isWord?: boolean, isLie?: boolean }} [how] */
+/**
+ * An order as a word or a letter, or an empty place for one.
+ * @param {string | null | undefined} value
+ * @param {{ isWord?: boolean, isLie?: boolean }} [how]
+ */
 export function valueChip(value, { isWord = false, isLie = false } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
   return html`<b class="order-chip" data-value=${value} ?data-lie=${isLie} ?data-word=${isWord}
@@ -24,12 +27,19 @@ export function valueChip(value, { isWord = false, isLie = false } = {}) {
     >${isLie ? html`<span class="unseen">, ${t('stage-lie.short')}</span>` : nothing}</b>`;
 }
 
-/** @param {string} value @returns {unknown} such as "so it attacks" */
+/**
+ * @param {string} value
+ * @returns {unknown} such as "so it attacks"
+ */
 export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
 
-/** A row for each general from which a message is due.
- * @param {Run} run @param {number} tick @param {number} node */
+/**
+ * A row for each general from which a message is due.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 export function inboxTable(run, tick, node) {
   const { header, events, messages } = run.trace;
   if (header.n > GENERALS_MAX) return nothing;
@@ -50,9 +60,14 @@ export function inboxTable(run, tick, node) {
   return html`<table><tbody>${senders.filter((from) => from !== node).map(row)}</tbody></table>`;
 }
 
-/** The votes that a general counts: its messages so far, and after its decision the votes behind
+/**
+ * The votes that a general counts: its messages so far, and after its decision the votes behind
  * it.
- * @param {Run} run @param {number} tick @param {number} node @returns {number[]} by value */
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {number[]} by value
+ */
 function votesOf(run, tick, node) {
   const hasDecided = run.index.decision(tick, node) !== null;
   const counted = hasDecided && !isFlat(run) && reportOf(run).votes?.[node];
@@ -61,7 +76,12 @@ function votesOf(run, tick, node) {
   return areVotes ? run.index.heard(tick, node) : [];
 }
 
-/** The votes and the decision. @param {Run} run @param {number} tick @param {number} node */
+/**
+ * The votes and the decision.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 export function resultLine(run, tick, node) {
   const { header } = run.trace;
   const [r, a] = votesOf(run, tick, node);
@@ -73,8 +93,12 @@ export function resultLine(run, tick, node) {
       ${decision ? decisionText(decision) : nothing}</span></p>`;
 }
 
-/** What a general has received and counted, in few words. Two generals count no votes.
- * @param {Run} run @param {number} tick @param {number} node */
+/**
+ * What a general has received and counted, in few words. Two generals count no votes.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 export function inboxSummary(run, tick, node) {
   const { header, events, messages } = run.trace;
   const receipts = () =>

@@ -5,7 +5,10 @@ import { t } from '../../i18n/index.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
-/** @param {Valid} valid @returns {ManyRuns} */
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
 export function manyRuns({ m }) {
   /** @type {Axis} */
   const loss = {

@@ -10,14 +10,19 @@ import { byKind } from '../../trace/events-by-kind.js';
 
 export const COMMANDER = 0;
 
-/** Whether the generals pass the order on, as in OM(m). Otherwise they send receipts.
- * @param {Pick<Run, 'trace'>} run */
+/**
+ * Whether the generals pass the order on, as in OM(m). Otherwise they send receipts.
+ * @param {Pick<Run, 'trace'>} run
+ */
 export const isOral = ({ trace }) => trace.header.algorithm === 'om';
 
 /** @param {Pick<Run, 'trace'>} run */
 export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 
-/** @param {Run} run @returns {Report & Partial<Generals>} only OM(m) has all parts */
+/**
+ * @param {Run} run
+ * @returns {Report & Partial<Generals>} only OM(m) has all parts
+ */
 export const reportOf = ({ report }) => report;
 
 /** By general, the message with the commander's order that it received. */
@@ -29,9 +34,13 @@ const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
   return new Map(Array.from(orders, (id) => [to[id], id]));
 });
 
-/** A general's decision, or before that the order that it gave or received.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number} tick @param {number} node
- * @returns {number | null} */
+/**
+ * A general's decision, or before that the order that it gave or received.
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {number | null}
+ */
 export function orderHeld({ trace, index }, tick, node) {
   const { held, arrived, value } = trace.messages;
   const id = directOrders(trace).get(node) ?? -1;
@@ -39,8 +48,11 @@ export function orderHeld({ trace, index }, tick, node) {
   return index.decision(tick, node) ?? (node === COMMANDER ? present(held, 0) : received);
 }
 
-/** The lieutenant whose report a lesson traces to the followed general, in the arrows and the tree.
- * @param {import('../../views/stage/scene.js').Scene} scene @returns {number | null} */
+/**
+ * The lieutenant whose report a lesson traces to the followed general, in the arrows and the tree.
+ * @param {import('../../views/stage/scene.js').Scene} scene
+ * @returns {number | null}
+ */
 export function tracedGeneral({ trace, remarked, followedNode }) {
   const hasTree = followedNode !== null && Number(trace.header.settings.m) > 1;
   return hasTree && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;

@@ -14,11 +14,19 @@ import { COMMANDER, isFlat, isOral, orderHeld, reportOf } from './orders.js';
 /** How the core's tree writes a report that has never come. */
 const SILENCE = 's';
 
-/** @param {ReportTree} tree @param {string} symbol @returns {number} how many reports have it */
+/**
+ * @param {ReportTree} tree
+ * @param {string} symbol
+ * @returns {number} how many reports have it
+ */
 const countIn = ({ levels }, symbol) =>
   levels.reduce((sum, { heard }) => sum + heard.split(symbol).length - 1, 0);
 
-/** Such as "the commander and the branches 1 and 5". @param {Header} header @param {number[]} ids */
+/**
+ * Such as "the commander and the branches 1 and 5".
+ * @param {Header} header
+ * @param {number[]} ids
+ */
 function branchesText(header, ids) {
   const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeName(namesIn(header), id));
   const args = { count: names.length, names: formatList(names) };
@@ -27,8 +35,11 @@ function branchesText(header, ids) {
   return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
 }
 
-/** The votes of OM(m): the commander's order, and one for each other lieutenant.
- * @param {Header} header @param {ReportTree} tree */
+/**
+ * The votes of OM(m): the commander's order, and one for each other lieutenant.
+ * @param {Header} header
+ * @param {ReportTree} tree
+ */
 function recursiveCount(header, tree) {
   const [order, reports] = tree.levels;
   const isDeep = tree.levels.length > 2;
@@ -53,7 +64,10 @@ function recursiveCount(header, tree) {
   return { text, remark, a: order.attack[0], r: order.retreat[0] };
 }
 
-/** The votes where each message is one. @param {ReportTree} tree */
+/**
+ * The votes where each message is one.
+ * @param {ReportTree} tree
+ */
 const flatCount = (tree) => ({
   text: t('reason-om.flat'),
   remark: '',
@@ -61,7 +75,10 @@ const flatCount = (tree) => ({
   r: countIn(tree, 'r'),
 });
 
-/** @param {Run} run @param {ReportTree} tree of a lieutenant who has decided */
+/**
+ * @param {Run} run
+ * @param {ReportTree} tree of a lieutenant who has decided
+ */
 function decisionReason(run, tree) {
   const { header } = run.trace;
   const { text, remark, a, r } = isFlat(run) ? flatCount(tree) : recursiveCount(header, tree);
@@ -80,7 +97,10 @@ function decisionReason(run, tree) {
   );
 }
 
-/** @param {Context} context @param {number} node */
+/**
+ * @param {Context} context
+ * @param {number} node
+ */
 function oralReason({ state, run, ask }, node) {
   const { trace, index } = run;
   if (node === COMMANDER) {
@@ -100,9 +120,13 @@ function oralReason({ state, run, ask }, node) {
   );
 }
 
-/** Each of two generals follows the last message that it waits for. After a restart or a forged
+/**
+ * Each of two generals follows the last message that it waits for. After a restart or a forged
  * message the trace may not show which one that was.
- * @param {Run} run @param {number} tick @param {number} node */
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function receiptReason(run, tick, node) {
   const { header, events, messages } = run.trace;
   const { decision, decidedAt, arrivals, faults } = run.index;
@@ -125,7 +149,11 @@ function receiptReason(run, tick, node) {
   );
 }
 
-/** @param {Context} context @param {number} node @returns {string} */
+/**
+ * @param {Context} context
+ * @param {number} node
+ * @returns {string}
+ */
 export const reasonOf = (context, node) =>
   isOral(context.run)
     ? oralReason(context, node)

@@ -20,13 +20,20 @@ const TREE_HEIGHT = 800;
 /** Beside the stage, so much of the height is for the words around the tree. */
 const WORDS_HEIGHT = 120;
 
-/** How high the tree may be. @param {HTMLElement} el */
+/**
+ * How high the tree may be.
+ * @param {HTMLElement} el
+ */
 function roomIn(el) {
   const stage = el.closest('.stage');
   return stage ? Math.max(140, stage.clientHeight - WORDS_HEIGHT) : TREE_HEIGHT;
 }
 
-/** @param {Scene} scene @param {ReportTree | null} tree @param {number} height */
+/**
+ * @param {Scene} scene
+ * @param {ReportTree | null} tree
+ * @param {number} height
+ */
 function treePart(scene, tree, height) {
   const hidden = tree ? tree.levels.length - shownLevels(tree, height).length : 0;
   // The majorities about each general, for screen readers.

@@ -27,7 +27,10 @@ export const story = memoizeWeak((/** @type {Run} */ run) =>
   }),
 );
 
-/** @param {Run} run @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function oralEntries(run) {
   const { messages } = run.trace;
   const relays = run.index.roundBands().filter(({ round }) => round > 1);
@@ -41,11 +44,18 @@ function oralEntries(run) {
   ];
 }
 
-/** In OM(m), the commander gives an order and decides nothing. @param {Run} run */
+/**
+ * In OM(m), the commander gives an order and decides nothing.
+ * @param {Run} run
+ */
 const generalsDecisions = (run) =>
   decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
 
-/** What the commander tells whom. @param {Run} run @returns {Entry[]} */
+/**
+ * What the commander tells whom.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function orderEntries(run) {
   const { header, messages } = run.trace;
   const orders = run.index
@@ -73,7 +83,11 @@ function orderEntries(run) {
   ];
 }
 
-/** How a lieutenant comes to its decision. @param {Run} run @param {number} event */
+/**
+ * How a lieutenant comes to its decision.
+ * @param {Run} run
+ * @param {number} event
+ */
 function voteText(run, event) {
   const { header, events } = run.trace;
   const node = events.node[event];
@@ -116,8 +130,10 @@ function endText(run) {
   );
 }
 
-/** A report is quoted with all who have passed it on.
- * @type {NonNullable<import('../../store/family.js').Family['event']>} */
+/**
+ * A report is quoted with all who have passed it on.
+ * @type {NonNullable<import('../../store/family.js').Family['event']>}
+ */
 export function event({ trace: { header }, index }, { node, message, letter, lie }) {
   const sources = message === null ? [] : index.path(message).slice(0, -1);
   const names = sources.map(nodeNamesOf(header).name);

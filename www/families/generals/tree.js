@@ -13,8 +13,10 @@ import { isFlat, tracedGeneral } from './orders.js';
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
-/** @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number }} Report
- *   `branch` is the general whose order it is about */
+/**
+ * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number }} Report
+ *   `branch` is the general whose order it is about
+ */
 
 /** The height of a leaf, in px. */
 const ROW = { min: 12, max: 24 };
@@ -22,20 +24,32 @@ const ROW = { min: 12, max: 24 };
 const INNER_ROW = 48;
 const MARGIN = { x: 24, y: 14, right: 70 };
 
-/** @param {Level[]} levels @param {number} row the height of a leaf @returns {number} in px */
+/**
+ * @param {Level[]} levels
+ * @param {number} row the height of a leaf
+ * @returns {number} in px
+ */
 function heightOf(levels, row) {
   const [leaves, inner] = [levels.at(-1), levels.at(-2)].map((level) => level?.from.length ?? 0);
   return Math.max(leaves * row, inner * INNER_ROW) + 2 * MARGIN.y;
 }
 
-/** @param {ReportTree} tree @param {number} height @returns {Level[]} those that fit into it */
+/**
+ * @param {ReportTree} tree
+ * @param {number} height
+ * @returns {Level[]} those that fit into it
+ */
 export const shownLevels = ({ levels }, height) =>
   levels.filter(
     ({ from }, depth) => from.length > 0 && heightOf(levels.slice(0, depth + 1), ROW.min) <= height,
   );
 
-/** @param {Level[]} levels @param {Size} size @param {number} right the margin there
- * @returns {Report[][]} by level */
+/**
+ * @param {Level[]} levels
+ * @param {Size} size
+ * @param {number} right the margin there
+ * @returns {Report[][]} by level
+ */
 function layOut(levels, { width, height }, right) {
   const step = (width - MARGIN.x - right) / Math.max(1, levels.length - 1);
   /** @type {Report[][]} */
@@ -54,7 +68,9 @@ function layOut(levels, { width, height }, right) {
 /**
  * While a lesson traces the report of a general, the tree has grown only up to its branch, and the
  * branches before it are faint.
- * @param {Scene} scene @param {ReportTree} tree @param {Size} most the picture may be lower
+ * @param {Scene} scene
+ * @param {ReportTree} tree
+ * @param {Size} most the picture may be lower
  * @returns {Picture}
  */
 export function treePicture(scene, tree, most) {
@@ -66,7 +82,11 @@ export function treePicture(scene, tree, most) {
   const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right)
     .flat()
     .filter(({ branch }) => branch <= (traced ?? Infinity));
-  /** @param {Pen} pen @param {Report} report @param {() => void} draw */
+  /**
+   * @param {Pen} pen
+   * @param {Report} report
+   * @param {() => void} draw
+   */
   function group(pen, { level, i, branch }, draw) {
     const isFaint = traced !== null && branch !== traced;
     const message = level.message[i];
@@ -84,7 +104,11 @@ export function treePicture(scene, tree, most) {
   return { size, draw };
 }
 
-/** @param {Pen} pen @param {Scene} scene @param {Report} report */
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Report} report
+ */
 function drawEdge(pen, { index }, { level, i, parent, x, y }) {
   if (!parent) return;
   const message = level.message[i];
@@ -95,9 +119,14 @@ function drawEdge(pen, { index }, { level, i, parent, x, y }) {
   pen.paint(style ?? (isLie ? 'lie' : 'branch'));
 }
 
-/** Where every message is a vote, a circle shows its own report.
- * @param {Pen} pen @param {Scene} scene @param {Report} report @param {number} r
- * @param {boolean} isLast nothing is drawn to its right */
+/**
+ * Where every message is a vote, a circle shows its own report.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Report} report
+ * @param {number} r
+ * @param {boolean} isLast nothing is drawn to its right
+ */
 function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
   const [heard, message] = [level.heard[i], level.message[i]];
   const isMajority = level.relays > 0 && !isFlat(scene);

@@ -141,7 +141,9 @@ function growTree(trace) {
  * Numbers the blocks in the order of a depth-first walk. The descendants of a block are one
  * interval of these numbers, so a block is in a chain exactly if its interval contains the last
  * block.
- * @param {Block[]} blocks @param {number[]} roots @returns {Chain['within']}
+ * @param {Block[]} blocks
+ * @param {number[]} roots
+ * @returns {Chain['within']}
  */
 function ancestry(blocks, roots) {
   const enter = new Uint32Array(blocks.length);
@@ -163,7 +165,10 @@ function ancestry(blocks, roots) {
     (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
 }
 
-/** @param {Map<number, number[]>} heads @param {(position: number) => number} heightOf */
+/**
+ * @param {Map<number, number[]>} heads
+ * @param {(position: number) => number} heightOf
+ */
 function mostOf(heads, heightOf) {
   let best = GENESIS;
   let most = -1;
@@ -174,7 +179,10 @@ function mostOf(heads, heightOf) {
   return best;
 }
 
-/** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by payment */
+/**
+ * @param {Block[]} blocks
+ * @returns {Map<number, Placement[]>} by payment
+ */
 function placementsOf(blocks) {
   /** @type {Map<number, Placement[]>} */
   const found = new Map();

@@ -21,8 +21,12 @@ const POWERS = wholeNumbers(1, 12).map((twentieths) => String(+twentieths / 20))
 const USUAL_POWER = '0.4';
 const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
-/** The share of the faulty miners together. A scenario gives it, or lists the power of each miner,
- * or gives all the same. @param {Valid} valid @returns {string} */
+/**
+ * The share of the faulty miners together. A scenario gives it, or lists the power of each miner,
+ * or gives all the same.
+ * @param {Valid} valid
+ * @returns {string}
+ */
 export function attackerPower({ n, faulty, values }) {
   const listed = listOf(values.power).map(Number);
   if (listed.length === 1) return values.power;
@@ -31,7 +35,10 @@ export function attackerPower({ n, faulty, values }) {
   return String(sum(faulty) / sum([...Array(n).keys()]));
 }
 
-/** @param {Valid} valid @returns {Control} */
+/**
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 const attackerControl = ({ faulty, values }) => ({
   name: 'attacker',
   form: 'select',
@@ -51,7 +58,10 @@ const attackerControl = ({ faulty, values }) => ({
   }),
 });
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 function lotteryControls(valid) {
   const [miners] = sizeControls(valid, { least: 2, most: MINERS_MAX });
   const hasAttacker = valid.faulty.length > 0;
@@ -81,7 +91,10 @@ function lotteryControls(valid) {
   ];
 }
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 const gossipControls = (valid) => [
   ...sizeControls(valid, { most: NODES_MAX }),
   choiceControl(valid, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
@@ -89,6 +102,9 @@ const gossipControls = (valid) => [
   lossControl(valid),
 ];
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 export const controls = (valid) =>
   valid.algorithm === 'lottery' ? lotteryControls(valid) : gossipControls(valid);

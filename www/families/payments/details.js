@@ -17,7 +17,11 @@ import { reasonOf } from './reason.js';
 /** The most payments of a message that are listed. */
 const PAYMENTS_MAX = 12;
 
-/** The block or the payments in a message. @param {Context} context @param {number} id */
+/**
+ * The block or the payments in a message.
+ * @param {Context} context
+ * @param {number} id
+ */
 function contentFact({ run }, id) {
   const { trace } = run;
   if (kindOf(trace, id).startsWith('block'))

@@ -15,7 +15,10 @@ const WAIT_TICKS_MIN = 100;
 /** The kinds of events and the types of messages that are about a block. */
 const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
 
-/** Here a value is a version of a payment. @type {NonNullable<Family['event']>} */
+/**
+ * Here a value is a version of a payment.
+ * @type {NonNullable<Family['event']>}
+ */
 export function event(run, { kind, tick, node, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;

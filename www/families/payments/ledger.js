@@ -70,7 +70,9 @@ export function ledgerOf({ header, events }, kinds, payments, chain) {
 }
 
 /**
- * @param {Trace['events']} events @param {Uint32Array} list @param {number} shop
+ * @param {Trace['events']} events
+ * @param {Uint32Array} list
+ * @param {number} shop
  * @returns {(tick: number, payment: Payment) => Moment[]} the merchant's events about a payment, up
  *   to the tick
  */

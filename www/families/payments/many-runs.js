@@ -25,7 +25,10 @@ const gossip = () => ({
   runs: 20,
 });
 
-/** @param {Valid} valid @returns {ManyRuns} */
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
 function lottery(valid) {
   const { n, faulty, values } = valid;
   /** @type {Axis[]} */
@@ -63,5 +66,8 @@ function lottery(valid) {
   };
 }
 
-/** @param {Valid} valid @returns {ManyRuns} */
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
 export const manyRuns = (valid) => (valid.algorithm === 'gossip' ? gossip : lottery)(valid);

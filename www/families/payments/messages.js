@@ -10,7 +10,10 @@ import { tablesOf } from './tables.js';
 
 /** @typedef {{payment: number, value: number}} Version */
 
-/** @param {Trace} trace @param {number} id  a message */
+/**
+ * @param {Trace} trace
+ * @param {number} id a message
+ */
 export const isControlMessage = ({ header, messages }, id) =>
   header.message_kinds[messages.kind[id]]?.class === 'control';
 

@@ -32,7 +32,10 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
   const { strategy } = settings;
   const given = listOf(settings.power).map(Number);
   const count = trace.header.byzantine.length;
-  /** A single number is the share that the faulty nodes have together. @param {number} id */
+  /**
+   * A single number is the share that the faulty nodes have together.
+   * @param {number} id
+   */
   function weightOf(id) {
     if (given.length !== 1 || count === 0) return given.length > 1 ? given[id] : 1;
     const isFaulty = trace.header.byzantine.includes(id);
@@ -53,8 +56,10 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
     const block = chain.blocks[position];
     return block && hides(block.tick, block.miner) && tick < publishedAt(position);
   };
-  /** A private chain is not the chain of its miner until it is published.
-   * @type {Miners['tip']} */
+  /**
+   * A private chain is not the chain of its miner until it is published.
+   * @type {Miners['tip']}
+   */
   function tip(now, node) {
     const head = chain.head(now, node);
     if (strategy !== 'private' || !hides(now, node)) return head;
@@ -65,7 +70,10 @@ export const minersOf = memoizeWeak(({ trace, index }) => {
   return { shares: power.map((one) => one / total), hides, publishedAt, isSecret, tip };
 });
 
-/** @param {Run['trace']} trace @returns {Map<number, number>} the tick, by the id of a block */
+/**
+ * @param {Run['trace']} trace
+ * @returns {Map<number, number>} the tick, by the id of a block
+ */
 function firstSent(trace) {
   const { length, about, queued, outcome } = trace.messages;
   const withheld = trace.header.outcomes.indexOf('withheld');

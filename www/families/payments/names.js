@@ -9,20 +9,33 @@ import { readersOf } from './readers.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Payment } from './payments.js' */
 
-/** Payments are numbered in the order in which they are made. @param {Payment} payment */
+/**
+ * Payments are numbered in the order in which they are made.
+ * @param {Payment} payment
+ */
 export const paymentName = ({ position }) => String(position + 1);
 
-/** @param {number | null | undefined} value a version by number @returns {string | null} */
+/**
+ * @param {number | null | undefined} value a version by number
+ * @returns {string | null}
+ */
 export function versionLetter(value) {
   if (value === VERSION.a) return 'a';
   if (value === VERSION.b) return 'b';
   return value === VERSION.tampered ? 't' : null;
 }
 
-/** A version in its colour, with its shape. @param {number | null | undefined} value */
+/**
+ * A version in its colour, with its shape.
+ * @param {number | null | undefined} value
+ */
 export const versionLabel = (value) => letterLabel(versionLetter(value));
 
-/** @param {Run} run @param {number | null} id @param {number} [subject] a miner to leave out */
+/**
+ * @param {Run} run
+ * @param {number | null} id
+ * @param {number} [subject] a miner to leave out
+ */
 export function blockText(run, id, subject) {
   const { chain } = readersOf(run);
   const block = chain?.blocks[chain.positionOf(id ?? -1) ?? -1];
@@ -34,6 +47,9 @@ export function blockText(run, id, subject) {
 /** @param {number} amount */
 export const formatAmount = (amount) => formatNumber(amount).replace('-', '−');
 
-/** A version in the markup of `coloredText`. @param {string | null} letter */
+/**
+ * A version in the markup of `coloredText`.
+ * @param {string | null} letter
+ */
 export const versionMarkup = (letter) =>
   letter === null ? t('table-no-version') : `{${letter}:${letter.toUpperCase()}}`;

@@ -58,7 +58,11 @@ function linksOf({ header, events }, kinds) {
   const changes = kinds.events('link', 'unlink');
   const link = header.kinds.indexOf('link');
   const byPair = groupBy(changes, (event) => events.node[event] * header.n + events.peer[event]);
-  /** @param {number} tick @param {number} node @param {number} peer */
+  /**
+   * @param {number} tick
+   * @param {number} node
+   * @param {number} peer
+   */
   const listening = (tick, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
     const count = upperBoundBy(pair, events.time, tick);

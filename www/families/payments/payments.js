@@ -123,7 +123,11 @@ export function paymentsOf(trace, kinds) {
   };
 }
 
-/** @param {Trace} trace @param {number} position @returns {Payment} */
+/**
+ * @param {Trace} trace
+ * @param {number} position
+ * @returns {Payment}
+ */
 function paymentAt(trace, position) {
   const { payments: table, hashes } = tablesOf(trace);
   const letters = (/** @type {number} */ value) => {
@@ -182,8 +186,12 @@ function settledHolding(trace, byNode, about, count) {
   };
 }
 
-/** @param {Trace} trace @param {Groups} byNode @param {Payment[]} list
- * @returns {Payments['holds']} */
+/**
+ * @param {Trace} trace
+ * @param {Groups} byNode
+ * @param {Payment[]} list
+ * @returns {Payments['holds']}
+ */
 function holdings({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),

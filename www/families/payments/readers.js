@@ -17,13 +17,17 @@ const read = memoizeWeak((/** @type {Trace} */ trace) => {
   return { payments, chain, ledger, network: network(trace, kinds) };
 });
 
-/** `chain` is null if nobody mines, and `ledger` if there is no merchant.
- * @param {{ trace: Trace }} run or a scene */
+/**
+ * `chain` is null if nobody mines, and `ledger` if there is no merchant.
+ * @param {{ trace: Trace }} run or a scene
+ */
 export const readersOf = ({ trace }) => read(trace);
 
-/** The payment whose spread the stage shows: the one that the reader chose, or the only one of
+/**
+ * The payment whose spread the stage shows: the one that the reader chose, or the only one of
  * gossip.
- * @param {{ trace: Trace, options: StageOptions }} scene */
+ * @param {{ trace: Trace, options: StageOptions }} scene
+ */
 export function followedIn(scene) {
   const { payments, chain } = readersOf(scene);
   const only = !chain && payments.list.length === 1 ? payments.list[0].id : -1;

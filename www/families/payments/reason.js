@@ -13,15 +13,24 @@ import { readersOf } from './readers.js';
 /** @import { Chain } from './chain.js' */
 /** @import { Payment, Wave } from './payments.js' */
 
-/** Such as "version A of payment 1". @param {Payment} payment @param {number} value */
+/**
+ * Such as "version A of payment 1".
+ * @param {Payment} payment
+ * @param {number} value
+ */
 const versionText = (payment, value) =>
   t(value === VERSION.tampered ? 'reason-version.forged' : 'reason-version', {
     payment: paymentName(payment),
     version: versionMarkup(versionLetter(value)),
   });
 
-/** @param {Run} run @param {number} tick @param {number} node @param {Wave | null} followed
- *   without one, the reason is about the payment that the node has got last */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @param {Wave | null} followed without one, the reason is about the payment that the node has got
+ *   last
+ */
 function gossipReason(run, tick, node, followed) {
   const { header, events } = run.trace;
   const { payments } = readersOf(run);
@@ -38,8 +47,13 @@ function gossipReason(run, tick, node, followed) {
   });
 }
 
-/** The last time that a node replaced blocks of its chain.
- * @param {Run} run @param {Chain} chain @param {number} tick @param {number} node */
+/**
+ * The last time that a node replaced blocks of its chain.
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {number} tick
+ * @param {number} node
+ */
 function switchText({ trace: { header, events } }, chain, tick, node) {
   const heads = chain.headEvents(node).filter((event) => events.time[event] <= tick);
   const at = heads.findLastIndex((event) => header.kinds[events.kind[event]] === 'reorganise');
@@ -56,7 +70,12 @@ function switchText({ trace: { header, events } }, chain, tick, node) {
   });
 }
 
-/** @param {Run} run @param {Chain} chain @param {number} tick @param {number} node */
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {number} tick
+ * @param {number} node
+ */
 function chainReason(run, chain, tick, node) {
   const [head, best] = [chain.head(tick, node), chain.best(tick)];
   const last = chain.blocks[head];
@@ -70,10 +89,15 @@ function chainReason(run, chain, tick, node) {
   );
 }
 
-/** What the chain of a node has of a payment: the followed one, or one for which the merchant is
+/**
+ * What the chain of a node has of a payment: the followed one, or one for which the merchant is
  * not paid, or the first.
- * @param {Run} run @param {Chain} chain @param {number} tick @param {number} node
- * @param {Wave | null} followed */
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {number} tick
+ * @param {number} node
+ * @param {Wave | null} followed
+ */
 function paymentText(run, chain, tick, node, followed) {
   const { ledger } = readersOf(run);
   const entries = ledger?.entries(tick) ?? [];
@@ -97,7 +121,12 @@ function paymentText(run, chain, tick, node, followed) {
   );
 }
 
-/** @param {Run} run @param {number} tick @param {number} node @param {Wave | null} followed */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @param {Wave | null} followed
+ */
 export function reasonOf(run, tick, node, followed) {
   const { chain, network } = readersOf(run);
   if (node >= network.nodeCount) return '';

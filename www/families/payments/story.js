@@ -43,8 +43,11 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
   });
 });
 
-/** How the first payment spreads: when it has come half of its way, and all of it.
- * @param {Run} run @returns {Entry[]} */
+/**
+ * How the first payment spreads: when it has come half of its way, and all of it.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function spreadEntries(run) {
   const { payments } = readersOf(run);
   const wave = payments.wave(payments.list[0]?.id);
@@ -73,8 +76,10 @@ function gossipEndText(run) {
   });
 }
 
-/** Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
- * @type {NonNullable<Family['next']>} */
+/**
+ * Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
+ * @type {NonNullable<Family['next']>}
+ */
 export function decideButtons({ report: { payments = [] } }, { stage, description }, commands) {
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
   const payment = contested.find(({ subject }) => String(subject) === stage.follow) ?? contested[0];

@@ -16,8 +16,10 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @typedef {{length: number, tick: Column, id: Column, client: Column, counter: Column,
  *   versions: Column, amount_a: Column, balance_a: Column, amount_b: Column, balance_b: Column}} Payments
  */
-/** @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column,
- *   miner: Column, payments: Column, count: Column}} Blocks */
+/**
+ * @typedef {{length: number, tick: Column, id: Column, parent: Column, height: Column, miner:
+ *   Column, payments: Column, count: Column}} Blocks
+ */
 /**
  * The characters of both hashes of every payment.
  * @typedef {{length: number, letter: Column}} Hashes

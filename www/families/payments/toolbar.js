@@ -12,7 +12,11 @@ import { readersOf, showsBlockTree } from './readers.js';
 
 /** @typedef {(change: StageOptions) => void} Choose */
 
-/** @param {Run} run @param {StageOptions} options @param {Choose} choose */
+/**
+ * @param {Run} run
+ * @param {StageOptions} options
+ * @param {Choose} choose
+ */
 function paymentMenu(run, { follow }, choose) {
   const { payments, chain } = readersOf(run);
   if (payments.list.length <= (chain ? 0 : 1)) return nothing;

@@ -15,7 +15,10 @@ import { cardOf, formatOf, hueOf } from './cards/content.js';
 /** The table has the first nodes, and the newest entries. */
 const MOST = { nodes: 25, entries: 100 };
 
-/** @param {State} state @param {Run} run */
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
   const cards = Array.from({ length: Math.min(trace.header.n, MOST.nodes) }, (_, id) =>
@@ -25,7 +28,10 @@ export function logTable(state, { trace, index }) {
   const indexes = Array.from({ length }, (_, i) => i + 1).slice(-MOST.entries);
   const { epochName = '' } = formatOf(trace);
 
-  /** @param {number} node @param {number} at from 1 */
+  /**
+   * @param {number} node
+   * @param {number} at from 1
+   */
   function cell(node, at) {
     const { log, committed } = cards[node];
     if (at > log.length) return html`<td></td>`;

@@ -6,11 +6,16 @@ import { t } from '../../i18n/index.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { ManyRuns } from '../../store/family.js' */
 
-/** A crash at a random moment often comes too late to matter, and the same lie to all is harmless.
- * @type {Record<string, string | undefined>} */
+/**
+ * A crash at a random moment often comes too late to matter, and the same lie to all is harmless.
+ * @type {Record<string, string | undefined>}
+ */
 const HARDER = { crash: 'silent', random: 'equivocate' };
 
-/** @param {Valid} valid @returns {ManyRuns} */
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
 export function manyRuns({ properties, values, given }) {
   const strategy = (!given.includes('strategy') && HARDER[values.strategy]) || values.strategy;
   const isJudged = properties.length > 0;

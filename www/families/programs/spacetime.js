@@ -18,8 +18,13 @@ const CAPTIONS_MAX = 2;
 /** The most characters of a caption. */
 const CAPTION_MAX = 18;
 
-/** Each frame asks for the same messages and notes, so they are kept.
- * @template T @param {Map<number, T>} known @param {number} key @param {() => T} make */
+/**
+ * Each frame asks for the same messages and notes, so they are kept.
+ * @template T
+ * @param {Map<number, T>} known
+ * @param {number} key
+ * @param {() => T} make
+ */
 function kept(known, key, make) {
   if (!known.has(key)) known.set(key, make());
   return /** @type {T} */ (known.get(key));
@@ -44,8 +49,13 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   }),
 );
 
-/** The first tally that has a new answer, and more than the node's own.
- * @param {Card} card @param {Card} before @param {number} node @returns {Note['tally']} */
+/**
+ * The first tally that has a new answer, and more than the node's own.
+ * @param {Card} card
+ * @param {Card} before
+ * @param {number} node
+ * @returns {Note['tally']}
+ */
 function changedTally(card, before, node) {
   const tally = card.tallies.find(({ name, answers }) => {
     const earlier = before.tallies.find((one) => one.name === name)?.answers ?? [];
@@ -63,8 +73,13 @@ function changedTally(card, before, node) {
   };
 }
 
-/** The changed fields that have a value, and a decision. Without these, a changed number.
- * @param {Card} card @param {Card} before @param {number} tick @returns {Note['captions']} */
+/**
+ * The changed fields that have a value, and a decision. Without these, a changed number.
+ * @param {Card} card
+ * @param {Card} before
+ * @param {number} tick
+ * @returns {Note['captions']}
+ */
 function changedLines(card, before, tick) {
   const changed = card.lines.filter(({ text }, i) => text !== before.lines[i].text);
   const captions = changed.flatMap(({ name, value }) =>
@@ -80,8 +95,13 @@ function changedLines(card, before, tick) {
   return [{ text: `${number.name} ${number.text}`, value: 'u' }];
 }
 
-/** Of a Byzantine node, only its role is told: its state says nothing about what it does.
- * @param {Run} run @param {number} node @param {number} tick @returns {Note} */
+/**
+ * Of a Byzantine node, only its role is told: its state says nothing about what it does.
+ * @param {Run} run
+ * @param {number} node
+ * @param {number} tick
+ * @returns {Note}
+ */
 function noteAt({ trace, index }, node, tick) {
   const before = cardOf({ trace, index, now: tick - 1 }, node);
   const card = cardOf({ trace, index, now: tick }, node);

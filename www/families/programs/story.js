@@ -60,8 +60,12 @@ function startText(run) {
   );
 }
 
-/** The changes of a field, without the value with which each node begins.
- * @param {Run} run @param {string} name @returns {Change[]} */
+/**
+ * The changes of a field, without the value with which each node begins.
+ * @param {Run} run
+ * @param {string} name
+ * @returns {Change[]}
+ */
 function changesOf({ trace }, name) {
   /** @type {string[]} */
   const last = [];
@@ -72,8 +76,11 @@ function changesOf({ trace }, name) {
   });
 }
 
-/** The changes that give a field a higher number than it has had in any node.
- * @param {Run} run @param {string} name */
+/**
+ * The changes that give a field a higher number than it has had in any node.
+ * @param {Run} run
+ * @param {string} name
+ */
 function recordsOf(run, name) {
   let highest = 0;
   return changesOf(run, name).filter(({ value }) => {
@@ -83,8 +90,11 @@ function recordsOf(run, name) {
   });
 }
 
-/** A node takes a role that stands out, or is the first to reach a term, view or ballot.
- * @param {Run} run @returns {Entry[]} */
+/**
+ * A node takes a role that stands out, or is the first to reach a term, view or ballot.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function roleEntries(run) {
   const { trace, index } = run;
   const { epochName = '', usualRole } = formatOf(trace);
@@ -92,7 +102,10 @@ function roleEntries(run) {
   const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
   const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
-  /** @param {string} id @returns {(change: Change) => Entry} */
+  /**
+   * @param {string} id
+   * @returns {(change: Change) => Entry}
+   */
   const entryOf =
     (id) =>
     ({ tick, node, value }) => {
@@ -113,7 +126,11 @@ function roleEntries(run) {
   ];
 }
 
-/** A node is the first to commit an entry. @param {Run} run @returns {Entry[]} */
+/**
+ * A node is the first to commit an entry.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function commitEntries(run) {
   const { name } = nodeNamesOf(run.trace.header);
   const commits = recordsOf(run, 'committed');
@@ -123,8 +140,11 @@ function commitEntries(run) {
   }));
 }
 
-/** Who acts as leader and how many nodes it reaches, and how many entries are committed.
- * @param {Run} run of a replicated log @param {number} tick */
+/**
+ * Who acts as leader and how many nodes it reaches, and how many entries are committed.
+ * @param {Run} run of a replicated log
+ * @param {number} tick
+ */
 function logText(run, tick) {
   const { trace, index } = run;
   const { n } = trace.header;

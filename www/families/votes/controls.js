@@ -16,8 +16,12 @@ const FIELD_GRAPHS = ['grid', 'ring'];
 export const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
-/** Starting values that the scenario lists would hide the change. Among neighbours they stay,
- * because the reader can give a node the new value. @param {Valid} valid @returns {Control} */
+/**
+ * Starting values that the scenario lists would hide the change. Among neighbours they stay,
+ * because the reader can give a node the new value.
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 const valuesControl = (valid) => ({
   ...setting(valid, 'values', {
     form: 'stepper',
@@ -31,7 +35,10 @@ const valuesControl = (valid) => ({
   }),
 });
 
-/** @param {Valid} valid @returns {Control} */
+/**
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 const graphControl = ({ n, values, faulty }) => ({
   name: 'graph',
   form: 'select',
@@ -53,14 +60,20 @@ const graphControl = ({ n, values, faulty }) => ({
   }),
 });
 
-/** @param {Valid} valid @returns {Control} */
+/**
+ * @param {Valid} valid
+ * @returns {Control}
+ */
 const strategyControl = (valid) => ({
   ...choiceControl(valid, 'strategy', ['same', 'random', 'equivocate', 'split', 'crash', 'silent']),
   label: t('control-strategy'),
   change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
 });
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 function controlsAmongAll(valid) {
   if (valid.algorithm === 'ben-or') {
     return [
@@ -78,7 +91,10 @@ function controlsAmongAll(valid) {
   ];
 }
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 function controlsAmongNeighbours(valid) {
   const { n, faulty, values } = valid;
   const isLarge = n > NODES_MAX;
@@ -110,7 +126,10 @@ function controlsAmongNeighbours(valid) {
   return all.filter((control) => control !== false);
 }
 
-/** @param {Valid} valid @returns {Control[]} */
+/**
+ * @param {Valid} valid
+ * @returns {Control[]}
+ */
 export function controls(valid) {
   if (valid.algorithm === 'neighbours') return controlsAmongNeighbours(valid);
   const rounds = Math.min(Number(valid.values.rounds), ROUNDS_MAX);

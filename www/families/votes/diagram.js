@@ -19,7 +19,11 @@ const [ROWS_MAX, ROW_HEIGHT, TOP] = [20, 24, 34];
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;
 
-/** @param {Run} run @param {number} width @returns {Table} */
+/**
+ * @param {Run} run
+ * @param {number} width
+ * @returns {Table}
+ */
 export function layOutDiagram(run, width) {
   const [{ n }, { rounds }] = [run.trace.header, run.index.votes];
   const left = labelWidth(rounds);
@@ -33,7 +37,11 @@ export function layOutDiagram(run, width) {
   return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
 }
 
-/** @param {Store} store @param {Size} size of which the width counts @returns {Picture | null} */
+/**
+ * @param {Store} store
+ * @param {Size} size of which the width counts
+ * @returns {Picture | null}
+ */
 export function picture(store, { width }) {
   const run = store.run();
   if (!run) return null;

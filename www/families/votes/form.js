@@ -7,10 +7,16 @@ const COLUMNS_MAX = 60;
 /** With more nodes, the edges of any graph would hide them. */
 const DISCS_MAX = 256;
 
-/** Whether the stage has the table of nodes by rounds. @param {Pick<Run, 'trace'>} run */
+/**
+ * Whether the stage has the table of nodes by rounds.
+ * @param {Pick<Run, 'trace'>} run
+ */
 export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
 
-/** Whether the stage is a field of squares. @param {Pick<Run, 'trace'>} run */
+/**
+ * Whether the stage is a field of squares.
+ * @param {Pick<Run, 'trace'>} run
+ */
 export const isField = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' &&
   header.n > (header.settings.graph === 'grid' ? COLUMNS_MAX : DISCS_MAX);

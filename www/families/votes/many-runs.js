@@ -13,7 +13,10 @@ const SIZES = [4, 6, 8, 11, 16, 21];
 /** Of a grid or a ring that is larger than those. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
-/** @param {Valid} valid @returns {ManyRuns} */
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
 export function manyRuns({ algorithm, n, given, values }) {
   const tosses = algorithm === 'ben-or';
   // The limit that the controls set is meant for one run, and would cut off the chart.

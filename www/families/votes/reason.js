@@ -15,17 +15,28 @@ import { heardBy, hearingText } from './field/hearing.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
 
-/** @param {Run} run @param {number} id a message @returns {Vote} */
+/**
+ * @param {Run} run
+ * @param {number} id a message
+ * @returns {Vote}
+ */
 const voteIn = ({ trace: { messages } }, id) => ({
   from: messages.from[id],
   value: messages.value[id],
 });
 
-/** @param {Run} run @param {number} node */
+/**
+ * @param {Run} run
+ * @param {number} node
+ */
 const inputText = ({ trace: { header } }, node) =>
   t('reason-input', { value: valueText(header, header.inputs[node]) });
 
-/** How the rule of the run judges some votes. @param {Header} header @param {Vote[]} votes */
+/**
+ * How the rule of the run judges some votes.
+ * @param {Header} header
+ * @param {Vote[]} votes
+ */
 function ruleText(header, votes) {
   const { rule, tie } = header.settings;
   const [first, second] = byValue(votes);
@@ -38,15 +49,24 @@ function ruleText(header, votes) {
   return second?.[1].length === count ? t(`reason-tie.${tie}`) : t('reason-rule', args);
 }
 
-/** @param {Run} run @param {number} round @param {number} node */
+/**
+ * @param {Run} run
+ * @param {number} round
+ * @param {number} node
+ */
 function resultText({ trace: { header }, index }, round, node) {
   const [was, is] = [round - 1, round].map((one) => index.votes.heldAfter(one, node));
   const args = { was: valueText(header, was), is: valueText(header, is) };
   return t(was === is ? 'reason-vote.keeps' : 'reason-vote.changes', args);
 }
 
-/** The ticks at which a node has voted, by round. A crash or an early timer moves them, so they
- * come from its state. @param {Run} run @param {number} tick @param {number} node */
+/**
+ * The ticks at which a node has voted, by round. A crash or an early timer moves them, so they
+ * come from its state.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function voteTicks({ trace }, tick, node) {
   /** @type {number[]} */
   const ticks = [];
@@ -56,7 +76,12 @@ function voteTicks({ trace }, tick, node) {
   return ticks;
 }
 
-/** The last vote of a node up to a tick. @param {Run} run @param {number} tick @param {number} node */
+/**
+ * The last vote of a node up to a tick.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function lastVote(run, tick, node) {
   const { header, events, messages } = run.trace;
   const ticks = voteTicks(run, tick, node);
@@ -86,9 +111,13 @@ function lastVote(run, tick, node) {
   );
 }
 
-/** The last change of a node's value, for a run that is too large to record each vote. Without
+/**
+ * The last change of a node's value, for a run that is too large to record each vote. Without
  * messages, it is not known what a faulty neighbour said.
- * @param {Run} run @param {number} tick @param {number} node */
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function lastChange(run, tick, node) {
   const { header, events } = run.trace;
   const change = lastEvent(run, tick, node, ['hold']);
@@ -113,7 +142,11 @@ function lastChange(run, tick, node) {
   );
 }
 
-/** @param {Run} run @param {number} tick @param {number} node */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function majorityReason(run, tick, node) {
   const { trace, index } = run;
   // A node that has decided counts no more votes.
@@ -126,8 +159,11 @@ function majorityReason(run, tick, node) {
   );
 }
 
-/** The proposals that a node of Ben-Or has counted before an event: the first of each sender.
- * @param {Run} run @param {number} event */
+/**
+ * The proposals that a node of Ben-Or has counted before an event: the first of each sender.
+ * @param {Run} run
+ * @param {number} event
+ */
 function proposalsBefore(run, event) {
   const { header, events, messages } = run.trace;
   const [node, round] = [events.node[event], events.round[event]];
@@ -144,8 +180,12 @@ function proposalsBefore(run, event) {
   return { ids, votes: votes.length < awaited ? [...votes, own] : votes };
 }
 
-/** The round of Ben-Or in which a node decided, or else last took a value or tossed a coin.
- * @param {Run} run @param {number} tick @param {number} node */
+/**
+ * The round of Ben-Or in which a node decided, or else last took a value or tossed a coin.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 function benOrReason(run, tick, node) {
   const { header, events } = run.trace;
   const decision = lastEvent(run, tick, node, ['decide']);
@@ -169,7 +209,12 @@ function benOrReason(run, tick, node) {
   );
 }
 
-/** @param {Run} run @param {number} tick @param {number} node @returns {string} */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {string}
+ */
 export const reasonOf = (run, tick, node) =>
   run.trace.header.algorithm === 'ben-or'
     ? benOrReason(run, tick, node)

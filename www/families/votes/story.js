@@ -45,8 +45,12 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
 /** @param {import('../../pkg/types.js').Violation} violation */
 const isFrozen = ({ end }) => end?.code === 'cycle' && end.period === 1;
 
-/** The first round in which values change, the last one, and some between them. Most happens early,
- * so each gap is a multiple of the one before. @param {Run} run @returns {Entry[]} */
+/**
+ * The first round in which values change, the last one, and some between them. Most happens early,
+ * so each gap is a multiple of the one before.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function roundEntries(run) {
   const { correct, endOf, held } = run.index.votes;
   const census = censusOf(run);
@@ -63,8 +67,10 @@ function roundEntries(run) {
   });
 }
 
-/** The messages of phase 2 are proposals.
- * @type {NonNullable<import('../../store/family.js').Family['event']>} */
+/**
+ * The messages of phase 2 are proposals.
+ * @type {NonNullable<import('../../store/family.js').Family['event']>}
+ */
 export const event = ({ trace }, { message, letter }) => ({
   variants: [
     trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),

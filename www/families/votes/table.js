@@ -21,7 +21,9 @@ import { turnTicks } from './turns.js';
  * @typedef {object} Table
  * @property {number[]} nodes its columns
  * @property {number} rows how many it has room for
- * @property {Size} cell @property {number} left @property {number} top of the first cell
+ * @property {Size} cell
+ * @property {number} left
+ * @property {number} top of the first cell
  * @property {number} width of the whole picture
  * @property {'note' | 'counts' | null} beside what stands to the right of the cells
  * @property {boolean} [showsLater] it has the rounds after the playhead too, pale
@@ -30,17 +32,27 @@ import { turnTicks } from './turns.js';
 
 /** In px: the counts, and the note if it is beside or under the table. */
 export const [COUNTS, NOTE] = [84, { width: 190, height: 32 }];
-/** The room for the labels of the rows, in px. @param {number} rounds */
+/**
+ * The room for the labels of the rows, in px.
+ * @param {number} rounds
+ */
 export const labelWidth = (rounds) => (rounds < 100 ? 68 : 92);
 /** From this width on, a cell has room for the turn of its node. */
 const TURNS_FROM = 30;
 const LATER_OPACITY = 0.25;
 
-/** Such a run has decisions, and no ending to name. @param {Scene} scene */
+/**
+ * Such a run has decisions, and no ending to name.
+ * @param {Scene} scene
+ */
 const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
 
-/** The table is under the network, or beside it on a low stage. `rest` is left for the network.
- * @param {Scene} scene @param {Size} size @returns {Table & { rest: Size }} */
+/**
+ * The table is under the network, or beside it on a low stage. `rest` is left for the network.
+ * @param {Scene} scene
+ * @param {Size} size
+ * @returns {Table & { rest: Size }}
+ */
 export function layOutTable(scene, { width, height }) {
   const [{ n }, { rounds }] = [scene.trace.header, scene.index.votes];
   const label = labelWidth(rounds);
@@ -67,14 +79,22 @@ export function layOutTable(scene, { width, height }) {
   return { nodes: [...Array(n).keys()], rows, cell, left, top, beside, rest, width };
 }
 
-/** @param {Scene} scene @param {number} node @returns {number} the rounds that it has finished */
+/**
+ * @param {Scene} scene
+ * @param {number} node
+ * @returns {number} the rounds that it has finished
+ */
 function roundOf(scene, node) {
   const { run, index, now } = scene;
   const decided = index.decision(now, node) === null ? null : scene.index.votes.decidedIn(node);
   return Math.max(upperBound(turnTicks(run)[node], now), decided ?? 0);
 }
 
-/** The rounds in the table, and the current one. @param {Scene} scene @param {Table} table */
+/**
+ * The rounds in the table, and the current one.
+ * @param {Scene} scene
+ * @param {Table} table
+ */
 function roundsIn(scene, { nodes, rows, showsLater }) {
   const current = Math.max(...nodes.map((node) => roundOf(scene, node)));
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
@@ -84,17 +104,32 @@ function roundsIn(scene, { nodes, rows, showsLater }) {
   return { current, rounds: Array.from({ length: last - first + 1 }, (_, i) => first + i) };
 }
 
-/** @param {Table} table @param {number} x @param {number} y @returns {number | null} */
+/**
+ * @param {Table} table
+ * @param {number} x
+ * @param {number} y
+ * @returns {number | null}
+ */
 export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
   const row = (y - top) / cell.height;
   return row >= -1 && row < rows ? (nodes[Math.floor((x - left) / cell.width)] ?? null) : null;
 }
 
-/** @param {Scene} scene @param {Table} table @param {number} y @returns {number | undefined} */
+/**
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} y
+ * @returns {number | undefined}
+ */
 export const roundInTable = (scene, table, y) =>
   roundsIn(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
 
-/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number} [marked] a node */
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} [marked] a node
+ */
 export function drawTable(pen, scene, table, marked) {
   const { nodes, cell, left, top } = table;
   const { current, rounds } = roundsIn(scene, table);
@@ -125,8 +160,12 @@ export function drawTable(pen, scene, table, marked) {
   (hasCoins(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
-/** A node that has decided may go on voting for the others. Its decision is what counts.
- * @param {Scene} scene @param {number} node @param {number} round */
+/**
+ * A node that has decided may go on voting for the others. Its decision is what counts.
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {number} round
+ */
 function stateAfter(scene, node, round) {
   const { heldAfter, decidedIn } = scene.index.votes;
   const hasDecided = (decidedIn(node) ?? Infinity) <= round;
@@ -134,8 +173,12 @@ function stateAfter(scene, node, round) {
   return { value, hasDecided };
 }
 
-/** A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
- * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
+/**
+ * A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Cell[]} cells
+ */
 function drawCells(pen, scene, cells) {
   const [{ toss, endOf }, { faults }] = [scene.index.votes, scene.index];
   for (const { node, round, box } of cells) {
@@ -158,9 +201,14 @@ function drawCells(pen, scene, cells) {
   }
 }
 
-/** How many honest nodes hold the two most common values.
- * @param {Pen} pen @param {Scene} scene @param {number} round @param {number} x
- * @param {number} y */
+/**
+ * How many honest nodes hold the two most common values.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {number} round
+ * @param {number} x
+ * @param {number} y
+ */
 function drawCounts(pen, scene, round, x, y) {
   const { correct } = scene.index.votes;
   const done = correct.filter((node) => round <= roundOf(scene, node));
@@ -175,9 +223,13 @@ function drawCounts(pen, scene, round, x, y) {
   });
 }
 
-/** Where nodes take turns, each cell says when. The order is that of the first round. A cell has
+/**
+ * Where nodes take turns, each cell says when. The order is that of the first round. A cell has
  * room for only one digit.
- * @param {Pen} pen @param {Scene} scene @param {Cell[]} cells */
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Cell[]} cells
+ */
 function drawTurns(pen, { run }, cells) {
   const ticks = turnTicks(run).map(([first]) => first);
   if (new Set(ticks).size < ticks.length) return;
@@ -187,8 +239,13 @@ function drawTurns(pen, { run }, cells) {
   }
 }
 
-/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number} rows that are filled
- * @param {number} [marked] a node */
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} rows that are filled
+ * @param {number} [marked] a node
+ */
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   const names = nodes.map((node) => nodeName(scene.names, node));
   const widest = Math.max(...names.map((name) => textWidth(name, 11)));
@@ -203,7 +260,12 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   });
 }
 
-/** Explains the shapes of the cells. @param {Pen} pen @param {Scene} _ @param {Table} table */
+/**
+ * Explains the shapes of the cells.
+ * @param {Pen} pen
+ * @param {Scene} _
+ * @param {Table} table
+ */
 function drawKey(pen, _, { rows, cell, left, top, width }) {
   const x = Math.max(6, left - 56);
   wrapText(t('votes-key'), width - x - 4, 11.5, ' · ')
@@ -211,7 +273,10 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
     .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
 }
 
-/** @param {Scene} scene @returns {{id: string, since: number} | null} how it ends, once it has */
+/**
+ * @param {Scene} scene
+ * @returns {{id: string, since: number} | null} how it ends, once it has
+ */
 function endingOf({ run, trace, index, now }) {
   if (now < trace.header.ticks) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
@@ -220,7 +285,12 @@ function endingOf({ run, trace, index, now }) {
   return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
 }
 
-/** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number[]} rounds shown */
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number[]} rounds shown
+ */
 function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, rounds) {
   const ending = endingOf(scene);
   if (!ending) return;

@@ -40,8 +40,10 @@ export const turnTicks = memoizeWeak(
 /**
  * The last vote of a node. Where all vote at once, it is the next one as soon as a message for it
  * has arrived.
- * @param {Run} run @param {number} tick @param {number} node @returns {Turn | null} null before the
- *   first
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {Turn | null} null before the first
  */
 export function turnAt(run, tick, node) {
   const { header, messages } = run.trace;
@@ -49,7 +51,10 @@ export function turnAt(run, tick, node) {
   const ticks = turnTicks(run)[node];
   const round = upperBound(ticks, tick);
   const forgets = header.settings.update === 'sync';
-  /** @param {number} until @param {number} since */
+  /**
+   * @param {number} until
+   * @param {number} since
+   */
   const heard = (until, since = -1) =>
     latestVotes(run, until, node)
       .filter((id) => !forgets || messages.arrived[id] > since)

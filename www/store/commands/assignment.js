@@ -23,8 +23,11 @@ import { EXERCISE } from './edit-program.js';
 export function createAssignments(store, { client, openRun, programDrafts, program }) {
   const shippedAssignments = () => client.request({ assignments: {} });
 
-  /** @param {string} address @returns {Promise<OpenAssignment>}
-   * @throws {Error} with a sentence for the reader */
+  /**
+   * @param {string} address
+   * @returns {Promise<OpenAssignment>}
+   * @throws {Error} with a sentence for the reader
+   */
   async function read(address) {
     const names = (await shippedAssignments()).map(([name]) => name);
     const source = await sourceAt(address, names);
@@ -56,14 +59,20 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
     }, report);
   });
 
-  /** Opens the starting code as a new document.
-   * @param {OpenAssignment} assignment @param {Opened['from']} [from] */
+  /**
+   * Opens the starting code as a new document.
+   * @param {OpenAssignment} assignment
+   * @param {Opened['from']} [from]
+   */
   function restartAssignment(assignment, from) {
     const { start, cases } = assignment.content;
     return program.openProgramText(start, within(cases[0].scenario, assignment), from);
   }
 
-  /** @param {string} address @param {Opened['from']} [from] */
+  /**
+   * @param {string} address
+   * @param {Opened['from']} [from]
+   */
   async function openAssignment(address, from = 'example', isFromFile = false) {
     const assignment = await read(address).catch(async (error) => {
       if (!store.state().scenario) await openRun(EXERCISE, { from });

@@ -27,8 +27,11 @@ import { latest } from './task.js';
 /** How many random runs are tried at most, as in the command. */
 const RUNS = 20_000;
 
-/** Random runs, and then every run of a program. If a search is stopped, the result so far stays.
- * @param {Work} work @param {string} text */
+/**
+ * Random runs, and then every run of a program. If a search is stopped, the result so far stays.
+ * @param {Work} work
+ * @param {string} text
+ */
 async function search({ pool, nextSignal, update }, text) {
   const { tried, finding } = await runSearch(pool, text, RUNS, {
     signal: nextSignal(),
@@ -48,8 +51,12 @@ async function search({ pool, nextSignal, update }, text) {
   update({ report: await runExhaustive(pool, text, tried, { signal: nextSignal(), onProgress }) });
 }
 
-/** The counterexample is that of the first case that fails.
- * @param {Work} work @param {OpenAssignment} assignment @param {string} program */
+/**
+ * The counterexample is that of the first case that fails.
+ * @param {Work} work
+ * @param {OpenAssignment} assignment
+ * @param {string} program
+ */
 async function grade({ pool, nextSignal, update }, assignment, program) {
   const signal = nextSignal();
   const { source, cases } = assignment.content;
@@ -78,14 +85,21 @@ async function grade({ pool, nextSignal, update }, assignment, program) {
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
 }
 
-/** @param {any} failure of a worker @returns {string} */
+/**
+ * @param {any} failure of a worker
+ * @returns {string}
+ */
 function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) }) {
   if (code === 'STOPPED') return t('check-stopped');
   return t('check-failed', { reason: errors.map(errorText).join(' ') || message });
 }
 
-/** @param {Store} store @param {Pool} pool @param {OpenRun} openRun
- * @param {() => Promise<void>} runProgram */
+/**
+ * @param {Store} store
+ * @param {Pool} pool
+ * @param {OpenRun} openRun
+ * @param {() => Promise<void>} runProgram
+ */
 export function createCheck({ state, dispatch, subscribe }, pool, openRun, runProgram) {
   /** @param {Partial<Check>} change */
   const set = (change) => dispatch({ type: 'check', change });

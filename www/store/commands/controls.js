@@ -25,9 +25,13 @@ const LISTS = [...BY_NODE, 'edges', 'shares', 'names', 'latency'];
 const SEEDS_MAX = 30;
 const REPAIRS_MAX = 2 * SEEDS_MAX;
 
-/** The lists of a scenario for another number of nodes. New nodes repeat the items of the first
+/**
+ * The lists of a scenario for another number of nodes. New nodes repeat the items of the first
  * ones, and each has an edge to the node before it.
- * @param {Valid} valid @param {number} n @returns {Changes} */
+ * @param {Valid} valid
+ * @param {number} n
+ * @returns {Changes}
+ */
 function resizedLists(valid, n) {
   const given = paramsOf(valid.scenario);
   /** @type {Changes} */
@@ -47,8 +51,11 @@ function resizedLists(valid, n) {
   return changes;
 }
 
-/** @param {string} before @param {string} after two scenarios
- * @returns {Notice | null} names the lists that are gone, and counts the faults that are */
+/**
+ * @param {string} before
+ * @param {string} after two scenarios
+ * @returns {Notice | null} names the lists that are gone, and counts the faults that are
+ */
 function removalNotice(before, after) {
   const [old, now] = [before, after].map(paramsOf);
   // A single number is the attacker's power, which has its own control.
@@ -60,17 +67,23 @@ function removalNotice(before, after) {
   return { code: 'REMOVED', key: null, message: t('control-removed', { what }) };
 }
 
-/** @param {Valid} valid its random graph is not connected @param {number} tries so far
- * @returns {Changes} */
+/**
+ * @param {Valid} valid its random graph is not connected
+ * @param {number} tries so far
+ * @returns {Changes}
+ */
 function connect(valid, tries) {
   if (tries === SEEDS_MAX) return { p: null, degree: null };
   return { ...nextSeed(valid), graph_seed: null };
 }
 
-/** @param {string} text the changed scenario @param {Preview} preview of it
+/**
+ * @param {string} text the changed scenario
+ * @param {Preview} preview of it
  * @param {Changes} wanted by the reader
- * @param {number} tries so far @returns {Changes | null} null if the core has no objection, or
- *   nothing helps */
+ * @param {number} tries so far
+ * @returns {Changes | null} null if the core has no objection, or nothing helps
+ */
 function repairOf(text, { errors, notices, valid }, wanted, tries) {
   const error = errors.find(({ code }) => code !== 'E_COST');
   const faults = listOf(paramsOf(text).schedule);
@@ -87,13 +100,22 @@ function repairOf(text, { errors, notices, valid }, wanted, tries) {
   return notice ? { [notice.key]: null } : null;
 }
 
-/** @param {Store} store @param {Pick<Client, 'parse'>} client @param {OpenRun} openRun */
+/**
+ * @param {Store} store
+ * @param {Pick<Client, 'parse'>} client
+ * @param {OpenRun} openRun
+ */
 export function createChangeControl(store, client, openRun) {
-  /** Each change builds on the one before it, also if that has no run yet.
-   * @type {Promise<unknown>} */
+  /**
+   * Each change builds on the one before it, also if that has no run yet.
+   * @type {Promise<unknown>}
+   */
   let queue = Promise.resolve();
 
-  /** @param {string} base @param {(valid: Valid) => Changes} changesOf */
+  /**
+   * @param {string} base
+   * @param {(valid: Valid) => Changes} changesOf
+   */
   async function changed(base, changesOf) {
     const { scenario, preview, history } = store.state();
     const { valid } = preview && base === scenario ? preview : await client.parse(base, true);
@@ -122,8 +144,10 @@ export function createChangeControl(store, client, openRun) {
     return { shown: isWanted && openRun(text, { from: 'controls', confirmed: true, notice }) };
   }
 
-  /** Ends when the run is shown, or another one has taken its place.
-   * @param {(valid: Valid) => Changes} changesOf */
+  /**
+   * Ends when the run is shown, or another one has taken its place.
+   * @param {(valid: Valid) => Changes} changesOf
+   */
   return async function changeControl(changesOf) {
     const begun = queue.then(() => begin(changesOf));
     queue = begun;

@@ -20,12 +20,18 @@ import { programIn } from '../library.js';
 /** What a reader without a draft begins with. */
 export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
-/** The exercise keeps its task as long as it keeps its first comment. @param {string} program */
+/**
+ * The exercise keeps its task as long as it keeps its first comment.
+ * @param {string} program
+ */
 export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
 
-/** The title of an example does not fit another program. A new problem in the first line
+/**
+ * The title of an example does not fit another program. A new problem in the first line
  * replaces that of the scenario, unless an assignment sets it.
- * @param {string} scenario @param {string} py */
+ * @param {string} scenario
+ * @param {string} py
+ */
 function withProgramText(scenario, py) {
   const { title, problem, assignment } = paramsOf(scenario);
   const before = programIn(scenario);
@@ -38,14 +44,20 @@ function withProgramText(scenario, py) {
   });
 }
 
-/** A link has the text of the editor, also if that cannot run. @param {State} state */
+/**
+ * A link has the text of the editor, also if that cannot run.
+ * @param {State} state
+ */
 export const scenarioToShare = (state) =>
   [programOf(state), state.program.text].includes('') || programOf(state) === state.program.text
     ? state.scenario
     : withParams(withProgramText(state.scenario, state.program.text), { d: null });
 
-/** A new size in the first line replaces that of the scenario.
- * @param {string} scenario @param {string} text of the program */
+/**
+ * A new size in the first line replaces that of the scenario.
+ * @param {string} scenario
+ * @param {string} text of the program
+ */
 function withSizeOf(scenario, text) {
   const [now, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
   const resizes = now.n && now.n !== before.n && now.n !== paramsOf(scenario).n;
@@ -55,14 +67,21 @@ function withSizeOf(scenario, text) {
   return now.f && (resizes || now.f !== before.f) ? withParams(sized, { f: now.f }) : sized;
 }
 
-/** @param {Store} store @param {DraftEditor} drafts @param {OpenRun} openRun */
+/**
+ * @param {Store} store
+ * @param {DraftEditor} drafts
+ * @param {OpenRun} openRun
+ */
 function followRuns(store, drafts, openRun) {
   /** The last run with a program. */
   let [scenario, program] = ['', ''];
   /** @type {Opened | null} */
   let openedByEditor = null;
 
-  /** Puts another document into the editor. @param {Draft | null} draft */
+  /**
+   * Puts another document into the editor.
+   * @param {Draft | null} draft
+   */
   function show(draft, text = draft?.text ?? program, isFromLink = false) {
     drafts.select(draft, isFromLink);
     const change = { text, isRestored: draft !== null, error: null };
@@ -81,8 +100,10 @@ function followRuns(store, drafts, openRun) {
     return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in paramsOf(scenario));
   }
 
-  /** The core leaves out a program with an error. Its sender may be asking for help with it.
-   * @param {State} state */
+  /**
+   * The core leaves out a program with an error. Its sender may be asking for help with it.
+   * @param {State} state
+   */
   async function showRefused({ opened, preview }) {
     const error = preview?.errors.find(({ key }) => key === 'py');
     if (!error || opened?.from !== 'link') return;
@@ -102,8 +123,11 @@ function followRuns(store, drafts, openRun) {
   return {
     show,
     scenario: () => scenario || 'v=2&alg=program&n=4',
-    /** Opens a run, and leaves the text as it is. @param {string} text
-     * @param {Opened['from']} from */
+    /**
+     * Opens a run, and leaves the text as it is.
+     * @param {string} text
+     * @param {Opened['from']} from
+     */
     async open(text, from, play = false) {
       follow();
       const isNewest = openRun(text, { from, play });
@@ -113,13 +137,20 @@ function followRuns(store, drafts, openRun) {
   };
 }
 
-/** @param {Store} store @param {Client} client @param {OpenRun} openRun
- * @param {DraftEditor} drafts */
+/**
+ * @param {Store} store
+ * @param {Client} client
+ * @param {OpenRun} openRun
+ * @param {DraftEditor} drafts
+ */
 export function createEditProgram(store, client, openRun, drafts) {
   const runs = followRuns(store, drafts, openRun);
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
-  /** @param {string} scenario @returns {Promise<InputError | null>} of its program */
+  /**
+   * @param {string} scenario
+   * @returns {Promise<InputError | null>} of its program
+   */
   async function errorIn(scenario) {
     // If the worker is broken, the run says so.
     const preview = await client.parse(scenario, true).catch(() => null);
@@ -131,15 +162,22 @@ export function createEditProgram(store, client, openRun, drafts) {
     if (programOf(store.state())) store.dispatch({ type: 'view', view: 'code' });
   }
 
-  /** @param {Draft} draft @param {Opened['from']} [from] */
+  /**
+   * @param {Draft} draft
+   * @param {Opened['from']} [from]
+   */
   async function openProgramDraft(draft, from = 'example') {
     runs.show(draft);
     await runs.open(draft.base, from);
     showEditor();
   }
 
-  /** Opens a program as a new document, and runs it unless it has an error.
-   * @param {string} text @param {string} [scenario] @param {Opened['from']} [from] */
+  /**
+   * Opens a program as a new document, and runs it unless it has an error.
+   * @param {string} text
+   * @param {string} [scenario]
+   * @param {Opened['from']} [from]
+   */
   async function openProgramText(text, scenario = runs.scenario(), from = 'example') {
     const withProgram = withProgramText(scenario, text);
     const error = await errorIn(withProgram);
@@ -151,8 +189,11 @@ export function createEditProgram(store, client, openRun, drafts) {
   return {
     openProgramDraft,
     openProgramText,
-    /** Opens a scenario with the reader's latest draft, if any.
-     * @param {string} scenario @param {Opened['from']} from */
+    /**
+     * Opens a scenario with the reader's latest draft, if any.
+     * @param {string} scenario
+     * @param {Opened['from']} from
+     */
     async openWithDraft(scenario, from) {
       const draft = drafts.findOwn();
       await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
@@ -176,8 +217,10 @@ export function createEditProgram(store, client, openRun, drafts) {
       drafts.save(text, runs.scenario());
       update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
     },
-    /** Finds out why the text of the editor cannot run, without running it.
-     * @returns {Promise<InputError | null>} */
+    /**
+     * Finds out why the text of the editor cannot run, without running it.
+     * @returns {Promise<InputError | null>}
+     */
     async lintProgram() {
       const state = store.state();
       const { text } = state.program;

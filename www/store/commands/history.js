@@ -10,10 +10,16 @@ import { showNotice } from '../state.js';
 /** @import { OpenRun } from './open-run.js' */
 /** @import { Client } from '../../worker/client.js' */
 
-/** @param {Store} store @param {Client} client @param {OpenRun} openRun */
+/**
+ * @param {Store} store
+ * @param {Client} client
+ * @param {OpenRun} openRun
+ */
 export function createHistoryCommands(store, client, openRun) {
-  /** The playhead stays where it is if only an edit of the faults is undone or redone.
-   * @param {1 | -1} direction */
+  /**
+   * The playhead stays where it is if only an edit of the faults is undone or redone.
+   * @param {1 | -1} direction
+   */
   function move(direction) {
     const { history, now } = store.state();
     const step = history.at + direction;
@@ -30,10 +36,12 @@ export function createHistoryCommands(store, client, openRun) {
   return {
     undo: () => move(-1),
     redo: () => move(1),
-    /** Opens the run with an edited fault schedule. If the core refuses it, for example because it
+    /**
+     * Opens the run with an edited fault schedule. If the core refuses it, for example because it
      * has too many entries, the run on the page stays. A run that plays goes on playing. In a
      * lesson it starts to play, because small screens have no timeline there.
-     * @param {EditedRun} edited */
+     * @param {EditedRun} edited
+     */
     async openEdited({ text, edit }) {
       const { history, opened, now, playing, lesson } = store.state();
       const scenario = atTick(withoutStaleLabels(history, text), now);

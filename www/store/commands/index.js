@@ -17,8 +17,9 @@ import { runSweep } from '../../worker/sweep.js';
 /** @import { Store } from '../store.js' */
 /** @import { DraftEditor } from '../../platform/documents.js' */
 
-/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment',
- *   text: string }} OpenedFile */
+/**
+ * @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment', text: string }} OpenedFile
+ */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 
 /**
@@ -58,10 +59,15 @@ export function createCommands(parts) {
     ...createCheck(store, pool, openRun, program.runProgram),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
-    /** @param {string} question as docs/lessons.md describes it
-     * @param {string} text the scenario that it is about */
+    /**
+     * @param {string} question as docs/lessons.md describes it
+     * @param {string} text the scenario that it is about
+     */
     ask: (question, text) => client.request({ question: { question, text } }),
-    /** @param {string} text @param {boolean} [isTyped] only a link must begin with `v=2` */
+    /**
+     * @param {string} text
+     * @param {boolean} [isTyped] only a link must begin with `v=2`
+     */
     preview: (text, isTyped) => client.parse(text, isTyped),
     /** Gives a worker more time that has not answered for a while. */
     waitForEngine: () => client.resetWatchdog(),

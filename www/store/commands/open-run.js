@@ -53,8 +53,11 @@ const HARMLESS = [
 /** @returns {Notice} */
 const mismatch = () => ({ code: 'MISMATCH', key: null, message: t('notice-not-shared') });
 
-/** Says what the page uses instead of a wrong value. @param {string} key
- * @param {Preview['valid']} valid */
+/**
+ * Says what the page uses instead of a wrong value.
+ * @param {string} key
+ * @param {Preview['valid']} valid
+ */
 function fallbackText(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
     return [];
@@ -64,7 +67,10 @@ function fallbackText(key, valid) {
   ];
 }
 
-/** @param {Preview} preview @returns {Notice[]} what the reader should know of the text */
+/**
+ * @param {Preview} preview
+ * @returns {Notice[]} what the reader should know of the text
+ */
 function noticesOf({ errors, notices, valid }) {
   const wrong = errors
     .filter(({ code }) => code !== 'E_COST')
@@ -81,12 +87,17 @@ function noticesOf({ errors, notices, valid }) {
   return [...wrong, ...warnings];
 }
 
-/** A reader who changed a scenario does not expect the digest that it came with.
- * @param {Request} request */
+/**
+ * A reader who changed a scenario does not expect the digest that it came with.
+ * @param {Request} request
+ */
 const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed;
 
-/** @param {Request} request @param {Preview} preview
- * @returns {Extract<Action, { type: 'parsed' }>} */
+/**
+ * @param {Request} request
+ * @param {Preview} preview
+ * @returns {Extract<Action, { type: 'parsed' }>}
+ */
 function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
   // A program with an error has no run that could differ.
@@ -104,15 +115,21 @@ function parsedAction(request, preview) {
   };
 }
 
-/** Whether a scenario runs now. In place of a program with an error, the core would run another.
- * @param {Request} request @param {Preview} preview */
+/**
+ * Whether a scenario runs now. In place of a program with an error, the core would run another.
+ * @param {Request} request
+ * @param {Preview} preview
+ */
 function phaseOf({ confirmed }, { valid, errors }) {
   if (valid?.has_program && errors.some(({ key }) => key === 'py')) return 'invalid';
   if (!valid || valid.cost.band === 'refuse') return 'refused';
   return valid.cost.band === 'ask' && !confirmed ? 'asking' : 'running';
 }
 
-/** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
+/**
+ * @param {unknown} cause
+ * @returns {Action} a sentence for the reader; the scenario stays
+ */
 function failureOf(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
   if (code === 'STOPPED') return { type: 'stop' };
@@ -121,9 +138,13 @@ function failureOf(cause) {
   return { type: 'failed', notice: { code, key: null, detail, message } };
 }
 
-/** Notices about a finished run: it is not the shared one, or a fault changed nothing.
- * @param {Request} request @param {Preview} preview @param {RunAnswer['report']} report
- * @returns {Action[]} */
+/**
+ * Notices about a finished run: it is not the shared one, or a fault changed nothing.
+ * @param {Request} request
+ * @param {Preview} preview
+ * @param {RunAnswer['report']} report
+ * @returns {Action[]}
+ */
 function noticesAfterRun(request, preview, { digest, schedule = [] }) {
   /** @type {Action[]} */
   const found = [];
@@ -141,8 +162,12 @@ function noticesAfterRun(request, preview, { digest, schedule = [] }) {
   return found;
 }
 
-/** Where the run is shown first.
- * @param {Store} store @param {Preview} preview @param {Request} request */
+/**
+ * Where the run is shown first.
+ * @param {Store} store
+ * @param {Preview} preview
+ * @param {Request} request
+ */
 function firstTick(store, preview, { from, moment }) {
   // The reader of a control wants to know what it changes.
   if (from === 'controls') return Infinity;
@@ -157,10 +182,13 @@ function firstTick(store, preview, { from, moment }) {
   return 0;
 }
 
-/** Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
- * @param {Client} client @param {string} scenario
+/**
+ * Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
+ * @param {Client} client
+ * @param {string} scenario
  * @param {WorkOptions<Progress> & { signal: AbortSignal }} options
- * @returns {Promise<Omit<Run, 'family'>>} */
+ * @returns {Promise<Omit<Run, 'family'>>}
+ */
 export async function computeRun(client, scenario, options) {
   const { buffer, report } = await client.run(scenario, options);
   const yieldToMain = () => sleep(0).then(() => options.signal.throwIfAborted());
@@ -186,15 +214,22 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
     if (description) dispatch({ type: 'descriptionLoaded', description });
   }
 
-  /** The core names the family of a text, but it may still be on its way. So the likely family
-   * loads meanwhile. If that fails, the run says so. @param {string} text */
+  /**
+   * The core names the family of a text, but it may still be on its way. So the likely family
+   * loads meanwhile. If that fails, the run says so.
+   * @param {string} text
+   */
   function preloadFamily(text) {
     const { alg } = paramsOf(text);
     const example = EXAMPLES.find(({ algorithm }) => algorithm === alg);
     if (example) loadFamily(example.family).catch(() => {});
   }
 
-  /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
+  /**
+   * @param {Request} request
+   * @param {Preview} preview
+   * @param {AbortSignal} signal
+   */
   async function run(request, preview, signal) {
     const family = preview.valid && (await loadFamily(preview.valid.family));
     signal.throwIfAborted();

@@ -9,7 +9,11 @@ import { latest } from './task.js';
 /** While time moves, two requests of one view are at least this far apart. */
 const THROTTLE_MS = 120;
 
-/** @param {Store} store @param {Client} client @param {(ms: number) => Promise<void>} sleep */
+/**
+ * @param {Store} store
+ * @param {Client} client
+ * @param {(ms: number) => Promise<void>} sleep
+ */
 export function createQueries(store, client, sleep) {
   /**
    * Makes a function that a view calls whenever it renders. The core is asked only if the request

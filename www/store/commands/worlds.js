@@ -4,13 +4,20 @@ import { computeRun } from './open-run.js';
 
 /** @import { Client } from '../../worker/client.js' */
 
-/** @typedef {(header: import('../../pkg/types.js').Header) =>
- *   Promise<import('../family.js').Family>} FamilyOfWorld */
+/**
+ * @typedef {(header: import('../../pkg/types.js').Header) =>
+ *   Promise<import('../family.js').Family>} FamilyOfWorld
+ */
 
-/** @param {Client} client not the one that answers for the run on the page
- * @param {FamilyOfWorld} familyOfWorld */
+/**
+ * @param {Client} client not the one that answers for the run on the page
+ * @param {FamilyOfWorld} familyOfWorld
+ */
 export function createComputeRuns(client, familyOfWorld) {
-  /** The worker has one run at a time. @type {Promise<unknown>} */
+  /**
+   * The worker has one run at a time.
+   * @type {Promise<unknown>}
+   */
   let queue = Promise.resolve();
   /** @param {string[]} scenarios valid ones, which are quickly computed */
   return function computeRuns(scenarios) {

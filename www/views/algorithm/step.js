@@ -14,8 +14,11 @@ const REACH = 600;
 /** For this share of the run an important step hides the steps after it. */
 const LASTING = 1 / 250;
 
-/** @param {Run} run @param {number} event @returns {(step: AlgorithmStep) => boolean} whether the
- * event belongs to a step */
+/**
+ * @param {Run} run
+ * @param {number} event
+ * @returns {(step: AlgorithmStep) => boolean} whether the event belongs to a step
+ */
 function belongingTo({ trace }, event) {
   const { header, events, messages } = trace;
   const message = present(events.message, event);
@@ -33,7 +36,9 @@ function belongingTo({ trace }, event) {
 }
 
 /**
- * @param {Run} run @param {number} tick @param {Algorithm[]} algorithms that the core knows
+ * @param {Run} run
+ * @param {number} tick
+ * @param {Algorithm[]} algorithms that the core knows
  * @returns {string | null} its name; null before the first event
  */
 export function algorithmStepAt(run, tick, algorithms) {

@@ -15,16 +15,26 @@ import { libraryAlgorithm } from '../../store/library.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { ViewServices } from '../index.js' */
 
-/** @param {string} prefix of ids @returns {string[][]} the rest of each id, and its sentence */
+/**
+ * @param {string} prefix of ids
+ * @returns {string[][]} the rest of each id, and its sentence
+ */
 const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix + name)]);
 
-/** @param {string} prefix of ids @param {Store} store */
+/**
+ * @param {string} prefix of ids
+ * @param {Store} store
+ */
 const bulletList = (prefix, store) =>
   html`<ul>${sentencesOf(prefix).map(
     ([, text]) => html`<li>${withGlossaryLinks(text, store)}</li>`,
   )}</ul>`;
 
-/** @param {string} algorithm @param {string | null} now @param {Store} store */
+/**
+ * @param {string} algorithm
+ * @param {string | null} now
+ * @param {Store} store
+ */
 const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</h3>
   <ol class="steps">${sentencesOf(`about-${builtInName(algorithm)}.step-`).map(
     ([step, text]) =>
@@ -34,7 +44,11 @@ const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</
       }</li>`,
   )}</ol>`;
 
-/** @param {State} state @param {string} algorithm @param {ViewServices} services */
+/**
+ * @param {State} state
+ * @param {string} algorithm
+ * @param {ViewServices} services
+ */
 const questions = ({ family }, algorithm, { commands }) =>
   (family?.questions ?? [])
     .filter(({ on }) => on.includes(algorithm))
@@ -47,7 +61,11 @@ const questions = ({ family }, algorithm, { commands }) =>
         commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button></details>`;
     });
 
-/** @param {State} state @param {Store} store @param {ViewServices} services */
+/**
+ * @param {State} state
+ * @param {Store} store
+ * @param {ViewServices} services
+ */
 export function algorithmPage(state, store, services) {
   const [valid, run] = [state.preview?.valid, state.phase === 'ready' && store.run()];
   if (!valid) return nothing;

@@ -28,40 +28,59 @@ import { timeText } from '../../ui/names.js';
  *   while a scenario has no run
  */
 
-/** The node that Details is about: the followed or selected one, or the receiver of the selected
+/**
+ * The node that Details is about: the followed or selected one, or the receiver of the selected
  * message. At first it is an honest one.
- * @param {State} state @param {Run} run */
+ * @param {State} state
+ * @param {Run} run
+ */
 export function shownNode(state, run) {
   const { kind, id = 0 } = state.selection ?? {};
   const selected = kind === 'message' ? run.trace.messages.to[id] : kind && id;
   return followedNode(state, run) ?? selected ?? listenerOf(run);
 }
 
-/** @param {unknown} label @param {unknown} value */
+/**
+ * @param {unknown} label
+ * @param {unknown} value
+ */
 export const fact = (label, value) =>
   html`<div class="fact"><dt>${label}</dt><dd>${value}</dd></div>`;
 
 /** @param {unknown[]} items of which those that are false are left out */
 export const facts = (items) => html`<dl class="facts">${items.map((item) => item || null)}</dl>`;
 
-/** @param {string} title @param {...unknown} content */
+/**
+ * @param {string} title
+ * @param {...unknown} content
+ */
 export const section = (title, ...content) =>
   html`<section class="part"><h3>${title}</h3>${content}</section>`;
 
 /** @param {string | false} text */
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
-/** @param {string} text @param {() => void} onClick */
+/**
+ * @param {string} text
+ * @param {() => void} onClick
+ */
 export const link = (text, onClick) =>
   html`<button class="plain link" @click=${onClick}>${text}</button>`;
 
-/** @param {Context} context @param {number | null} tick */
+/**
+ * @param {Context} context
+ * @param {number | null} tick
+ */
 export const timeLink = ({ store }, tick) =>
   tick === null
     ? t('details-never')
     : link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick }));
 
-/** The round of a message, if the run has rounds. @param {Context} context @param {number} id */
+/**
+ * The round of a message, if the run has rounds.
+ * @param {Context} context
+ * @param {number} id
+ */
 export function messageRound({ run: { trace, index } }, id) {
   const { hasRounds, phases } = index.votes;
   const when = { round: trace.messages.round[id], phase: trace.messages.phase[id] };

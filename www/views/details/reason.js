@@ -18,12 +18,19 @@ import { valueText } from '../../ui/values.js';
 /** The most characters of a timer's name. */
 const NAME_MAX = 32;
 
-/** @param {Vote[]} votes @returns {[number, Vote[]][]} by value, the most votes first */
+/**
+ * @param {Vote[]} votes
+ * @returns {[number, Vote[]][]} by value, the most votes first
+ */
 export const byValue = (votes) =>
   [...groupBy(votes, ({ value }) => value)].sort(([, a], [, b]) => b.length - a.length);
 
-/** Such as "node 1 and node 4 say A; node 2 says B".
- * @param {Header} header @param {Vote[]} votes @param {typeof nodesText} [namesOf] */
+/**
+ * Such as "node 1 and node 4 say A; node 2 says B".
+ * @param {Header} header
+ * @param {Vote[]} votes
+ * @param {typeof nodesText} [namesOf]
+ */
 export function votesText(header, votes, namesOf = nodesText) {
   const parts = byValue(votes).map(([value, alike]) => {
     const senders = alike.map(({ from }) => from);
@@ -33,7 +40,11 @@ export function votesText(header, votes, namesOf = nodesText) {
   return parts.join('; ');
 }
 
-/** Says who has lied in some messages. @param {Run} run @param {number[]} ids */
+/**
+ * Says who has lied in some messages.
+ * @param {Run} run
+ * @param {number[]} ids
+ */
 export function liesText({ trace: { header, messages }, index }, ids) {
   const lies = ids.filter((id) => index.isLie(id));
   const liars = [...new Set(lies.map((id) => messages.from[id]))];
@@ -41,12 +52,21 @@ export function liesText({ trace: { header, messages }, index }, ids) {
   return t('reason-lies', { who: nodesText(header, liars), count: liars.length });
 }
 
-/** The last event of some kinds in which a node takes a value, tosses a coin or decides.
- * @param {Run} run @param {number} tick @param {number} node @param {string[]} kinds */
+/**
+ * The last event of some kinds in which a node takes a value, tosses a coin or decides.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @param {string[]} kinds
+ */
 export const lastEvent = ({ trace: { header, events }, index }, tick, node, kinds) =>
   index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(header.kinds[events.kind[id]]));
 
-/** What has made a program act. @param {Run} run @param {number} id an event */
+/**
+ * What has made a program act.
+ * @param {Run} run
+ * @param {number} id an event
+ */
 function causeText(run, id) {
   const { trace } = run;
   const { tick, node } = eventOf(run, id);
@@ -57,8 +77,12 @@ function causeText(run, id) {
   return t('reason-program.timer', { name: clipped(fired[0].name, NAME_MAX) });
 }
 
-/** The trace knows when a program got its value and what it handled then, but not its rule.
- * @param {Run} run @param {number} tick @param {number} node */
+/**
+ * The trace knows when a program got its value and what it handled then, but not its rule.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 export function programReason(run, tick, node) {
   const { header, events } = run.trace;
   const decision = lastEvent(run, tick, node, ['decide']);

@@ -40,7 +40,11 @@ const [NAME_MAX, VALUE_MAX] = [32, 1000];
 /** Among more nodes, the reader types a number: so long a list would take a second to build. */
 const LISTED_NODES_MAX = 1000;
 
-/** The list from which the reader chooses a node. @param {Context} context @param {number} node */
+/**
+ * The list from which the reader chooses a node.
+ * @param {Context} context
+ * @param {number} node
+ */
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const { name } = nodeNamesOf(header);
@@ -61,7 +65,10 @@ function nodeChoice({ store, run }, node) {
     ${guard([run, node], () => Array.from(Array(header.n).keys(), option))}</select>`;
 }
 
-/** @param {Context} context @param {number} node */
+/**
+ * @param {Context} context
+ * @param {number} node
+ */
 function roleOf({ state, run: { trace, index } }, node) {
   if (node >= trace.header.n - trace.header.clients) return t('details-role.client');
   const isFaulty = index.faults.faulty(state.now, node);
@@ -69,8 +76,12 @@ function roleOf({ state, run: { trace, index } }, node) {
   return tFor(trace.header, `details-role.${role}`);
 }
 
-/** The family's reason for the value of a node, and what a fault of the node means for it.
- * @param {Context} context @param {number} node @param {string} [text] */
+/**
+ * The family's reason for the value of a node, and what a fault of the node means for it.
+ * @param {Context} context
+ * @param {number} node
+ * @param {string} [text]
+ */
 function reason({ state: { now }, run: { trace, index } }, node, text) {
   if (!text) return null;
   const all = sentences(
@@ -81,7 +92,11 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
   return html`<p class="reason">${coloredText(all)}</p>`;
 }
 
-/** @param {Context} context @param {number} node @param {unknown} familyView */
+/**
+ * @param {Context} context
+ * @param {number} node
+ * @param {unknown} familyView
+ */
 function nodeCard(context, node, familyView) {
   const { state, store, run, commands } = context;
   const own = run.family.details.node(context, node);
@@ -93,7 +108,10 @@ function nodeCard(context, node, familyView) {
     ${nodeState(context, node)}`;
 }
 
-/** @param {Context} context @param {number} node */
+/**
+ * @param {Context} context
+ * @param {number} node
+ */
 function neighbours(
   {
     run: {
@@ -109,7 +127,10 @@ function neighbours(
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
 }
 
-/** A field of a message or of a node's state. @param {Field} field */
+/**
+ * A field of a message or of a node's state.
+ * @param {Field} field
+ */
 function fieldFact([name, data]) {
   const error = /** @type {Tagged | null} */ (data)?.error;
   const value = error
@@ -118,7 +139,11 @@ function fieldFact([name, data]) {
   return fact(clipped(name, NAME_MAX), value);
 }
 
-/** The variables and timers of a program. @param {Context} context @param {number} node */
+/**
+ * The variables and timers of a program.
+ * @param {Context} context
+ * @param {number} node
+ */
 function nodeState({ state, run: { trace } }, node) {
   if (!trace.header.program) return null;
   if (!hasStates(trace, state.now)) return note(t('details-state.truncated'));
@@ -136,7 +161,11 @@ function nodeState({ state, run: { trace } }, node) {
   </section>`;
 }
 
-/** @param {Context} context @param {number} id @param {unknown} familyView */
+/**
+ * @param {Context} context
+ * @param {number} id
+ * @param {unknown} familyView
+ */
 function messageCard(context, id, familyView) {
   const { state, store, run, commands } = context;
   const { trace } = run;
@@ -155,8 +184,11 @@ function messageCard(context, id, familyView) {
     ${messageFaultMenu(state, store, run, id, commands)} ${messageTimes(context, id)}`;
 }
 
-/** The value of a message, if it has one, and whether that is a lie.
- * @param {Context} context @param {number} id */
+/**
+ * The value of a message, if it has one, and whether that is a lie.
+ * @param {Context} context
+ * @param {number} id
+ */
 function messageValue({ run: { trace, index } }, id) {
   const { header, messages } = trace;
   const letters = [messages.value[id], messages.held[id]].map((one) => valueName(header, one));
@@ -176,8 +208,11 @@ function messageValue({ run: { trace, index } }, id) {
   return html`${both}<p class=${isLie ? 'lie' : 'quiet'}>${coloredText(text)}</p>`;
 }
 
-/** When a message was sent and received, and what has become of it.
- * @param {Context} context @param {number} id */
+/**
+ * When a message was sent and received, and what has become of it.
+ * @param {Context} context
+ * @param {number} id
+ */
 function messageTimes(context, id) {
   const { state, run } = context;
   const { header, messages } = run.trace;
@@ -198,8 +233,13 @@ function messageTimes(context, id) {
   return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);
 }
 
-/** @param {State} state @param {Store} store @param {Commands} commands
- * @param {Context['ask']} ask @param {unknown} [familyView] the element that has it */
+/**
+ * @param {State} state
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Context['ask']} ask
+ * @param {unknown} [familyView] the element that has it
+ */
 export function card(state, store, commands, ask, familyView = nothing) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)

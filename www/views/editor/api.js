@@ -3,8 +3,10 @@
 
 import { t } from '../../i18n/index.js';
 
-/** Each name has its parameters, or nothing if it is no function.
- * @satisfies {Record<string, Record<string, string>>} */
+/**
+ * Each name has its parameters, or nothing if it is no function.
+ * @satisfies {Record<string, Record<string, string>>}
+ */
 export const API = {
   handlers: {
     start: '(me)',
@@ -42,7 +44,10 @@ export const API = {
 /** @typedef {keyof typeof API} Group */
 /** @typedef {{ name: string, parameters: string, code: string, help: string }} Member */
 
-/** @param {Group} group @returns {Member[]} */
+/**
+ * @param {Group} group
+ * @returns {Member[]}
+ */
 export const membersOf = (group) =>
   Object.entries(API[group]).map(([name, parameters]) => ({
     name,

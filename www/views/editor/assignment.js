@@ -21,8 +21,10 @@ import { resultLine } from '../check.js';
 /** @import { Check, OpenAssignment } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 
-/** A task with mistakes stays readable, as plain text below them.
- * @param {string} text in Markdown */
+/**
+ * A task with mistakes stays readable, as plain text below them.
+ * @param {string} text in Markdown
+ */
 function taskText(text) {
   const plain = (/** @type {Problem[]} */ problems) =>
     html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
@@ -39,19 +41,29 @@ function taskText(text) {
   return until(whole, draw());
 }
 
-/** For the lecturer, who has the file. The link has none of their code and settings.
- * @param {string} address @param {Store} store */
+/**
+ * For the lecturer, who has the file. The link has none of their code and settings.
+ * @param {string} address
+ * @param {Store} store
+ */
 async function copyLink(address, { dispatch }) {
   const link = `${location.href.split(/[?#]/, 1)[0]}#assignment=${address}`;
   const isCopied = await copyText(link);
   dispatch(showNotice('COPIED', t(`assignment-link.${isCopied ? 'copied' : 'refused'}`, { link })));
 }
 
-/** @param {OpenAssignment} assignment @param {Store} store @param {Commands} commands */
+/**
+ * @param {OpenAssignment} assignment
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 export function assignmentTask(assignment, store, { restartAssignment }) {
   const { address, content, isFromFile } = assignment;
   const [title, task] = [content.title, content.task].map(translated);
-  /** @param {string} name @param {() => void} onClick */
+  /**
+   * @param {string} name
+   * @param {() => void} onClick
+   */
   const button = (name, onClick) => html`<button class="plain link" data-action="assignment-${name}"
     @click=${onClick}>${t(`assignment-${name}`)}</button>`;
   return html`<details class="task" open><summary><bdi>${title}</bdi></summary>
@@ -60,14 +72,20 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
       ${isFromFile ? button('link', () => copyLink(address, store)) : nothing}</p></details>`;
 }
 
-/** @param {Grade} grade @param {AssignmentCase} graded */
+/**
+ * @param {Grade} grade
+ * @param {AssignmentCase} graded
+ */
 function resultText({ result, runs, report, errors }, { budget }) {
   const property = report?.violation && titleOfProperty(report.violation.property);
   const sentence = t(`core-grade.${result}`, { runs, budget, property });
   return [sentence, ...errors.map(errorText)].join(' ');
 }
 
-/** @param {OpenAssignment} assignment @param {Check} check */
+/**
+ * @param {OpenAssignment} assignment
+ * @param {Check} check
+ */
 export function points({ content }, { grades, message }) {
   const sum = (/** @type {({ points: number } | null)[]} */ all) =>
     all.reduce((total, one) => total + (one?.points ?? 0), 0);
@@ -76,11 +94,18 @@ export function points({ content }, { grades, message }) {
   return message || resultLine(hasPassed, text);
 }
 
-/** A click on the result of a failed case opens its counterexample.
- * @param {OpenAssignment} assignment @param {Store} store @param {Commands} commands */
+/**
+ * A click on the result of a failed case opens its counterexample.
+ * @param {OpenAssignment} assignment
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 export function assignmentCases({ content }, { state, dispatch }, { showCounterexample }) {
   const grades = isChecked(state()) ? state().check.grades : [];
-  /** @param {Grade} grade @param {AssignmentCase} one */
+  /**
+   * @param {Grade} grade
+   * @param {AssignmentCase} one
+   */
   function result(grade, one) {
     function show() {
       dispatch({ type: 'check', change: { report: grade.report } });
@@ -89,7 +114,10 @@ export function assignmentCases({ content }, { state, dispatch }, { showCountere
     const text = resultText(grade, one);
     return grade.report ? html`<button class="plain link" @click=${show}>${text}</button>` : text;
   }
-  /** @param {AssignmentCase} one @param {number} index */
+  /**
+   * @param {AssignmentCase} one
+   * @param {number} index
+   */
   function item(one, index) {
     const grade = grades.at(index);
     const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'open';

@@ -9,14 +9,20 @@ import { membersOf } from './api.js';
 
 const TEXTS = ['Comment', 'String', 'FormatString'];
 
-/** @param {EditorState} state @param {number} position */
+/**
+ * @param {EditorState} state
+ * @param {number} position
+ */
 const isInText = (state, position) =>
   TEXTS.includes(syntaxTree(state).resolveInner(position, -1).name);
 
-/** What stands before the dot of the name that begins at a position. A program may have its own
+/**
+ * What stands before the dot of the name that begins at a position. A program may have its own
  * names for the parameters of `receive`.
- * @param {EditorState} state @param {number} position
- * @returns {{ group: 'me' | 'message', variable: string } | null} */
+ * @param {EditorState} state
+ * @param {number} position
+ * @returns {{ group: 'me' | 'message', variable: string } | null}
+ */
 function ownerAt({ doc }, position) {
   const [, variable] = /(\w+)\.$/.exec(doc.sliceString(doc.lineAt(position).from, position)) ?? [];
   if (!variable) return null;
@@ -25,14 +31,21 @@ function ownerAt({ doc }, position) {
   return ['message', message].includes(variable) ? { group: 'message', variable } : null;
 }
 
-/** The attributes of a variable that the program names elsewhere than at a position.
- * @param {EditorState} state @param {string} variable @param {number} position */
+/**
+ * The attributes of a variable that the program names elsewhere than at a position.
+ * @param {EditorState} state
+ * @param {string} variable
+ * @param {number} position
+ */
 const attributesOf = (state, variable, position) =>
   [...state.doc.toString().matchAll(new RegExp(`(?<=\\b${variable}\\.)\\w+`, 'g'))]
     .filter(({ index }) => index !== position && !isInText(state, index))
     .map(([name]) => name);
 
-/** The keywords in calls of `send` and `broadcast`. @param {EditorState} state */
+/**
+ * The keywords in calls of `send` and `broadcast`.
+ * @param {EditorState} state
+ */
 function sentFields(state) {
   /** @type {string[]} */
   const names = [];
@@ -48,7 +61,10 @@ function sentFields(state) {
   return names.filter((name) => name !== 'to');
 }
 
-/** The handlers that the program does not have yet. @param {EditorState} state */
+/**
+ * The handlers that the program does not have yet.
+ * @param {EditorState} state
+ */
 const missingHandlers = (state) =>
   membersOf('handlers')
     .filter(({ name }) => !new RegExp(`^def ${name}\\(`, 'm').test(state.doc.toString()))
@@ -59,8 +75,11 @@ const missingHandlers = (state) =>
       info: help,
     }));
 
-/** The program's own names come first.
- * @param {CompletionContext} context @returns {CompletionResult | null} */
+/**
+ * The program's own names come first.
+ * @param {CompletionContext} context
+ * @returns {CompletionResult | null}
+ */
 export function complete(context) {
   const { state, pos } = context;
   if (isInText(state, pos)) return null;

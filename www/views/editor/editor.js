@@ -80,15 +80,22 @@ const LOOK = EditorView.theme({
 /** How long the reader must pause before the text is checked. */
 const LINT_DELAY_MS = 600;
 
-/** The position nearest to a line and a column. Both begin at 1, and a column counts characters.
- * @param {EditorState} state @param {number} line @param {number} [column] the default is the first
- *   one that is not indentation */
+/**
+ * The position nearest to a line and a column. Both begin at 1, and a column counts characters.
+ * @param {EditorState} state
+ * @param {number} line
+ * @param {number} [column] the default is the first one that is not indentation
+ */
 function positionOf({ doc }, line, column) {
   const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
   return from + (column ? [...text].slice(0, column - 1).join('').length : text.search(/\S|$/));
 }
 
-/** @param {EditorState} state @param {InputError | null} error @returns {Diagnostic[]} */
+/**
+ * @param {EditorState} state
+ * @param {InputError | null} error
+ * @returns {Diagnostic[]}
+ */
 function diagnosticsOf(state, error) {
   if (error?.allowed.type !== 'program_error') return [];
   const from = positionOf(state, error.allowed.line, error.allowed.column);
@@ -101,9 +108,15 @@ const mark = StateEffect.define();
 const RAN = Decoration.line({ class: 'line-ran' });
 const FAILED = Decoration.line({ class: 'line-failed' });
 
-/** @param {EditorState} state @param {Marks} marks */
+/**
+ * @param {EditorState} state
+ * @param {Marks} marks
+ */
 function decorations({ doc }, { ran, failed }) {
-  /** @param {Decoration} decoration @param {number | null} line */
+  /**
+   * @param {Decoration} decoration
+   * @param {number | null} line
+   */
   const at = (decoration, line) =>
     line && line <= doc.lines ? decoration.range(doc.line(line).from) : [];
   return Decoration.set(
@@ -170,20 +183,33 @@ export function createEditor(el, { label, run, typed, lint }) {
   ];
   const view = new EditorView({ extensions, root, parent: root });
   return {
-    /** Scrolls the editor to a line, but not the page. @param {number} line */
+    /**
+     * Scrolls the editor to a line, but not the page.
+     * @param {number} line
+     */
     reveal(line) {
       const { top } = view.lineBlockAt(positionOf(view.state, line));
       view.scrollDOM.scrollTop = top - 0.6 * view.scrollDOM.clientHeight;
     },
-    /** Puts the cursor there. @param {number} line @param {number} [column] */
+    /**
+     * Puts the cursor there.
+     * @param {number} line
+     * @param {number} [column]
+     */
     goTo(line, column) {
       const anchor = positionOf(view.state, line, column);
       view.dispatch({ selection: { anchor }, scrollIntoView: true });
       view.focus();
     },
-    /** An edit that can be undone. @param {{ from: number, to: number, insert: string }} changes */
+    /**
+     * An edit that can be undone.
+     * @param {{ from: number, to: number, insert: string }} changes
+     */
     change: (changes) => view.dispatch({ changes }),
-    /** Shows another document. Undo must not write the one before into it. @param {string} doc */
+    /**
+     * Shows another document. Undo must not write the one before into it.
+     * @param {string} doc
+     */
     replace: (doc) => view.setState(EditorState.create({ doc, extensions })),
     /** @param {Marks} marks */
     mark: (marks) => view.dispatch({ effects: mark.of(marks) }),

@@ -6,7 +6,10 @@ import { API, membersOf } from './api.js';
 
 /** @import { Group } from './api.js' */
 
-/** @param {string} title @param {[term: unknown, meaning: string][]} terms */
+/**
+ * @param {string} title
+ * @param {[term: unknown, meaning: string][]} terms
+ */
 const section = (title, terms) => html`<h3>${title}</h3>
   <dl>${terms.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>`;
 
@@ -27,7 +30,10 @@ const meanings = (key) =>
     ]),
   );
 
-/** @param {string} name @param {string} title */
+/**
+ * @param {string} name
+ * @param {string} title
+ */
 const guide = (name, title) =>
   html`<p><a href="./docs/${name}.html" target="_blank" rel="noopener">${title}</a></p>`;
 

@@ -13,8 +13,12 @@ import { inputValue } from '../../ui/view.js';
 /** The menus offer no more nodes. The first line may. */
 const NODES_MAX = 10;
 
-/** @param {number} from @param {number} to @param {string} given
- * @returns {number[]} the numbers between them, and the given one */
+/**
+ * @param {number} from
+ * @param {number} to
+ * @param {string} given
+ * @returns {number[]} the numbers between them, and the given one
+ */
 const numbers = (from, to, given) =>
   [
     ...new Set([...Array.from({ length: to - from + 1 }, (_, i) => from + i), Number(given)]),
@@ -23,12 +27,19 @@ const numbers = (from, to, given) =>
 /** @param {string} key */
 const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
 
-/** The model is never guessed: a menu stays empty until the reader chooses.
- * @param {State} state @param {(changes: Record<string, string>) => void} change */
+/**
+ * The model is never guessed: a menu stays empty until the reader chooses.
+ * @param {State} state
+ * @param {(changes: Record<string, string>) => void} change
+ */
 export function modelRow(state, change) {
   const model = modelOf(state);
   const faulty = model.t ?? model.f;
-  /** @param {string} key @param {string} now the pairs of the model @param {Choice[]} choices */
+  /**
+   * @param {string} key
+   * @param {string} now the pairs of the model
+   * @param {Choice[]} choices
+   */
   const menu = (key, now, choices) => html`<select class="field" name="check-${key}" required
     aria-label=${t(`check-model-${key}`)}
     @change=${(/** @type {Event} */ event) => change(paramsOf(inputValue(event)))}>

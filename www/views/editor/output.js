@@ -15,11 +15,18 @@ import { tickOf } from '../../trace/time.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Editor } from './editor.js' */
 
-/** @param {InputError | null | undefined} error @returns its line, column and traceback */
+/**
+ * @param {InputError | null | undefined} error
+ * @returns its line, column and traceback
+ */
 export const locationOf = (error) =>
   error?.allowed.type === 'program_error' ? error.allowed : null;
 
-/** Why a text cannot run. @param {InputError} error @param {Editor | null} editor */
+/**
+ * Why a text cannot run.
+ * @param {InputError} error
+ * @param {Editor | null} editor
+ */
 export function refusal(error, editor) {
   const at = locationOf(error);
   return html`<div class="program-error" role="status"><p>${errorText(error)}</p>${
@@ -31,8 +38,13 @@ export function refusal(error, editor) {
   }</div>`;
 }
 
-/** The error with which a run ended, and the ways to its lines, its node and its moment.
- * @param {RunError} failed @param {Run} run @param {Store} store @param {Editor | null} editor */
+/**
+ * The error with which a run ended, and the ways to its lines, its node and its moment.
+ * @param {RunError} failed
+ * @param {Run} run
+ * @param {Store} store
+ * @param {Editor | null} editor
+ */
 export function failure({ node, ms, error }, { trace: { header } }, store, editor) {
   const at = locationOf(error);
   if (!at) return nothing;
@@ -61,12 +73,18 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
     <p>${errorText({ ...error, allowed: { ...at, traceback: [] } })}</p></div>`;
 }
 
-/** `me.disk` has the program's own data. @param {{ name: string }} variable */
+/**
+ * `me.disk` has the program's own data.
+ * @param {{ name: string }} variable
+ */
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
-/** The program's own variables come first. They are those at the end of a tick, in which rounds
- * without messages can pass, so `me.round` is left out. @param {ProgramCall} call
- * @param {Run} run */
+/**
+ * The program's own variables come first. They are those at the end of a tick, in which rounds
+ * without messages can pass, so `me.round` is left out.
+ * @param {ProgramCall} call
+ * @param {Run} run
+ */
 export function variables({ node, variables: all }, run) {
   const sorted = all
     .filter(({ name }) => name !== 'round')
@@ -78,7 +96,11 @@ export function variables({ node, variables: all }, run) {
     )}</dl>`;
 }
 
-/** What the program has printed up to the playhead. @param {State} state @param {Run} run */
+/**
+ * What the program has printed up to the playhead.
+ * @param {State} state
+ * @param {Run} run
+ */
 export function printed({ now, ticks }, run) {
   const lines = run.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= now);
   if (!lines?.length) return nothing;

@@ -18,8 +18,11 @@ import { modelRow } from './model.js';
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
-/** A program without a task has “How it works” in its place.
- * @param {Store} store @param {ViewServices} services */
+/**
+ * A program without a task has “How it works” in its place.
+ * @param {Store} store
+ * @param {ViewServices} services
+ */
 function task(store, services) {
   const state = store.state();
   const assignment = assignmentOf(state);
@@ -41,8 +44,12 @@ function status(state) {
   return assignment ? points(assignment, check) : result(check);
 }
 
-/** @param {Store} store @param {ViewServices} services @param {Editor | null} editor
- * @param {() => void} run */
+/**
+ * @param {Store} store
+ * @param {ViewServices} services
+ * @param {Editor | null} editor
+ * @param {() => void} run
+ */
 export function tools(store, services, editor, run) {
   const [state, { commands }] = [store.state(), services];
   const { isBusy } = state.check;
@@ -51,7 +58,10 @@ export function tools(store, services, editor, run) {
     editor?.change(firstLineEdit(store.state(), changes));
     commands.runProgram();
   }
-  /** One button starts and stops, so that it keeps the focus. @param {Event} event */
+  /**
+   * One button starts and stops, so that it keeps the focus.
+   * @param {Event} event
+   */
   function check(event) {
     event.preventDefault();
     const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);

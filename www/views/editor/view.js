@@ -28,7 +28,10 @@ import { tools } from './tools.js';
 /** The functions that are properties. */
 const PROPERTY = /^(invariant|eventually)_/;
 
-/** @param {string} program @returns {string[]} the functions that no node and no other one calls */
+/**
+ * @param {string} program
+ * @returns {string[]} the functions that no node and no other one calls
+ */
 export function uncalledFunctions(program) {
   const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
   const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
@@ -38,9 +41,13 @@ export function uncalledFunctions(program) {
   );
 }
 
-/** What is wrong with the text, or went wrong in its run. It stands below the editor, because
+/**
+ * What is wrong with the text, or went wrong in its run. It stands below the editor, because
  * nothing may move the text while the reader types.
- * @param {Store} store @param {Commands} commands @param {Editor | null} editor */
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Editor | null} editor
+ */
 function problems(store, { closeProgramDraft }, editor) {
   const [program, run] = [programOf(store.state()), store.run()];
   const { text, error, isRestored } = store.state().program;
@@ -99,8 +106,11 @@ export const mount = defineView(({ store, update, signal }, services) => {
     update();
   }
 
-  /** Marks the lines that ran, and the one with an error. While somebody writes, the marks move
-   * with the text. @param {State} state */
+  /**
+   * Marks the lines that ran, and the one with an error. While somebody writes, the marks move
+   * with the text.
+   * @param {State} state
+   */
   function markLines(state) {
     if (!editor || state.program.text !== programOf(state)) return;
     const report = store.run()?.report;
@@ -115,7 +125,10 @@ export const mount = defineView(({ store, update, signal }, services) => {
     if (last && hideCounterexample && !state.playing) editor.reveal(last);
   }
 
-  /** Beside the editor, a counterexample takes the place of the stage. @param {boolean} isShown */
+  /**
+   * Beside the editor, a counterexample takes the place of the stage.
+   * @param {boolean} isShown
+   */
   function showCounterexample(isShown) {
     const place = /** @type {HTMLElement} */ (document.getElementById('counterexample'));
     if (isShown === (hideCounterexample !== null)) return;
@@ -125,8 +138,10 @@ export const mount = defineView(({ store, update, signal }, services) => {
     if (isShown) place.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Asks for the last call of the selected node's program, or of any node's.
-   * @param {State} state */
+  /**
+   * Asks for the last call of the selected node's program, or of any node's.
+   * @param {State} state
+   */
   function loadCall({ now, ticks, selection }) {
     const node = selection?.kind === 'node' ? selection.id : null;
     // The timeline ends with the last event, and a timer may fail after that.

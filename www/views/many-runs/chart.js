@@ -35,13 +35,19 @@ const scaleOf = (axis) =>
     axis.label,
   );
 
-/** @param {Plan} plan @returns {(value: number) => string} */
+/**
+ * @param {Plan} plan
+ * @returns {(value: number) => string}
+ */
 const shortFormat = ({ sweep }) =>
   sweep.marked
     ? formatShortPercent
     : (value) => formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
 
-/** The lines between the cells within the bound and those beyond it. @param {Cell[]} cells */
+/**
+ * The lines between the cells within the bound and those beyond it.
+ * @param {Cell[]} cells
+ */
 function bordersOf(cells) {
   const possible = cells.filter(({ runs }) => runs.values.length > 0);
   return possible.flatMap(({ x, y, runs }) =>
@@ -56,8 +62,12 @@ function bordersOf(cells) {
   );
 }
 
-/** The vertical scale for the figures of a sweep. @param {Plan} plan @param {number[]} figures
- * @returns {ScaleOptions} */
+/**
+ * The vertical scale for the figures of a sweep.
+ * @param {Plan} plan
+ * @param {number[]} figures
+ * @returns {ScaleOptions}
+ */
 export function figureScale(plan, figures) {
   const { fact, marked } = plan.sweep;
   const label = shownName(fact, marked);
@@ -68,7 +78,11 @@ export function figureScale(plan, figures) {
   return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
 }
 
-/** @param {Plan} plan @param {Cell[]} cells @returns {PlotOptions} */
+/**
+ * @param {Plan} plan
+ * @param {Cell[]} cells
+ * @returns {PlotOptions}
+ */
 function points(plan, cells) {
   const { axes, baseline, sweep } = plan;
   const known = cells.filter(({ value }) => value !== null);
@@ -105,9 +119,12 @@ function points(plan, cells) {
   return { height: 270, x: scaleOf(axes[0]), y, marks };
 }
 
-/** What stands in a cell in place of a figure. Beyond the bound, runs without a violation earn no
+/**
+ * What stands in a cell in place of a figure. Beyond the bound, runs without a violation earn no
  * tick: their lies are harmless, or too few nodes are left to disagree.
- * @param {Pick<Cell, 'runs' | 'value'>} cell @returns {string | null} null if it shows its figure */
+ * @param {Pick<Cell, 'runs' | 'value'>} cell
+ * @returns {string | null} null if it shows its figure
+ */
 export function signOf({ runs, value }) {
   const { values, marked } = runs;
   if (marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
@@ -116,8 +133,13 @@ export function signOf({ runs, value }) {
   return values.includes('error') ? '!' : values.includes('open') ? '∞' : '–';
 }
 
-/** Red for the share of the runs that went wrong, green if it held in all, and otherwise a shade
- * for the figure. @param {Cell} cell @param {number} most @returns {[string, number]} */
+/**
+ * Red for the share of the runs that went wrong, green if it held in all, and otherwise a shade
+ * for the figure.
+ * @param {Cell} cell
+ * @param {number} most
+ * @returns {[string, number]}
+ */
 function shadeOf({ runs, value }, most) {
   const wrong = runs.values.filter((one) => isWrong(runs, one)).length;
   if (wrong > 0) return ['var(--violated)', 0.15 + (0.35 * wrong) / runs.values.length];
@@ -126,7 +148,11 @@ function shadeOf({ runs, value }, most) {
   return ['var(--accent)', 0.05 + (0.45 * value) / (most || 1)];
 }
 
-/** @param {Plan} plan @param {Cell[]} cells @returns {PlotOptions} */
+/**
+ * @param {Plan} plan
+ * @param {Cell[]} cells
+ * @returns {PlotOptions}
+ */
 function heatMap(plan, cells) {
   const [across, up] = plan.axes;
   const most = Math.max(...cells.map(({ value }) => value ?? 0));
@@ -148,7 +174,10 @@ function heatMap(plan, cells) {
   return { height, x: scaleOf(across), y: scaleOf(up), opacity: { type: 'identity' }, marks };
 }
 
-/** @param {Plan} plan @param {Cell[]} cells */
+/**
+ * @param {Plan} plan
+ * @param {Cell[]} cells
+ */
 function legend({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = bordersOf(cells)[0]?.bound;
@@ -172,8 +201,10 @@ function legend({ axes, baseline, sweep }, cells) {
 }
 
 /**
- * @param {Plan} plan @param {(RunSet | undefined)[]} results by cell
- * @param {number} chosen @param {(index: number) => void} choose
+ * @param {Plan} plan
+ * @param {(RunSet | undefined)[]} results by cell
+ * @param {number} chosen
+ * @param {(index: number) => void} choose
  */
 export function chart(plan, results, chosen, choose) {
   const { axes } = plan;

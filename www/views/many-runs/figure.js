@@ -17,13 +17,19 @@ import { live } from 'lit/directives/live.js';
 /** The style sheet scales the chart, and leaves the same margins around the radio buttons. */
 const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
 
-/** @param {string} name of its group @param {Choice} choice */
+/**
+ * @param {string} name of its group
+ * @param {Choice} choice
+ */
 export const radio = (name, { label, isChosen, choose }) =>
   html`<input type="radio" name=${name} aria-label=${label} title=${label} ?disabled=${!choose}
     .checked=${live(isChosen)} @click=${choose}>`;
 
-/** A scale with equally wide steps. A mark for step `i` stands at `i`.
- * @param {string[]} labels of the steps @param {string} label */
+/**
+ * A scale with equally wide steps. A mark for step `i` stands at `i`.
+ * @param {string[]} labels of the steps
+ * @param {string} label
+ */
 export const steps = (labels, label) => ({
   label,
   labelArrow: /** @type {const} */ (true),
@@ -36,7 +42,8 @@ export const steps = (labels, label) => ({
 
 /**
  * @param {PlotOptions} options
- * @param {string} name of the group of radio buttons @param {string} label
+ * @param {string} name of the group of radio buttons
+ * @param {string} label
  * @param {Choice[][]} rows from the bottom to the top
  */
 export function figure(options, name, label, rows) {

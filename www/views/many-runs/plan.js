@@ -20,15 +20,23 @@ import { MS } from '../../trace/time.js';
 /** The reader is told if the sweep lacks one of these. */
 const NOTED = ['schedule', 'inputs', 'edges'];
 
-/** What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
- * mean. @param {ManyRuns} offer @param {Valid} valid */
+/**
+ * What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
+ * mean.
+ * @param {ManyRuns} offer
+ * @param {Valid} valid
+ */
 export function factsOf({ measures }, { properties }) {
   const names = ['all', ...properties.map(({ name }) => name)];
   return [...names.map((name) => `${name}=held`), ...measures];
 }
 
-/** The reader's choice while the scenario allows it, or else the algorithm's own question.
- * @param {ManyRuns} offer @param {Valid} valid @param {ManyRunsChoice | null} chosen */
+/**
+ * The reader's choice while the scenario allows it, or else the algorithm's own question.
+ * @param {ManyRuns} offer
+ * @param {Valid} valid
+ * @param {ManyRunsChoice | null} chosen
+ */
 export function choiceOf(offer, valid, chosen) {
   const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
   const fits = chosen?.keys.every(isOffered) && factsOf(offer, valid).includes(chosen.show);
@@ -37,25 +45,40 @@ export function choiceOf(offer, valid, chosen) {
   return alone ? { ...chosen, keys: [alone.key] } : chosen;
 }
 
-/** @param {Axis} axis @param {Valid} valid @returns {number} NaN if the scenario has none */
+/**
+ * @param {Axis} axis
+ * @param {Valid} valid
+ * @returns {number} NaN if the scenario has none
+ */
 function currentValue({ key, unit, current }, { values, faulty }) {
   if (current !== undefined) return current;
   if (key === 't') return faulty.length;
   return key in values ? amountOf(values[key]) / (unit === 'ms' ? MS : 1) : NaN;
 }
 
-/** @param {Axis} axis @param {Valid} valid @returns {Axis} with the value of the scenario */
+/**
+ * @param {Axis} axis
+ * @param {Valid} valid
+ * @returns {Axis} with the value of the scenario
+ */
 function withCurrentValue(axis, valid) {
   const values = new Set([...axis.values, currentValue(axis, valid)]);
   return { ...axis, values: [...values].filter(Number.isFinite).sort((a, b) => a - b) };
 }
 
-/** @param {Axis} axis @returns {string[]} the keys that vary along it */
+/**
+ * @param {Axis} axis
+ * @returns {string[]} the keys that vary along it
+ */
 const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
 
-/** The scenario without what fits only one number of nodes, or of faulty nodes. Faulty nodes that
+/**
+ * The scenario without what fits only one number of nodes, or of faulty nodes. Faulty nodes that
  * are not the last ones become random.
- * @param {string} scenario @param {Valid} valid @param {string[]} keys that vary */
+ * @param {string} scenario
+ * @param {Valid} valid
+ * @param {string[]} keys that vary
+ */
 function resizable(scenario, { n, faulty }, keys) {
   const given = paramsOf(scenario);
   const isRandom = given.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
@@ -67,7 +90,10 @@ function resizable(scenario, { n, faulty }, keys) {
   });
 }
 
-/** @param {Axis} axis @returns {string} as the core reads it */
+/**
+ * @param {Axis} axis
+ * @returns {string} as the core reads it
+ */
 function axisText(axis) {
   const { values, unit, tied } = axis;
   const step = (/** @type {number} */ value) =>
@@ -75,8 +101,12 @@ function axisText(axis) {
   return `${variedKeys(axis).join('-')}=${values.map(step)}`;
 }
 
-/** @param {string} scenario @param {Valid} valid @param {ManyRuns} offer
- * @param {ManyRunsChoice} choice */
+/**
+ * @param {string} scenario
+ * @param {Valid} valid
+ * @param {ManyRuns} offer
+ * @param {ManyRunsChoice} choice
+ */
 export function planOf(scenario, valid, offer, choice) {
   const { show } = choice;
   const axes = choice.keys
@@ -101,13 +131,20 @@ export function planOf(scenario, valid, offer, choice) {
   };
 }
 
-/** @param {Axis[]} axes @returns {number[][]} for each cell, its position on each axis */
+/**
+ * @param {Axis[]} axes
+ * @returns {number[][]} for each cell, its position on each axis
+ */
 export function positionsOf([across, up]) {
   const row = (/** @type {number[]} */ ...y) => across.values.map((_, x) => [x, ...y]);
   return up ? up.values.flatMap((_, y) => row(y)) : row();
 }
 
-/** @param {Axis[]} axes @param {Valid} valid @returns {number} that of the scenario, or the first */
+/**
+ * @param {Axis[]} axes
+ * @param {Valid} valid
+ * @returns {number} that of the scenario, or the first
+ */
 export function currentCell(axes, valid) {
   const [x, y = 0] = axes.map((axis) =>
     Math.max(axis.values.indexOf(currentValue(axis, valid)), 0),

@@ -25,15 +25,25 @@ const AXIS_CHARACTERS = 44;
 /** @type {Record<string, string | undefined>} */
 const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
-/** @param {RunSet} runs @param {string} value @returns {boolean} whether something went wrong */
+/**
+ * @param {RunSet} runs
+ * @param {string} value
+ * @returns {boolean} whether something went wrong
+ */
 export const isWrong = ({ statistic, marked }, value) =>
   ['violated', 'error'].includes(value) ||
   (statistic === 'percent' && value === marked && Number.isFinite(Number(value)));
 
-/** @param {RunSet} runs @param {number} index */
+/**
+ * @param {RunSet} runs
+ * @param {number} index
+ */
 const scenarioOf = ({ scenario, seeds }, index) => withParams(scenario, { seed: seeds[index] });
 
-/** @param {RunSet} runs @param {Watching} watching */
+/**
+ * @param {RunSet} runs
+ * @param {Watching} watching
+ */
 function squares(runs, { name, shown, open }) {
   const all = runs.values.map((value, i) => {
     const scenario = scenarioOf(runs, i);
@@ -49,8 +59,11 @@ function squares(runs, { name, shown, open }) {
   return html`<div class="run-squares" role="radiogroup" aria-label=${label}>${all}</div>`;
 }
 
-/** Equally wide bars for the numbers, and then one for each other value.
- * @param {string[]} values @returns {Bar[]} */
+/**
+ * Equally wide bars for the numbers, and then one for each other value.
+ * @param {string[]} values
+ * @returns {Bar[]}
+ */
 export function barsOf(values) {
   const numbers = values.map(Number).filter(Number.isFinite);
   const least = Math.min(...numbers);
@@ -72,12 +85,18 @@ export function barsOf(values) {
   return [...bars, ...others.map(other)];
 }
 
-/** @param {RunSet} runs all with the same value @param {Watching} watching */
+/**
+ * @param {RunSet} runs all with the same value
+ * @param {Watching} watching
+ */
 const sameRuns = (runs, { open }) =>
   html`<p><button class="plain link" data-action="watch-run"
     @click=${() => open(scenarioOf(runs, 0))}>${t('runs-watch')}</button></p>`;
 
-/** @param {RunSet} runs @param {Watching} watching */
+/**
+ * @param {RunSet} runs
+ * @param {Watching} watching
+ */
 function histogram(runs, { name, shown, open }) {
   const bars = barsOf(runs.values);
   const choices = bars.map(({ value, runs: own }) => ({
@@ -118,13 +137,20 @@ function figures(runs) {
 
 const FORMS = { squares, bars: histogram, same: sameRuns };
 
-/** @param {RunSet} runs @returns {keyof typeof FORMS} */
+/**
+ * @param {RunSet} runs
+ * @returns {keyof typeof FORMS}
+ */
 export function formOf({ statistic, values }) {
   if (statistic === 'percent') return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
 }
 
-/** @param {string} title @param {RunSet} runs @param {Watching} watching */
+/**
+ * @param {string} title
+ * @param {RunSet} runs
+ * @param {Watching} watching
+ */
 export function runsPart(title, runs, watching) {
   const { formula, values } = runs;
   const form = formOf(runs);
@@ -136,8 +162,12 @@ export function runsPart(title, runs, watching) {
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
 }
 
-/** The runs behind a question of a lesson, and those with which it compares them.
- * @param {readonly RunSet[]} sets @param {string} shown @param {Watching['open']} open */
+/**
+ * The runs behind a question of a lesson, and those with which it compares them.
+ * @param {readonly RunSet[]} sets
+ * @param {string} shown
+ * @param {Watching['open']} open
+ */
 export function questionRuns([runs, other], shown, open) {
   const comparison = () =>
     html`<details><summary>${t('runs-compared', { figure: summaryOf(other)[0] })}</summary>

@@ -15,10 +15,17 @@ export const decimal = (value) => formatNumber(rounded(value, 1), { maximumFract
 export const factName = (fact) =>
   has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
 
-/** @param {string} value of a fact @returns {string} empty unless it is a value that nodes hold */
+/**
+ * @param {string} value of a fact
+ * @returns {string} empty unless it is a value that nodes hold
+ */
 export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
 
-/** @param {string} fact @param {string} value @returns {string} what happened in a run */
+/**
+ * @param {string} fact
+ * @param {string} value
+ * @returns {string} what happened in a run
+ */
 export function resultText(fact, value) {
   if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
   if (letterOf(value)) return t(`runs-fact-${fact}.is`, { value: letterOf(value) });
@@ -26,34 +33,54 @@ export function resultText(fact, value) {
   return t(id, { fact: factName(fact), value });
 }
 
-/** What a chart shows. @param {string} fact @param {string | null} [marked] the counted value */
+/**
+ * What a chart shows.
+ * @param {string} fact
+ * @param {string | null} [marked] the counted value
+ */
 export const shownName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
-/** @param {Axis} axis @param {number} position */
+/**
+ * @param {Axis} axis
+ * @param {number} position
+ */
 export function axisValue({ values, unit }, position) {
   const value = values[position];
   if (unit === 'share') return formatPercent(value);
   return unit === 'ms' ? t('runs-ms', { value }) : formatNumber(value);
 }
 
-/** @param {Axis[]} axes @param {number[]} position @returns {string} "Generals: 7, traitors: 2" */
+/**
+ * @param {Axis[]} axes
+ * @param {number[]} position
+ * @returns {string} "Generals: 7, traitors: 2"
+ */
 export function cellName(axes, position) {
   const part = (/** @type {Axis} */ axis, /** @type {number} */ i) =>
     t('runs-result', { fact: axis.label, value: axisValue(axis, position[i]) });
   return capitalize(axes.map(part).join(', '));
 }
 
-/** @param {RunSet} runs @returns {number | null} the share, the mean or the greatest value */
+/**
+ * @param {RunSet} runs
+ * @returns {number | null} the share, the mean or the greatest value
+ */
 export function figureOf({ statistic, share, mean, marked }) {
   if (statistic === 'percent') return share?.share ?? null;
   return statistic === 'mean' ? mean : Number(marked);
 }
 
-/** @param {RunSet} runs @returns {number} how many have no number */
+/**
+ * @param {RunSet} runs
+ * @returns {number} how many have no number
+ */
 export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Number(value))).length;
 
-/** @param {RunSet} runs @returns {[string, string]} the figure, and what it is */
+/**
+ * @param {RunSet} runs
+ * @returns {[string, string]} the figure, and what it is
+ */
 export function summaryOf(runs) {
   const { fact, statistic, share, marked, values } = runs;
   const figure = figureOf(runs);
@@ -70,7 +97,10 @@ export function summaryOf(runs) {
   return [decimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];
 }
 
-/** @param {RunSet} runs @returns {string} what the formula expects; empty without one */
+/**
+ * @param {RunSet} runs
+ * @returns {string} what the formula expects; empty without one
+ */
 export function expectedText({ formula, statistic }) {
   if (!formula) return '';
   const format = statistic === 'percent' ? formatPercent : decimal;
@@ -78,14 +108,20 @@ export function expectedText({ formula, statistic }) {
   return formula.mean_pm === 0 ? `< ${format(PER_MILLE)}` : format(formula.mean_pm * PER_MILLE);
 }
 
-/** @param {RunSet} runs @returns {string} the bound that they exceed, if their family names it */
+/**
+ * @param {RunSet} runs
+ * @returns {string} the bound that they exceed, if their family names it
+ */
 export function boundText({ beyond }) {
   const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;
   return has(id) ? t(id) : '';
 }
 
-/** All that a point or a cell shows, for screen readers.
- * @param {string} name @param {RunSet | undefined} runs */
+/**
+ * All that a point or a cell shows, for screen readers.
+ * @param {string} name
+ * @param {RunSet | undefined} runs
+ */
 export function cellText(name, runs) {
   if (!runs) return `${name}. ${t('runs-none.pending')}`;
   const parts = [

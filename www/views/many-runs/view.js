@@ -41,8 +41,12 @@ const kept = {
   opened: '',
 };
 
-/** @param {ManyRuns} offer @param {Valid} valid @param {ManyRunsChoice} choice
- * @param {(choice: ManyRunsChoice) => void} choose */
+/**
+ * @param {ManyRuns} offer
+ * @param {Valid} valid
+ * @param {ManyRunsChoice} choice
+ * @param {(choice: ManyRunsChoice) => void} choose
+ */
 function selects(offer, valid, { show, keys }, choose) {
   const [first, second = ''] = keys;
   const all = offer.axes.map(({ key }) => key);
@@ -56,7 +60,11 @@ function selects(offer, valid, { show, keys }, choose) {
     show,
     keys: [...new Set(next)].filter(Boolean),
   });
-  /** @param {string} name @param {unknown} list @param {(value: string) => ManyRunsChoice} next */
+  /**
+   * @param {string} name
+   * @param {unknown} list
+   * @param {(value: string) => ManyRunsChoice} next
+   */
   const select = (name, list, next) =>
     html`<label><span>${t(`runs-choose.${name}`)}</span><select class="field" name=${name}
       @change=${(/** @type {Event} */ event) => choose(next(inputValue(event)))}>${list}</select></label>`;
@@ -69,7 +77,11 @@ function selects(offer, valid, { show, keys }, choose) {
     ${untied.includes(first) ? secondAxis : nothing}</div>`;
 }
 
-/** @param {Plan} plan @param {Work} work @param {() => void} toggle stops it, or starts it again */
+/**
+ * @param {Plan} plan
+ * @param {Work} work
+ * @param {() => void} toggle stops it, or starts it again
+ */
 function status({ question }, { phase, progress, failure }, toggle) {
   const isRunning = phase === 'running';
   const text = phase === 'done' ? question : t(`runs-status.${phase}`, { failure });
@@ -79,7 +91,11 @@ function status({ question }, { phase, progress, failure }, toggle) {
     ${phase === 'done' ? nothing : button}</div>`;
 }
 
-/** What the runs of the chart do not try. @param {Plan} plan @param {Valid} valid */
+/**
+ * What the runs of the chart do not try.
+ * @param {Plan} plan
+ * @param {Valid} valid
+ */
 function limits({ leftOut, strategy }, valid) {
   const settings = leftOut.map((key) => labelOf(valid, key)).join(', ');
   const does = strategy && optionName(valid, 'strategy', strategy);
@@ -88,7 +104,12 @@ function limits({ leftOut, strategy }, valid) {
     ${settings && t('runs-left-out', { settings })}</p>`;
 }
 
-/** @param {Plan} plan @param {Commands} commands @param {() => void} update @returns {Work} */
+/**
+ * @param {Plan} plan
+ * @param {Commands} commands
+ * @param {() => void} update
+ * @returns {Work}
+ */
 function start({ sweep }, commands, update) {
   kept.work?.controller.abort();
   const controller = new AbortController();
@@ -134,7 +155,12 @@ export const mount = defineView(({ update }, { commands }) => {
     commands.openRun(scenario);
   }
 
-  /** @param {State} state @param {Valid} valid @param {Plan} plan @param {Work} work */
+  /**
+   * @param {State} state
+   * @param {Valid} valid
+   * @param {Plan} plan
+   * @param {Work} work
+   */
   function results({ scenario, opened }, valid, plan, { cells }) {
     const chosen = picked.scenario === scenario ? picked.index : currentCell(plan.axes, valid);
     const pick = (/** @type {number} */ index) => {

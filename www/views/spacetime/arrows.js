@@ -37,8 +37,11 @@ const END = { lost: 0.3, other: 0.9, withheld: 0.82 };
 /** How far apart two arrows with the same ends and different values lie, in px. */
 const TWIN_GAP = 5;
 
-/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @returns {number} about how many messages are in flight in the window */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @returns {number} about how many messages are in flight in the window
+ */
 export const countIn = (scene, layout) =>
   Math.max(
     0,
@@ -46,7 +49,8 @@ export const countIn = (scene, layout) =>
   );
 
 /**
- * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
  * @returns {number[] | null} the messages to draw as arrows; null where they are too many
  */
 export function messagesIn(scene, layout) {
@@ -55,8 +59,12 @@ export function messagesIn(scene, layout) {
   return ids.length > ARROWS_MAX ? null : ids;
 }
 
-/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {number} id
- * @returns {Line} from the sender's lifeline to the receiver's */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number} id
+ * @returns {Line} from the sender's lifeline to the receiver's
+ */
 export function lineOf({ trace }, layout, id) {
   const { messages } = trace;
   const departed = messages.departed[id];
@@ -73,38 +81,64 @@ export function lineOf({ trace }, layout, id) {
   };
 }
 
-/** @param {Line} line @param {number} share of its length @returns {Point} */
+/**
+ * @param {Line} line
+ * @param {number} share of its length
+ * @returns {Point}
+ */
 export const pointOn = ({ start, end }, share) => ({
   x: start.x + share * (end.x - start.x),
   y: start.y + share * (end.y - start.y),
 });
 
-/** @param {Pen} pen @param {Point} start @param {Point} end */
+/**
+ * @param {Pen} pen
+ * @param {Point} start
+ * @param {Point} end
+ */
 export const segment = (pen, start, end) => pen.move(start.x, start.y).line(end.x, end.y);
 
-/** Whether a message is in flight when the run ends. @param {Trace} trace @param {number} id */
+/**
+ * Whether a message is in flight when the run ends.
+ * @param {Trace} trace
+ * @param {number} id
+ */
 const isUnfinished = ({ header, messages }, id) =>
   header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
 
-/** Why the receiver did not get a message. An unfinished one has not failed.
- * @param {Trace} trace @param {number} id @returns {string | null} */
+/**
+ * Why the receiver did not get a message. An unfinished one has not failed.
+ * @param {Trace} trace
+ * @param {number} id
+ * @returns {string | null}
+ */
 export function failureOf(trace, id) {
   const outcome = trace.header.outcomes[trace.messages.outcome[id]];
   if (isUnfinished(trace, id)) return null;
   return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
 }
 
-/** @param {SpacetimeScene} scene @param {number} id */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ */
 const isSelected = (scene, id) => focused(scene, 'message').includes(id);
 
-/** Whether a message, its sender or its receiver is selected.
- * @param {SpacetimeScene} scene @param {number} id */
+/**
+ * Whether a message, its sender or its receiver is selected.
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ */
 function isNear(scene, id) {
   const ends = [scene.trace.messages.from[id], scene.trace.messages.to[id]];
   return isSelected(scene, id) || focused(scene, 'node').some((node) => ends.includes(node));
 }
 
-/** @param {SpacetimeScene} scene @param {number} id @returns {number} */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ * @returns {number}
+ */
 function opacityOf(scene, id) {
   if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
   if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
@@ -112,15 +146,20 @@ function opacityOf(scene, id) {
   return hasFocus && !isNear(scene, id) ? OPACITY.unrelated : 1;
 }
 
-/** @param {SpacetimeScene} scene @param {number} id
- * @returns {{ value: string | null, hue: string }} */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ * @returns {{ value: string | null, hue: string }}
+ */
 function contentOf({ run, trace }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
   return run.family.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
 }
 
 /**
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
  * @param {number[]} ids
  * @param {Box[]} tallies an arrow ends at the edge of the one that it points at
  */
@@ -129,7 +168,10 @@ export function drawArrows(pen, scene, layout, ids, tallies) {
   const isEmphasized = (/** @type {number} */ id) => scene.index.isLie(id) || isNear(scene, id);
   const width =
     ids.length > MANY ? WIDTH.thin : WIDTH.usual * (ids.length > FEW ? 1 : layout.scale);
-  /** The colour of the first arrow between two points. @type {Map<string, string>} */
+  /**
+   * The colour of the first arrow between two points.
+   * @type {Map<string, string>}
+   */
   const hues = new Map();
   for (const id of [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)]) {
     const ends = `${from[id]} ${to[id]} ${departed[id]} ${arrived[id]}`;
@@ -143,8 +185,12 @@ export function drawArrows(pen, scene, layout, ids, tallies) {
   }
 }
 
-/** @param {Line} line @param {Box[]} tallies @param {number} r the radius of its head
- * @returns {number} the share of a line at which its head lies */
+/**
+ * @param {Line} line
+ * @param {Box[]} tallies
+ * @param {number} r the radius of its head
+ * @returns {number} the share of a line at which its head lies
+ */
 function headShare({ start, end }, tallies, r) {
   const dx = Math.abs(end.x - start.x);
   const dy = Math.abs(end.y - start.y);
@@ -153,8 +199,12 @@ function headShare({ start, end }, tallies, r) {
   return Math.max(0, 1 - covered - r / (Math.hypot(dx, dy) || 1));
 }
 
-/** The share of a line that lies before the playhead. It may be below 0 or above 1.
- * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {Line} line */
+/**
+ * The share of a line that lies before the playhead. It may be below 0 or above 1.
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {Line} line
+ */
 function pastShare({ now }, layout, { start, end }) {
   const first = placeOf(layout, start).along;
   const last = placeOf(layout, end).along;
@@ -162,7 +212,9 @@ function pastShare({ now }, layout, { start, end }) {
 }
 
 /**
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
  * @param {{ id: number, width: number, tallies: Box[] }} arrow
  */
 function drawArrow(pen, scene, layout, { id, width, tallies }) {
@@ -195,8 +247,12 @@ function drawArrow(pen, scene, layout, { id, width, tallies }) {
   else head(end);
 }
 
-/** Draws a dotted arrow for each message that a Byzantine node did not send.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Draws a dotted arrow for each message that a Byzantine node did not send.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 export function drawWithheld(pen, scene, layout) {
   const { from, to, queued } = scene.trace.messages;
   const until = lastDrawn(scene, layout);
@@ -212,10 +268,14 @@ export function drawWithheld(pen, scene, layout) {
   }
 }
 
-/** Labels the messages of a counterexample, or else of the selection. Around a counterexample, the
+/**
+ * Labels the messages of a counterexample, or else of the selection. Around a counterexample, the
  * other messages with a kind follow where there is room.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @param {number[]} ids */
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number[]} ids
+ */
 export function drawLabels(pen, scene, layout, ids) {
   const { told, trace } = scene;
   const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
@@ -245,7 +305,12 @@ export function drawLabels(pen, scene, layout, ids) {
   }
 }
 
-/** @param {SpacetimeScene} scene @param {number} id @param {boolean} isWhole @returns {string} */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ * @param {boolean} isWhole
+ * @returns {string}
+ */
 function labelOf({ trace, index }, id, isWhole) {
   const { messages } = trace;
   const value = messageLabel(trace, id);

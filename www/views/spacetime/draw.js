@@ -40,7 +40,11 @@ const LANE_MARK = 26;
 /** How far beside an arrow the pointer may be, in px. */
 const REACH = 7;
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 export function drawSpacetime(pen, scene, layout) {
   const ids = messagesIn(scene, layout);
   // If there are too many messages, only those of the selection are drawn.
@@ -62,18 +66,29 @@ export function drawSpacetime(pen, scene, layout) {
   if (!scene.isOnStage) drawFoot(pen, scene, layout, ids);
 }
 
-/** @param {Pen} pen @param {Box} box */
+/**
+ * @param {Pen} pen
+ * @param {Box} box
+ */
 const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
 
-/** The lanes with the names beside them. @param {SpacetimeLayout} layout @returns {Span} */
+/**
+ * The lanes with the names beside them.
+ * @param {SpacetimeLayout} layout
+ * @returns {Span}
+ */
 function breadthOf({ isSideways, lanes, scale, size }) {
   if (!isSideways) return { start: 0, end: size.width };
   const row = scale * NAME_ROW;
   return { start: lanes.start - row * NAME_ROWS.above, end: lanes.end + row * NAME_ROWS.below };
 }
 
-/** Shades every second band, and writes their names where there is room.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Shades every second band, and writes their names where there is room.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 function drawBands(pen, scene, layout) {
   const bands = bandsOf(scene.run);
   const last = lastDrawn(scene, layout);
@@ -102,8 +117,12 @@ function drawBands(pen, scene, layout) {
   }
 }
 
-/** The places for the name of a band, the best first.
- * @param {Phase} band @param {SpacetimeLayout} layout @returns {Box[]} */
+/**
+ * The places for the name of a band, the best first.
+ * @param {Phase} band
+ * @param {SpacetimeLayout} layout
+ * @returns {Box[]}
+ */
 function nameBoxes({ name, from, until, isLow }, layout) {
   const { time, lanes, scale } = layout;
   const start = Math.max(layout.along(from), time.start);
@@ -121,8 +140,12 @@ function nameBoxes({ name, from, until, isLow }, layout) {
   return rows.map((y) => boxAround({ x, y }, half, row / 2 - 0.5));
 }
 
-/** Draws the lifelines, and highlights those of the selected nodes.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Draws the lifelines, and highlights those of the selected nodes.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 function drawLifelines(pen, scene, layout) {
   const { n, ticks } = scene.trace.header;
   const { time, lane, steps } = layout;
@@ -137,9 +160,14 @@ function drawLifelines(pen, scene, layout) {
   for (let node = 0; node < n; node++) drawLifeline(pen, scene, layout, node, { start, end });
 }
 
-/** A lifeline is dotted while its node is down, and has a cross at each crash.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @param {number} node @param {Span} span */
+/**
+ * A lifeline is dotted while its node is down, and has a cross at each crash.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number} node
+ * @param {Span} span
+ */
 function drawLifeline(pen, scene, layout, node, { start, end }) {
   const { faults } = scene.index;
   const at = (/** @type {number} */ along) => pointAt(layout, along, layout.across(node));
@@ -162,7 +190,11 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
   segment(pen, at(from), at(end)).paint(style);
 }
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 function drawPlayhead(pen, { now, isOnStage }, layout) {
   const { time, lanes, steps } = layout;
   const along = steps.find((one) => one.isCurrent && one.tick === now)?.along ?? layout.along(now);
@@ -180,15 +212,26 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   pen.text(timeText(now), end.x + x, end.y + y, 'now-text');
 }
 
-/** @param {SpacetimeLayout} layout @returns {number} */
+/**
+ * @param {SpacetimeLayout} layout
+ * @returns {number}
+ */
 export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.most, lane * 0.4);
 
-/** Where a node stands, before its lifeline. @param {SpacetimeLayout} layout @param {number} node */
+/**
+ * Where a node stands, before its lifeline.
+ * @param {SpacetimeLayout} layout
+ * @param {number} node
+ */
 export const nodePoint = (layout, node) =>
   pointAt(layout, layout.time.start - nodeRadius(layout) - NODE.gap, layout.across(node));
 
-/** Draws the nodes before their lifelines. In narrow lanes, only some have their number.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Draws the nodes before their lifelines. In narrow lanes, only some have their number.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 function drawHead(pen, scene, layout) {
   const head = boxAt(layout, { start: 0, end: layout.time.start }, breadthOf(layout));
   rect(pen, head).paint(scene.isOnStage ? 'paper' : 'ground-plain');
@@ -203,8 +246,12 @@ function drawHead(pen, scene, layout) {
   }
 }
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @param {number} node */
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number} node
+ */
 function drawNode(pen, scene, layout, node) {
   const { run, trace, index, now } = scene;
   const r = nodeRadius(layout);
@@ -221,14 +268,22 @@ function drawNode(pen, scene, layout, node) {
   if (isByzantine) pen.group({ x: 0.8 * r, y: 0.8 * r, scale: r / 20 }, () => mask(pen));
 }
 
-/** Why no arrows are drawn. @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Why no arrows are drawn.
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 export const undrawnText = (scene, layout) =>
   t(layout.lane < LANE_MIN ? 'spacetime-lanes' : 'spacetime-too-many', {
     seen: countIn(scene, layout),
   });
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
- * @param {number[] | null} ids */
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number[] | null} ids
+ */
 function drawFoot(pen, scene, layout, ids) {
   const { width, height } = layout.size;
   const top = height - layout.foot;
@@ -244,7 +299,9 @@ function drawFoot(pen, scene, layout, ids) {
 
 /**
  * The node or the message at a point.
- * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {Point} point
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {Point} point
  * @returns {Target | null}
  */
 export function hitTest(scene, layout, point) {
@@ -266,7 +323,11 @@ export function hitTest(scene, layout, point) {
   return found;
 }
 
-/** @param {Line} line @param {Point} point @returns {number} */
+/**
+ * @param {Line} line
+ * @param {Point} point
+ * @returns {number}
+ */
 function distanceTo(line, { x, y }) {
   const { start, end } = line;
   const dx = end.x - start.x;

@@ -23,9 +23,11 @@ import { phasesOf } from './phases.js';
  */
 
 export const ZOOM_MAX = 7;
-/** The length of a step without zoom. The scale "time" has one step, which is twice as long as the
+/**
+ * The length of a step without zoom. The scale "time" has one step, which is twice as long as the
  * window.
- * @type {Record<TimeScaleKind, (window: number) => number>} */
+ * @type {Record<TimeScaleKind, (window: number) => number>}
+ */
 export const STEP = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
 /** The height of a row of the names of phases, at scale 1. */
 export const NAME_ROW = 15;
@@ -43,10 +45,18 @@ const NARROW = 420;
 /** Marks and texts grow when the lanes and the picture are wider than this, up to `most` times. */
 const SCALE = { lane: 70, width: 620, most: 1.4 };
 
-/** @param {number} value @param {number} least @param {number} most */
+/**
+ * @param {number} value
+ * @param {number} least
+ * @param {number} most
+ */
 export const clamp = (value, least, most) => Math.min(Math.max(value, least), most);
 
-/** @param {Run} run @param {Size} size @param {number} foot */
+/**
+ * @param {Run} run
+ * @param {Size} size
+ * @param {number} foot
+ */
 function downwardAxes(run, size, foot) {
   const roundGutter = size.width < NARROW ? DOWNWARD.narrowGutter : DOWNWARD.gutter;
   const gutter = phasesOf(run).length > 0 ? DOWNWARD.phaseGutter : roundGutter;
@@ -58,7 +68,11 @@ function downwardAxes(run, size, foot) {
   };
 }
 
-/** @param {Run} run @param {Size} size @param {number} foot */
+/**
+ * @param {Run} run
+ * @param {Size} size
+ * @param {number} foot
+ */
 function sidewaysAxes(run, size, foot) {
   const { n } = run.trace.header;
   const fit = Math.min(size.height / (n + 1) / SCALE.lane, size.width / SCALE.width);
@@ -74,7 +88,11 @@ function sidewaysAxes(run, size, foot) {
   };
 }
 
-/** @param {Run} run @param {Size} size @param {LayoutRequest} request */
+/**
+ * @param {Run} run
+ * @param {Size} size
+ * @param {LayoutRequest} request
+ */
 export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, steps = [] }) {
   const { n, ticks } = run.trace.header;
   const hasSteps = steps.length > 0;
@@ -120,15 +138,29 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
   };
 }
 
-/** @param {SpacetimeLayout} layout @param {number} along @param {number} across @returns {Point} */
+/**
+ * @param {SpacetimeLayout} layout
+ * @param {number} along
+ * @param {number} across
+ * @returns {Point}
+ */
 export const pointAt = ({ isSideways }, along, across) =>
   isSideways ? { x: along, y: across } : { x: across, y: along };
 
-/** The inverse of `pointAt`. @param {SpacetimeLayout} layout @param {Point} point */
+/**
+ * The inverse of `pointAt`.
+ * @param {SpacetimeLayout} layout
+ * @param {Point} point
+ */
 export const placeOf = ({ isSideways }, { x, y }) =>
   isSideways ? { along: x, across: y } : { along: y, across: x };
 
-/** @param {SpacetimeLayout} layout @param {Span} along @param {Span} across @returns {Box} */
+/**
+ * @param {SpacetimeLayout} layout
+ * @param {Span} along
+ * @param {Span} across
+ * @returns {Box}
+ */
 export function boxAt(layout, along, across) {
   const { x, y } = pointAt(layout, along.start, across.start);
   const far = pointAt(layout, along.end, across.end);
@@ -136,7 +168,9 @@ export function boxAt(layout, along, across) {
 }
 
 /**
- * @param {Run} run @param {Size} size @param {TimeScaleKind} by
+ * @param {Run} run
+ * @param {Size} size
+ * @param {TimeScaleKind} by
  * @returns {number} the greatest zoom at which the whole run is visible
  */
 export function zoomToFit(run, size, by) {

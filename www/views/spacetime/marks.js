@@ -26,8 +26,12 @@ const CAPTION = { size: 10.5, height: 12, gap: 10 };
 /** Narrower lanes have no room for notes. */
 const NOTE_LANE_MIN = 36;
 
-/** Draws values, coin tosses and decisions.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Draws values, coin tosses and decisions.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 export function drawMarks(pen, scene, layout) {
   const { header, events } = scene.trace;
   const { holdsValues } = formatOf(scene.run);
@@ -55,7 +59,12 @@ export function drawMarks(pen, scene, layout) {
   }
 }
 
-/** @param {Pen} pen @param {string} kind @param {string} value @param {number} r */
+/**
+ * @param {Pen} pen
+ * @param {string} kind
+ * @param {string} value
+ * @param {number} r
+ */
 function drawMark(pen, kind, value, r) {
   if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
   else if (kind === 'decide') {
@@ -65,7 +74,11 @@ function drawMark(pen, kind, value, r) {
   } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
 }
 
-/** Writes the numbers of a counterexample's steps. @param {Pen} pen @param {SpacetimeLayout} layout */
+/**
+ * Writes the numbers of a counterexample's steps.
+ * @param {Pen} pen
+ * @param {SpacetimeLayout} layout
+ */
 export function drawSteps(pen, layout) {
   layout.steps.forEach(({ node = null, along, isCurrent }, index) => {
     if (node === null) return;
@@ -75,8 +88,11 @@ export function drawSteps(pen, layout) {
   });
 }
 
-/** Places the notes of the past. Of two that would overlap, the later one is shown.
- * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+/**
+ * Places the notes of the past. Of two that would overlap, the later one is shown.
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
 export function placeNotes({ run, now }, layout) {
   const { spacetime } = run.family;
   /** @type {PlacedTally[]} */
@@ -100,21 +116,34 @@ export function placeNotes({ run, now }, layout) {
   return { tallies, captions };
 }
 
-/** A box around a point, moved sideways into the picture if that is necessary.
- * @param {Point} at @param {number} width @param {number} height @param {SpacetimeLayout} layout */
+/**
+ * A box around a point, moved sideways into the picture if that is necessary.
+ * @param {Point} at
+ * @param {number} width
+ * @param {number} height
+ * @param {SpacetimeLayout} layout
+ */
 function boxInside({ x, y }, width, height, { size }) {
   const inside = clamp(x, width / 2, size.width - width / 2 - 2);
   return boxAround({ x: inside, y }, width / 2, height / 2);
 }
 
-/** @param {Point} at @param {string} text @param {SpacetimeLayout} layout */
+/**
+ * @param {Point} at
+ * @param {string} text
+ * @param {SpacetimeLayout} layout
+ */
 function tallyBoxAt(at, text, layout) {
   const width = textWidth(text, TALLY.size, 700) + 2 * TALLY.padding;
   return boxInside(at, layout.scale * width, layout.scale * TALLY.height, layout);
 }
 
-/** Below a point, and above it.
- * @param {Point} at @param {Note['captions']} lines @param {SpacetimeLayout} layout */
+/**
+ * Below a point, and above it.
+ * @param {Point} at
+ * @param {Note['captions']} lines
+ * @param {SpacetimeLayout} layout
+ */
 function captionBoxesAt({ x, y }, lines, layout) {
   const widths = lines.map(({ text }) => textWidth(text, CAPTION.size, 600));
   const height = layout.scale * CAPTION.height * lines.length;
@@ -124,8 +153,12 @@ function captionBoxesAt({ x, y }, lines, layout) {
   );
 }
 
-/** A tally is filled once it has reached its quorum.
- * @param {Pen} pen @param {NonNullable<Note['tally']>} tally @param {Box} box */
+/**
+ * A tally is filled once it has reached its quorum.
+ * @param {Pen} pen
+ * @param {NonNullable<Note['tally']>} tally
+ * @param {Box} box
+ */
 export function drawTally(pen, { text, value, isReached }, box) {
   const size = (TALLY.size * box.height) / TALLY.height;
   const baseline = box.y + box.height / 2 + 0.36 * size;
@@ -134,7 +167,11 @@ export function drawTally(pen, { text, value, isReached }, box) {
   pen.text(text, box.x + box.width / 2, baseline, style, { size });
 }
 
-/** @param {Pen} pen @param {ReturnType<typeof placeNotes>} notes @param {SpacetimeLayout} layout */
+/**
+ * @param {Pen} pen
+ * @param {ReturnType<typeof placeNotes>} notes
+ * @param {SpacetimeLayout} layout
+ */
 export function drawNotes(pen, { tallies, captions }, { scale }) {
   for (const tally of tallies)
     pen.group({ data: { counted: tally.node } }, () => drawTally(pen, tally, tally.box));

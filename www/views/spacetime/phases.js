@@ -18,8 +18,12 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {boolean} [isLow] only nodes in the second half of the lanes take part
  */
 
-/** Splits messages where none of them is in flight.
- * @param {Trace} trace @param {number[]} ids by departure @returns {number[][]} */
+/**
+ * Splits messages where none of them is in flight.
+ * @param {Trace} trace
+ * @param {number[]} ids by departure
+ * @returns {number[][]}
+ */
 function seriesOf({ messages: { departed, arrived } }, ids) {
   /** @type {number[][]} */
   const series = [];
@@ -32,8 +36,13 @@ function seriesOf({ messages: { departed, arrived } }, ids) {
   return series;
 }
 
-/** A phase has the time of its median message, so that an early or a slow one does not move it.
- * @param {Trace} trace @param {string} name @param {number[]} ids @returns {Phase} */
+/**
+ * A phase has the time of its median message, so that an early or a slow one does not move it.
+ * @param {Trace} trace
+ * @param {string} name
+ * @param {number[]} ids
+ * @returns {Phase}
+ */
 function phaseOf({ header, messages }, name, ids) {
   const { from, to, departed, arrived, outcome } = messages;
   const delivered = ids.filter((id) => header.outcomes[outcome[id]] === 'delivered');
@@ -76,7 +85,10 @@ export const phasesOf = memoizeWeak((run) => {
   return phases.sort((a, b) => a.from - b.from);
 });
 
-/** The phases of a run, or else its rounds. @type {(run: Run) => Phase[]} */
+/**
+ * The phases of a run, or else its rounds.
+ * @type {(run: Run) => Phase[]}
+ */
 export const bandsOf = memoizeWeak((run) => {
   if (phasesOf(run).length > 0) return phasesOf(run);
   return run.index.roundBands().map(({ round, from, to }, i, all) => ({

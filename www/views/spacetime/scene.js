@@ -42,7 +42,10 @@
  * @property {string} [epochName] such as `term`
  */
 
-/** @param {Run} run @returns {SpacetimeFormat} */
+/**
+ * @param {Run} run
+ * @returns {SpacetimeFormat}
+ */
 export const formatOf = (run) =>
   run.family.spacetime?.formatOf(run) ?? {
     hasTallies: false,
@@ -50,12 +53,18 @@ export const formatOf = (run) =>
     quorum: null,
   };
 
-/** @param {SpacetimeScene} scene @param {Target['kind']} kind
- * @returns {number[]} the nodes or messages that are selected or under the pointer */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {Target['kind']} kind
+ * @returns {number[]} the nodes or messages that are selected or under the pointer
+ */
 export const focused = ({ selection, hover }, kind) =>
   [selection, hover].flatMap((target) => (target?.kind === kind ? target.id : []));
 
-/** @param {SpacetimeScene} scene @param {{ until: number }} layout
- * @returns {number} the last tick that is drawn */
+/**
+ * @param {SpacetimeScene} scene
+ * @param {{ until: number }} layout
+ * @returns {number} the last tick that is drawn
+ */
 export const lastDrawn = ({ isOnStage, now }, { until }) =>
   isOnStage ? Math.min(now, until) : until;

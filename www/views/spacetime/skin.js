@@ -49,7 +49,10 @@ export const spacetime = {
 /** @param {SpacetimeFrame} frame */
 const onStage = (frame) => ({ ...frame, isOnStage: true });
 
-/** The steps of the scale "events" that the median message takes. @param {Run} run */
+/**
+ * The steps of the scale "events" that the median message takes.
+ * @param {Run} run
+ */
 function usualFlight(run) {
   const { departed, arrived } = run.trace.messages;
   const { height } = timeScaleOf(run, 'events');
@@ -60,7 +63,10 @@ function usualFlight(run) {
   return Math.max(1, flights.sort((a, b) => a - b)[flights.length >> 1] ?? 1);
 }
 
-/** @param {Scene} scene @param {Size} size */
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
 function layOut({ run }, size) {
   const rows = size.height < LEGEND_FROM ? 0 : size.width < NARROW ? 2 : 1;
   const longerSide = Math.max(size.width, size.height);
@@ -107,14 +113,20 @@ function legend(frame) {
   const { run, trace } = frame;
   const { losses, crashes, lies, withheld } = faultsIn(run);
   const { epochName, quorum, hasTallies } = formatOf(run);
-  /** @param {string} id @param {(pen: Pen) => void} draw */
+  /**
+   * @param {string} id
+   * @param {(pen: Pen) => void} draw
+   */
   const symbol = (id, draw, width = 14) => {
     const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
     return entry(tFor(trace.header, id), draw, { width, short });
   };
   const line = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     pen.move(-12, 0).line(12, 0).paint(style);
-  /** @param {number} count @param {boolean} isReached */
+  /**
+   * @param {number} count
+   * @param {boolean} isReached
+   */
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
     drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 8));
   const entries = [

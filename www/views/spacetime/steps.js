@@ -19,16 +19,22 @@ import { currentEntry, storyOf } from '../story/shown.js';
 /** The space between two sentences for each event between them, and the most, in px. */
 const GAP = { event: 14, most: 130 };
 
-/** @param {State} state @param {Run | null} run
- * @returns {Step[]} none unless the run on the page is the counterexample */
+/**
+ * @param {State} state
+ * @param {Run | null} run
+ * @returns {Step[]} none unless the run on the page is the counterexample
+ */
 export function stepsOf(state, run) {
   const story = showsCounterexample(state) ? storyOf(state, run) : [];
   const current = currentEntry(state, story);
   return story.map((entry, index) => ({ ...entry, isCurrent: index === current }));
 }
 
-/** The violation, the states that show it, and the steps that the story leaves out.
- * @param {Step[]} steps @param {CheckReport} report */
+/**
+ * The violation, the states that show it, and the steps that the story leaves out.
+ * @param {Step[]} steps
+ * @param {CheckReport} report
+ */
 export const heading = (steps, { violation, folded }) => html`<div class="check-heading"
   tabindex="0"><p>${entryText(steps[steps.length - 1])}</p>
   ${violation?.states.map(
@@ -41,7 +47,11 @@ export const heading = (steps, { violation, folded }) => html`<div class="check-
       : nothing
   }</div>`;
 
-/** @param {Store} store @param {Step[]} steps @param {Run} run */
+/**
+ * @param {Store} store
+ * @param {Step[]} steps
+ * @param {Run} run
+ */
 export function stepList(store, steps, run) {
   const { height } = timeScaleOf(run, 'events');
   return storyList(store, steps, (index) => {

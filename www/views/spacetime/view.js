@@ -28,7 +28,11 @@ const SCROLL_LENGTH_MAX = 8_000_000;
 /** The box scrolls when the playhead leaves this part of the window. */
 const IN_SIGHT = { start: 0.08, end: 0.85 };
 
-/** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
+/**
+ * @param {Store} store
+ * @param {Run} run
+ * @returns {SpacetimeScene}
+ */
 export function sceneOf(store, run) {
   const { now, selection, hover } = store.state();
   const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
@@ -43,9 +47,17 @@ export function sceneOf(store, run) {
   };
 }
 
-/** @param {Scale} scale @param {number} least zoom @param {(change: Partial<Scale>) => void} set */
+/**
+ * @param {Scale} scale
+ * @param {number} least zoom
+ * @param {(change: Partial<Scale>) => void} set
+ */
 function tools({ by, zoom }, least, set) {
-  /** @param {string} label @param {unknown} icon @param {number} to */
+  /**
+   * @param {string} label
+   * @param {unknown} icon
+   * @param {number} to
+   */
   const button = (label, icon, to) => html`<button class="icon-only" aria-label=${label}
     title=${label} ?disabled=${to === zoom || to < least || to > ZOOM_MAX}
     @click=${() => set({ zoom: to })}>${icon}</button>`;
@@ -61,9 +73,14 @@ function tools({ by, zoom }, least, set) {
       ${button(t('spacetime-whole'), icons.fit, least)}</span></div>`;
 }
 
-/** Lays out the part of the run that is scrolled into the box. `stretch` says how much faster time
+/**
+ * Lays out the part of the run that is scrolled into the box. `stretch` says how much faster time
  * moves than the scroll bar.
- * @param {Element} box @param {Run} run @param {State} state @param {Scale} scale */
+ * @param {Element} box
+ * @param {Run} run
+ * @param {State} state
+ * @param {Scale} scale
+ */
 function viewportOf(box, run, state, scale) {
   const items = box.querySelectorAll('li');
   const steps = stepsOf(state, run).map((step, i) => ({
@@ -82,8 +99,11 @@ function viewportOf(box, run, state, scale) {
     layout,
     /** How far the box can scroll. */
     overflow: scrollable - window,
-    /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
-     * scrolls only if the tick is not visible. */
+    /**
+     * @param {number} tick
+     * @param {number} [position] in the box, from 0 to 1. Without it, the box scrolls only if the
+     *   tick is not visible.
+     */
     scrollTo(tick, position) {
       const step = layout.steps.find((one) => one.isCurrent && one.tick === tick);
       const share = ((step?.along ?? layout.along(tick)) - layout.time.start) / window;
@@ -93,16 +113,23 @@ function viewportOf(box, run, state, scale) {
   };
 }
 
-/** Gives the empty box around the canvas the length of the whole run.
- * @param {HTMLElement} whole @param {ReturnType<typeof viewportOf>} viewport */
+/**
+ * Gives the empty box around the canvas the length of the whole run.
+ * @param {HTMLElement} whole
+ * @param {ReturnType<typeof viewportOf>} viewport
+ */
 function resize({ style }, { layout: { size, isSideways }, overflow }) {
   style.setProperty('inline-size', isSideways ? `${size.width + overflow}px` : '');
   style.setProperty('block-size', isSideways ? '' : `${size.height + overflow}px`);
 }
 
-/** Scrolls with the playhead.
- * @param {ReturnType<typeof viewportOf>} viewport @param {State} state
- * @param {State | null} previous @param {boolean} isHeld the reader scrolls */
+/**
+ * Scrolls with the playhead.
+ * @param {ReturnType<typeof viewportOf>} viewport
+ * @param {State} state
+ * @param {State | null} previous
+ * @param {boolean} isHeld the reader scrolls
+ */
 function follow({ scrollTo }, state, previous, isHeld) {
   if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
     scrollTo(state.now);
@@ -123,7 +150,10 @@ export const mount = defineView((host) => {
   const leastZoom = (/** @type {Run} */ run) =>
     zoomToFit(run, painted?.size ?? FIRST_SIZE, scale.by);
 
-  /** Keeps the playhead in sight, or else the middle. @param {Partial<Scale>} change */
+  /**
+   * Keeps the playhead in sight, or else the middle.
+   * @param {Partial<Scale>} change
+   */
   function setScale(change) {
     const [run, { now }] = [store.run(), store.state()];
     if (!run || !painted) return;
@@ -132,7 +162,10 @@ export const mount = defineView((host) => {
     update();
     viewport(run).scrollTo(now >= from && now <= until ? now : (from + until) / 2, 0.5);
   }
-  /** Up and down select the next message; plus and minus zoom. @param {KeyboardEvent} event */
+  /**
+   * Up and down select the next message; plus and minus zoom.
+   * @param {KeyboardEvent} event
+   */
   function onKey(event) {
     const run = store.run();
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];

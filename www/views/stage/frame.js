@@ -21,13 +21,21 @@ const REACH = { message: 9, node: 20 };
 
 /** @typedef {{ skin: Skin<any>, layout: Layout }} Arrangement it is the same at every moment */
 
-/** @param {Scene} scene @param {Size} size @returns {Arrangement} */
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ * @returns {Arrangement}
+ */
 export function layOut(scene, size) {
   const skin = scene.isSpacetime ? spacetime : scene.run.family.skin(scene, size);
   return { skin, layout: skin.layOut(scene, size) };
 }
 
-/** @param {Scene} scene @param {Arrangement} arrangement @returns {Frame} */
+/**
+ * @param {Scene} scene
+ * @param {Arrangement} arrangement
+ * @returns {Frame}
+ */
 export const frameOf = (scene, { skin, layout }) => ({
   ...scene,
   layout,
@@ -35,7 +43,10 @@ export const frameOf = (scene, { skin, layout }) => ({
   ...locateMessages(scene, layout, skin),
 });
 
-/** @param {Pen} pen @param {Frame} frame */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawFrame(pen, frame) {
   const { skin, layout } = frame;
   skin.drawBackground(pen, frame);
@@ -56,14 +67,20 @@ export function drawFrame(pen, frame) {
   drawLegend(pen, frame);
 }
 
-/** @param {Pen} pen @param {Frame} frame */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 function drawFollowed(pen, { followedNode, layout: { nodes, outline } }) {
   if (followedNode === null) return;
   const { x, y } = nodes[followedNode];
   pen.ellipse(x + outline.x, y + outline.y, 1.15 * outline.ry + 6).paint('followed');
 }
 
-/** @param {Pen} pen @param {Frame} frame */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 function drawCrashes(pen, frame) {
   const { nodes, outline } = frame.layout;
   const size = Math.min(0.9 * outline.rx, 30);
@@ -77,7 +94,10 @@ function drawCrashes(pen, frame) {
 
 /**
  * Finds the figure of a message at a point, else the node there, else something within reach.
- * @param {Frame} frame @param {number} x @param {number} y @returns {State['selection']}
+ * @param {Frame} frame
+ * @param {number} x
+ * @param {number} y
+ * @returns {State['selection']}
  */
 export function hitTest(frame, x, y) {
   const own = frame.skin.targetAt?.(frame, x, y);
@@ -105,7 +125,9 @@ export function hitTest(frame, x, y) {
 }
 
 /**
- * @template T @param {T[]} items @param {(item: T) => number} distanceOf
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => number} distanceOf
  * @returns {T | null} null if all are further away than 1
  */
 function nearest(items, distanceOf) {
@@ -118,7 +140,11 @@ function nearest(items, distanceOf) {
   return found;
 }
 
-/** @param {Scene} scene @param {number} id @returns {string} for screen readers */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {string} for screen readers
+ */
 export function describeNode(scene, id) {
   const { header } = scene.trace;
   const fault = faultOf(scene, id);
@@ -134,8 +160,12 @@ export function describeNode(scene, id) {
     .join(', ');
 }
 
-/** What a node has decided or holds, and how often it has heard each value.
- * @param {Scene} scene @param {number} id @param {number | null} [held] */
+/**
+ * What a node has decided or holds, and how often it has heard each value.
+ * @param {Scene} scene
+ * @param {number} id
+ * @param {number | null} [held]
+ */
 export function describeValues(scene, id, held = scene.index.votes.held(scene.now, id)) {
   const { header } = scene.trace;
   const words = header.values.map((value) => wordOf(header, value) || value);

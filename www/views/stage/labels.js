@@ -15,7 +15,10 @@ const LABELS_MAX = 40;
 /** How far from its message a label may be, in px. */
 const GAPS = [1, 8];
 
-/** @param {Pen} pen @param {Frame} frame */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawLabels(pen, frame) {
   const { layout, skin, messages } = frame;
   const labels = labelsOf(frame);
@@ -34,8 +37,10 @@ export function drawLabels(pen, frame) {
   }
 }
 
-/** The labels, the most important first, each with its texts from long to short.
- * @param {Frame} frame */
+/**
+ * The labels, the most important first, each with its texts from long to short.
+ * @param {Frame} frame
+ */
 function labelsOf(frame) {
   const { messages, paused, skin, layout } = frame;
   const detailed = skin.detailed && frame.form === 'figures';
@@ -63,7 +68,11 @@ function labelsOf(frame) {
   return labels.slice(0, LABELS_MAX);
 }
 
-/** Who relayed a message and who signed it. @param {Frame} frame @param {number} id */
+/**
+ * Who relayed a message and who signed it.
+ * @param {Frame} frame
+ * @param {number} id
+ */
 function pathText({ trace, index, names }, id) {
   const name = (/** @type {number} */ node) => nodeName(names, node);
   const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
@@ -78,7 +87,9 @@ function pathText({ trace, index, names }, id) {
 
 /**
  * @param {Frame} frame
- * @param {number} id @param {boolean} isLie @returns {string[]} long to short
+ * @param {number} id
+ * @param {boolean} isLie
+ * @returns {string[]} long to short
  */
 function faultTexts({ trace, index }, id, isLie) {
   const applied = index.faults
@@ -95,7 +106,10 @@ function faultTexts({ trace, index }, id, isLie) {
 
 /**
  * The boxes below, above and beside an anchor that are inside the picture, the best first.
- * @param {Box} anchor @param {number} width @param {Size} size @returns {Box[]}
+ * @param {Box} anchor
+ * @param {number} width
+ * @param {Size} size
+ * @returns {Box[]}
  */
 function boxesBeside(anchor, width, size) {
   const height = SIZE + 4;

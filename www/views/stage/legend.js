@@ -34,7 +34,9 @@ const ROW = 19;
 
 /**
  * @param {string} text
- * @param {Entry['draw']} draw @param {Partial<Entry>} [more] @returns {Entry}
+ * @param {Entry['draw']} draw
+ * @param {Partial<Entry>} [more]
+ * @returns {Entry}
  */
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
@@ -45,7 +47,10 @@ export const legendHeight = (rows) => rows && 6 + ROW * rows;
 const widthOf = (entries) =>
   sum(entries.map(({ text, width = SYMBOL }) => width + 6 + textWidth(text, 12) + GAP)) - GAP;
 
-/** @param {Pen} pen @param {Frame} frame */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawLegend(pen, frame) {
   const { size, legend } = frame.layout;
   if (!legend) return;
@@ -64,7 +69,12 @@ export function drawLegend(pen, frame) {
   if (caption) pen.text(caption, MARGIN, isBeside ? baseline : legend.captionY, 'caption');
 }
 
-/** @param {Pen} pen @param {Entry[]} entries @param {Size} size @param {number} baseline */
+/**
+ * @param {Pen} pen
+ * @param {Entry[]} entries
+ * @param {Size} size
+ * @param {number} baseline
+ */
 function drawRow(pen, entries, size, baseline) {
   const width = widthOf(entries);
   const left = size.width < NARROW ? (size.width - width) / 2 : size.width - MARGIN - width;
@@ -78,8 +88,12 @@ function drawRow(pen, entries, size, baseline) {
   });
 }
 
-/** Breaks the first list that fits into rows.
- * @param {Entry[][]} lists @param {number} most rows @param {number} width */
+/**
+ * Breaks the first list that fits into rows.
+ * @param {Entry[][]} lists
+ * @param {number} most rows
+ * @param {number} width
+ */
 function rowsOf(lists, most, width) {
   const wrap = (/** @type {Entry[]} */ entries) => {
     /** @type {Entry[][]} */
@@ -95,7 +109,10 @@ function rowsOf(lists, most, width) {
 
 /**
  * Takes the short texts, and leaves out the widest entries until the rest fits. The first stays.
- * @param {Entry[]} entries @param {number} most rows @param {number} width @returns {Entry[][]}
+ * @param {Entry[]} entries
+ * @param {number} most rows
+ * @param {number} width
+ * @returns {Entry[][]}
  */
 function shorten(entries, most, width) {
   const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
@@ -128,10 +145,16 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
   withheld: index.withheld(header.ticks, Infinity).length > 0,
 }));
 
-/** @param {Frame} frame @returns {(Entry | false)[]} */
+/**
+ * @param {Frame} frame
+ * @returns {(Entry | false)[]}
+ */
 function faultEntries({ run, index, trace, skin, layout, now }) {
   const { crashes, lies, withheld } = faultsIn(run);
-  /** @param {string} id @param {Entry['draw']} draw */
+  /**
+   * @param {string} id
+   * @param {Entry['draw']} draw
+   */
   const fault = (id, draw, width = 26) => {
     const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
     return entry(tFor(trace.header, id), draw, { short, width, isFault: true });

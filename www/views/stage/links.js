@@ -18,8 +18,11 @@ const BARS_MAX = 150;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
-/** @param {Pen} pen @param {Frame} frame @param {typeof linkStyle} [styleOf] of links that are not
- *   cut */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ * @param {typeof linkStyle} [styleOf] of links that are not cut
+ */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   drawTopology(pen, frame, styleOf);
   drawRelayPath(pen, frame);
@@ -27,7 +30,11 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
   for (const { route } of frame.withheld) along(pen, route).paint('silence');
 }
 
-/** @param {Pen} pen @param {Frame} frame @param {typeof linkStyle} styleOf */
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ * @param {typeof linkStyle} styleOf
+ */
 function drawTopology(pen, frame, styleOf) {
   const { nodes, route } = frame.layout;
   const { edges } = frame.trace.header;
@@ -49,17 +56,28 @@ function drawTopology(pen, frame, styleOf) {
   pen.paint('cut-bar');
 }
 
-/** @param {Scene} scene @param {number[]} ends */
+/**
+ * @param {Scene} scene
+ * @param {number[]} ends
+ */
 const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', id));
 
-/** @param {Scene} scene @param {[number, number]} ends @returns {string} */
+/**
+ * @param {Scene} scene
+ * @param {[number, number]} ends
+ * @returns {string}
+ */
 export function linkStyle(scene, ends) {
   if (ends.some((id) => scene.index.faults.offline(scene.now, id))) return 'link-closed';
   if (isRelated(scene, ends)) return 'link-related';
   return scene.trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
 }
 
-/** Every hop of the highlighted message. @param {Pen} pen @param {Frame} frame */
+/**
+ * Every hop of the highlighted message.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
   if (target?.kind !== 'message' || target.id >= trace.messages.length) return;
@@ -71,7 +89,11 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   }
 }
 
-/** Lies and highlighted messages stand out. @param {Pen} pen @param {Frame} frame */
+/**
+ * Lies and highlighted messages stand out.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 function drawRoutes(pen, { messages, skin, form, paused }) {
   const all = skin.detailed && form === 'figures';
   const shown = messages.filter(

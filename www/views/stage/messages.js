@@ -43,14 +43,23 @@ export const FAINT_MAX = 600;
 /** How many messages travel side by side at most, and how far apart, in px. */
 const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 
-/** @param {number} count of messages @param {Layout} layout @returns {Messages['form']} */
+/**
+ * @param {number} count of messages
+ * @param {Layout} layout
+ * @returns {Messages['form']}
+ */
 export function formFor(count, { nodesOnly, figuresMax }) {
   if (nodesOnly) return 'hidden';
   if (count <= DOTS_MAX) return count <= figuresMax ? 'figures' : 'dots';
   return 'counted';
 }
 
-/** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
+/**
+ * @param {Scene} scene
+ * @param {Layout} layout
+ * @param {Frame['skin']} skin
+ * @returns {Messages}
+ */
 export function locateMessages(scene, layout, skin) {
   const isShown = (/** @type {number} */ id) => (skin.isShown ?? isMessageShown)(scene, id);
   const all = scene.index.inFlight(scene.now);
@@ -70,7 +79,11 @@ export function locateMessages(scene, layout, skin) {
   return { inFlight, form, messages, withheld };
 }
 
-/** @param {Scene} scene @param {number} id @returns {number} 0 at departure, 1 at arrival */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {number} 0 at departure, 1 at arrival
+ */
 export function progress({ trace, now }, id) {
   const { departed, arrived } = trace.messages;
   return (now - departed[id]) / Math.max(1, arrived[id] - departed[id]);
@@ -83,8 +96,12 @@ function justWithheld({ trace, index, now }) {
 }
 
 /**
- * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @param {number} id
- * @param {number} share of its route @returns {Message}
+ * @param {Scene} scene
+ * @param {Layout} layout
+ * @param {Frame['skin']} skin
+ * @param {number} id
+ * @param {number} share of its route
+ * @returns {Message}
  */
 function locate(scene, layout, skin, id, share) {
   const { from, to } = scene.trace.messages;
@@ -106,7 +123,10 @@ function locate(scene, layout, skin, id, share) {
   };
 }
 
-/** @param {Scene} scene @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ */
 const contentOf = ({ trace: { header, messages } }, id) => ({
   content: 'value',
   value: valueName(header, messages.value[id]) ?? 'u',
@@ -114,7 +134,9 @@ const contentOf = ({ trace: { header, messages } }, id) => ({
 
 /**
  * Gives a box to each message that has space for its figure.
- * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin
+ * @param {Scene} scene
+ * @param {Layout} layout
+ * @param {Frame['skin']} skin
  * @param {Message[]} messages
  */
 function assignBoxes(scene, layout, skin, messages) {
@@ -135,7 +157,9 @@ function assignBoxes(scene, layout, skin, messages) {
 
 /**
  * Messages that leave for the same receiver at the same time travel side by side.
- * @param {Scene} scene @param {Message} message @param {boolean} [isWide] they are stacked instead
+ * @param {Scene} scene
+ * @param {Message} message
+ * @param {boolean} [isWide] they are stacked instead
  */
 function moveToLane({ trace }, message, isWide) {
   const { from, to, departed } = trace.messages;
@@ -154,7 +178,11 @@ function moveToLane({ trace }, message, isWide) {
   message.y += down * offset;
 }
 
-/** Draws the messages that have no figure. @param {Pen} pen @param {Frame} frame */
+/**
+ * Draws the messages that have no figure.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawDots(pen, { messages, form }) {
   const many = messages.length > FAINT_MAX;
   const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
@@ -178,20 +206,31 @@ export function drawDots(pen, { messages, form }) {
   }
 }
 
-/** From the bottom to the top. A skin's own styles are in the middle.
- * @type {Record<string, number>} */
+/**
+ * From the bottom to the top. A skin's own styles are in the middle.
+ * @type {Record<string, number>}
+ */
 const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-lie': 2 };
 /** @param {string} style */
 const rankOf = (style) => DOT_RANKS[style] ?? 0;
 
-/** @param {Message} message @param {boolean} many @returns {string} */
+/**
+ * @param {Message} message
+ * @param {boolean} many
+ * @returns {string}
+ */
 function dotStyle({ content, isLie, isRelated }, many) {
   if (content === 'value') return isLie ? 'dot-lie' : 'dot';
   if (content === 'other') return many ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
   return content;
 }
 
-/** @param {Pen} pen @param {Message[]} alike @param {string} style @param {number} r */
+/**
+ * @param {Pen} pen
+ * @param {Message[]} alike
+ * @param {string} style
+ * @param {number} r
+ */
 function paintDots(pen, alike, style, r) {
   const [{ content, value, isLie, isRelated }] = alike;
   const { shape } = valueStyle(value);

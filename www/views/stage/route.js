@@ -16,7 +16,8 @@ const STEPS = 24;
 const BOW = 0.035;
 
 /**
- * @param {Point[]} nodes @param {(from: Point, to: Point) => Route} create
+ * @param {Point[]} nodes
+ * @param {(from: Point, to: Point) => Route} create
  * @returns {(from: number, to: number) => Route} the same object for the same ids
  */
 export function cacheRoutes(nodes, create) {
@@ -29,11 +30,19 @@ export function cacheRoutes(nodes, create) {
   };
 }
 
-/** Adds a route to the pen's path. @param {Pen} pen @param {Route} route */
+/**
+ * Adds a route to the pen's path.
+ * @param {Pen} pen
+ * @param {Route} route
+ */
 export const along = (pen, { from, bend, to }) =>
   pen.move(from.x, from.y).bend(bend.x, bend.y, to.x, to.y);
 
-/** Adds an arrowhead at the end of a route. @param {Pen} pen @param {Route} route */
+/**
+ * Adds an arrowhead at the end of a route.
+ * @param {Pen} pen
+ * @param {Route} route
+ */
 export function arrowhead(pen, route) {
   const { x, y, angle } = route.at(1);
   pen.move(x, y);
@@ -42,7 +51,11 @@ export function arrowhead(pen, route) {
   return pen.close();
 }
 
-/** Adds a short line across a route. @param {Pen} pen @param {Point & {angle: number}} at */
+/**
+ * Adds a short line across a route.
+ * @param {Pen} pen
+ * @param {Point & {angle: number}} at
+ */
 export function crossbar(pen, { x, y, angle }) {
   const [dx, dy] = [6.5 * Math.sin(angle), -6.5 * Math.cos(angle)];
   return pen.move(x + dx, y + dy).line(x - dx, y - dy);
@@ -68,7 +81,10 @@ const FLAT = 0.15;
 
 /**
  * A name stands under its camp: routes that leave downwards begin behind it.
- * @param {Point} camp @param {Point} next @param {number} clearance @param {Point} name
+ * @param {Point} camp
+ * @param {Point} next
+ * @param {number} clearance
+ * @param {Point} name
  * @returns {number} the distance from the camp at which a route begins
  */
 function beginning(camp, next, clearance, name) {
@@ -113,7 +129,12 @@ export function straightRoute(from, to, r, center) {
   };
 }
 
-/** @param {Point} node @param {Point} center @param {number} clearance @returns {Route} */
+/**
+ * @param {Point} node
+ * @param {Point} center
+ * @param {number} clearance
+ * @returns {Route}
+ */
 function loop(node, center, clearance) {
   const away = Math.atan2(node.y - center.y, node.x - center.x);
   const pointAt = (/** @type {number} */ turn, /** @type {number} */ distance) => ({
@@ -179,7 +200,10 @@ function towards(from, to, distance) {
  * @returns {Route['at']}
  */
 export function measure(from, bend, to) {
-  /** @param {number} u @returns {Point} */
+  /**
+   * @param {number} u
+   * @returns {Point}
+   */
   const pointAt = (u) => ({
     x: (1 - u) * (1 - u) * from.x + 2 * u * (1 - u) * bend.x + u * u * to.x,
     y: (1 - u) * (1 - u) * from.y + 2 * u * (1 - u) * bend.y + u * u * to.y,

@@ -62,14 +62,20 @@ import { shownEntry } from '../story/shown.js';
  *   message carries, if that is not simply its value
  */
 
-/** A lesson can put space-time on the stage. So can the reader, if the family has the buttons.
- * @param {Run} run @param {State} state */
+/**
+ * A lesson can put space-time on the stage. So can the reader, if the family has the buttons.
+ * @param {Run} run
+ * @param {State} state
+ */
 function showsSpacetime({ trace, family }, { lesson, stage }) {
   const isChosen = stage.layout === 'spacetime' && Boolean(family.spacetime);
   return trace.header.has_messages && (isChosen || lesson?.show.view === 'spacetime');
 }
 
-/** @param {Run} run @param {State} state */
+/**
+ * @param {Run} run
+ * @param {State} state
+ */
 export function sceneOf(run, state) {
   const { now, selection, hover } = state;
   const entry = shownEntry(state, run);
@@ -96,12 +102,17 @@ export function sceneOf(run, state) {
   };
 }
 
-/** @param {Scene} scene @param {number} id a message */
+/**
+ * @param {Scene} scene
+ * @param {number} id a message
+ */
 export const isMessageShown = (scene, id) =>
   !isFiltered(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
- * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id
+ * @param {Scene} scene
+ * @param {'node' | 'message'} kind
+ * @param {number} id
  * @returns {'selected' | 'hovered' | null} also the name of a style
  */
 export function highlightOf({ selection, hover, remarked }, kind, id) {
@@ -111,7 +122,8 @@ export function highlightOf({ selection, hover, remarked }, kind, id) {
 }
 
 /**
- * @param {Scene} scene @param {number} id
+ * @param {Scene} scene
+ * @param {number} id
  * @returns {'byzantine' | 'crash' | null} how a node is faulty
  */
 export function faultOf(scene, id) {
@@ -119,10 +131,16 @@ export function faultOf(scene, id) {
   return scene.index.faults.byzantine(scene.now, id) ? 'byzantine' : 'crash';
 }
 
-/** @param {Scene} scene @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ */
 export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
 
-/** @param {Scene} scene @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ */
 export const nodeOpacity = (scene, id) => (isCrashed(scene, id) ? 0.4 : 1);
 
 /** @param {number[]} numbers */

@@ -23,7 +23,10 @@ const OPTIONS_MAX = 256;
 export const mount = defineView((host) => {
   const { el, store, query } = host;
   const layoutOf = layoutCache();
-  /** The picture on the canvas. @type {Frame | null} */
+  /**
+   * The picture on the canvas.
+   * @type {Frame | null}
+   */
   let frame = null;
 
   function repaint() {
@@ -110,7 +113,9 @@ function listBox(store, targetAt, columns) {
 }
 
 /**
- * @param {string} key @param {number} n @param {State['selection']} selection
+ * @param {string} key
+ * @param {number} n
+ * @param {State['selection']} selection
  * @param {number} [columns] how many nodes the keys up and down go on
  * @returns {State['selection'] | undefined} undefined if the key does nothing
  */
@@ -122,12 +127,17 @@ export function selectionAfter(key, n, selection, columns = 1) {
   return { kind: 'node', id: (selection.id + step + n) % n };
 }
 
-/** @param {Frame} frame @returns {Picture} */
+/**
+ * @param {Frame} frame
+ * @returns {Picture}
+ */
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
  * The stage for an export.
- * @param {Pick<Store, 'run' | 'state'>} store @param {Size} size @returns {Picture | null}
+ * @param {Pick<Store, 'run' | 'state'>} store
+ * @param {Size} size
+ * @returns {Picture | null}
  */
 export function picture(store, size) {
   const current = currentScene(store);
@@ -135,8 +145,10 @@ export function picture(store, size) {
   return scene && pictureOf(frameOf(scene, layOut(scene, size)));
 }
 
-/** The toolbar over the stage is the family's.
- * @type {import('../../store/family.js').FamilyView} */
+/**
+ * The toolbar over the stage is the family's.
+ * @type {import('../../store/family.js').FamilyView}
+ */
 export const toolbar = switchView((state, store) =>
   stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime'
     ? store.run()?.family.toolbar

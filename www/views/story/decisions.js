@@ -23,8 +23,12 @@ export function inputsText(run) {
   return sentences(participantsText(run), correct.length > 0 && t('story-inputs', { counts }));
 }
 
-/** The first of some lies, and how many there are.
- * @param {Run} run @param {Uint32Array} lies messages, by departure @returns {Entry[]} */
+/**
+ * The first of some lies, and how many there are.
+ * @param {Run} run
+ * @param {Uint32Array} lies messages, by departure
+ * @returns {Entry[]}
+ */
 export function lieEntries(run, lies) {
   if (lies.length === 0) return [];
   const { header, messages } = run.trace;
@@ -48,11 +52,17 @@ export function lieEntries(run, lies) {
   ];
 }
 
-/** The first message that a faulty node does not send. @param {Run} run */
+/**
+ * The first message that a faulty node does not send.
+ * @param {Run} run
+ */
 export const silenceEntries = (run) =>
   firstEvent(run, byKind(run.trace).events('withhold'), ['first-silence']);
 
-/** @param {Run} run @returns {number[]} the events in which nodes that do not lie decide */
+/**
+ * @param {Run} run
+ * @returns {number[]} the events in which nodes that do not lie decide
+ */
 export function decisionsOf({ trace, index }) {
   const { events } = trace;
   return [...byKind(trace).events('decide')].filter(
@@ -64,15 +74,20 @@ export function decisionsOf({ trace, index }) {
 
 /**
  * The first decision for each value, and then how all have decided.
- * @param {Run} run @param {number[]} decisions events
- * @param {(event: number) => string} [textOf] @returns {Entry[]}
+ * @param {Run} run
+ * @param {number[]} decisions events
+ * @param {(event: number) => string} [textOf]
+ * @returns {Entry[]}
  */
 export function decisionEntries(run, decisions, textOf = (event) => eventText(run, event)) {
   const { time, value } = run.trace.events;
   const byValue = groupBy(decisions, (event) => value[event]);
   const firsts = Array.from(byValue.values(), ([first]) => first);
   const last = decisions[decisions.length - 1];
-  /** @param {number} event @returns {Entry} */
+  /**
+   * @param {number} event
+   * @returns {Entry}
+   */
   function entryOf(event) {
     const isLast = time[event] === time[last];
     const names = isLast ? ['first-decision', 'last-decision'] : ['first-decision'];
@@ -85,14 +100,21 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
   return [...entries, { tick: time[last], text, names: ['last-decision'] }];
 }
 
-/** @param {Run} run @param {number[]} decisions events @returns {string} empty if there is none */
+/**
+ * @param {Run} run
+ * @param {number[]} decisions events
+ * @returns {string} empty if there is none
+ */
 export function decidedText({ trace: { header, events } }, decisions) {
   const values = decisions.map((event) => events.value[event]);
   if (values.length === 0) return '';
   return tFor(header, 'story-decided', { counts: countsText(header, values) });
 }
 
-/** The common value, if the verdicts say that there is one. @param {Run} run */
+/**
+ * The common value, if the verdicts say that there is one.
+ * @param {Run} run
+ */
 export function agreementText(run) {
   const { header } = run.trace;
   const { verdict, decisions, rounds, measures } = run.report;

@@ -58,7 +58,10 @@ export function tell(run, { start, events, end }) {
   return [{ tick: 0, text: start }, ...entries, last];
 }
 
-/** @param {Entry[]} entries @returns {Entry[]} by time */
+/**
+ * @param {Entry[]} entries
+ * @returns {Entry[]} by time
+ */
 function joined(entries) {
   /** @type {Entry[]} */
   const result = [];
@@ -72,8 +75,11 @@ function joined(entries) {
   return result;
 }
 
-/** @param {Run} run @returns {{ tick: number, wrong: string, labels: string[] }[]} those of one
- *   tick together, with the reason of the first */
+/**
+ * @param {Run} run
+ * @returns {{ tick: number, wrong: string, labels: string[] }[]} those of one tick together, with
+ *   the reason of the first
+ */
 function violationsOf(run) {
   const { header } = run.trace;
   const byTick = groupBy(run.report.violations, (one) => Math.min(tickOf(one), header.ticks));
@@ -87,7 +93,11 @@ function violationsOf(run) {
   });
 }
 
-/** What is violated, and why. @param {Header} header @param {Violation} violation */
+/**
+ * What is violated, and why.
+ * @param {Header} header
+ * @param {Violation} violation
+ */
 export function wrongText(header, violation) {
   const { property, reason, error, end } = violation;
   const label = `${labelOf(header, property, 'violated')}.`;
@@ -98,9 +108,13 @@ export function wrongText(header, violation) {
   return sentences(label, reasonText(header, { ...violation, end: isObvious ? null : end }));
 }
 
-/** How the run ended. It names every verdict of the core that is violated or open.
- * @param {Run} run @param {string} end @param {ReturnType<typeof violationsOf>} violations
- * @returns {Entry} */
+/**
+ * How the run ended. It names every verdict of the core that is violated or open.
+ * @param {Run} run
+ * @param {string} end
+ * @param {ReturnType<typeof violationsOf>} violations
+ * @returns {Entry}
+ */
 function lastEntry(run, end, violations) {
   const { report } = run;
   const { ticks } = run.trace.header;
@@ -118,13 +132,19 @@ function lastEntry(run, end, violations) {
   return { tick: ticks, text: text || t('story-over'), wrong: sentences(...wrong) };
 }
 
-/** The requests that a scenario makes by itself are no faults. @param {Run} run */
+/**
+ * The requests that a scenario makes by itself are no faults.
+ * @param {Run} run
+ */
 function faultsOf({ index, report }) {
   const scheduled = new Set(report.schedule?.map(({ event }) => event));
   return index.faults.all.filter(({ kind, event }) => kind !== 'request' || scheduled.has(event));
 }
 
-/** @param {Run} run @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
 function faultEntries(run) {
   const kinds = groupBy(faultsOf(run), ({ kind }) => kind);
   return [...kinds.values()].flatMap((faults) =>
@@ -132,13 +152,20 @@ function faultEntries(run) {
   );
 }
 
-/** The messages that are lost by chance. @param {Run} run */
+/**
+ * The messages that are lost by chance.
+ * @param {Run} run
+ */
 function lossEntries(run) {
   const isLossy = Number(run.trace.header.settings.loss) > 0;
   return isLossy ? firstEvent(run, byKind(run.trace).events('lose')) : [];
 }
 
-/** @param {Run} run @param {number} event @returns {Entry} */
+/**
+ * @param {Run} run
+ * @param {number} event
+ * @returns {Entry}
+ */
 const eventEntry = (run, event) => ({
   tick: run.trace.events.time[event],
   text: eventText(run, event),
@@ -147,7 +174,10 @@ const eventEntry = (run, event) => ({
 /**
  * Tells the first of some things of one kind. The last entry says how many are left out.
  * @template T
- * @param {T[]} all @param {number} most @param {(one: T) => Entry} entryOf @returns {Entry[]}
+ * @param {T[]} all
+ * @param {number} most
+ * @param {(one: T) => Entry} entryOf
+ * @returns {Entry[]}
  */
 export function firstOf(all, most, entryOf) {
   const told = all.slice(0, most).map(entryOf);
@@ -161,8 +191,11 @@ export function firstOf(all, most, entryOf) {
  * Like `firstOf`, but it begins again after each crash, partition or the like, so that the reader
  * learns what a fault has led to.
  * @template {{ tick: number }} T
- * @param {Run} run @param {T[]} all by time @param {number} most
- * @param {(one: T) => Entry} entryOf @returns {Entry[]}
+ * @param {Run} run
+ * @param {T[]} all by time
+ * @param {number} most
+ * @param {(one: T) => Entry} entryOf
+ * @returns {Entry[]}
  */
 export function firstAfterEachFault(run, all, most, entryOf) {
   const faults = faultsOf(run).filter(({ message }) => message === null);
@@ -171,12 +204,20 @@ export function firstAfterEachFault(run, all, most, entryOf) {
   return [...periods.values()].flatMap((some) => firstOf(some, most, entryOf));
 }
 
-/** The first of some events of one kind, if there is any.
- * @param {Run} run @param {Iterable<number>} events @param {string[]} [names] @returns {Entry[]} */
+/**
+ * The first of some events of one kind, if there is any.
+ * @param {Run} run
+ * @param {Iterable<number>} events
+ * @param {string[]} [names]
+ * @returns {Entry[]}
+ */
 export const firstEvent = (run, events, names) =>
   firstOf([...events], 1, (event) => ({ ...eventEntry(run, event), names }));
 
-/** How many nodes take part, and which are Byzantine. @param {Run} run */
+/**
+ * How many nodes take part, and which are Byzantine.
+ * @param {Run} run
+ */
 export function participantsText({ trace: { header } }) {
   const { n, clients, byzantine } = header;
   const count = byzantine.length;

@@ -14,11 +14,17 @@ import { currentEntry, storyOf } from './shown.js';
 export const entryText = ({ text, wrong }) =>
   html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
 
-/** @param {Store} store @param {Entry[]} story the one that is shown, or its beginning
- * @param {(index: number) => number} [gapBefore] an entry, in px */
+/**
+ * @param {Store} store
+ * @param {Entry[]} story the one that is shown, or its beginning
+ * @param {(index: number) => number} [gapBefore] an entry, in px
+ */
 export function storyList(store, story, gapBefore = () => 0) {
   const current = currentEntry(store.state(), story);
-  /** @param {Entry} entry @param {number} index */
+  /**
+   * @param {Entry} entry
+   * @param {number} index
+   */
   function item(entry, index) {
     const { tick, node = null, wrong } = entry;
     function show() {
@@ -36,8 +42,10 @@ export function storyList(store, story, gapBefore = () => 0) {
   return html`<ol class="story" aria-label=${t('view-story')}>${story.map(item)}</ol>`;
 }
 
-/** The entries so far. Those that the reader has seen stay when the playhead goes back.
- * @returns {(store: Store) => Entry[]} */
+/**
+ * The entries so far. Those that the reader has seen stay when the playhead goes back.
+ * @returns {(store: Store) => Entry[]}
+ */
 export function entriesSoFar() {
   let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
   return (store) => {
@@ -48,7 +56,10 @@ export function entriesSoFar() {
   };
 }
 
-/** @param {Store} store @returns {number} it changes when a list must be rendered again */
+/**
+ * @param {Store} store
+ * @returns {number} it changes when a list must be rendered again
+ */
 export const entryIndex = (store) =>
   currentEntry(store.state(), storyOf(store.state(), store.run()));
 

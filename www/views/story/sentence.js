@@ -28,14 +28,22 @@ import { eventAt } from './step.js';
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
 
-/** @param {State} state @param {Run | null} run @returns {Pick<Entry, 'text' | 'wrong'>} */
+/**
+ * @param {State} state
+ * @param {Run | null} run
+ * @returns {Pick<Entry, 'text' | 'wrong'>}
+ */
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
   const text = newEditText(state, run) ?? stepText(state, run);
   return text ? { text } : (shownEntry(state, run) ?? { text: '' });
 }
 
-/** What the reader has just changed, if it had an effect. @param {State} state @param {Run} run */
+/**
+ * What the reader has just changed, if it had an effect.
+ * @param {State} state
+ * @param {Run} run
+ */
 function newEditText({ history, now, playing, entry }, run) {
   const edit = current(history)?.edit;
   const isMissed = run.report.schedule?.some(({ missed }) => missed !== null);
@@ -43,8 +51,11 @@ function newEditText({ history, now, playing, entry }, run) {
   return `${editText(edit, run)}.`;
 }
 
-/** The event to which the reader has stepped. Of worlds, it would be that of only one.
- * @param {State} state @param {Run} run */
+/**
+ * The event to which the reader has stepped. Of worlds, it would be that of only one.
+ * @param {State} state
+ * @param {Run} run
+ */
 function stepText({ isStep, now, lesson }, run) {
   const event = isStep && !lesson?.runs.length ? eventAt(run, now) : undefined;
   return event === undefined ? null : eventText(run, event);
@@ -61,8 +72,12 @@ function whyNoRun(state) {
   return sentences(messageCount(valid.cost), t('narration-long'));
 }
 
-/** Play at the start, and at the end what the family offers. A lesson has next steps of its own.
- * @param {State} state @param {Store} store @param {Commands} commands */
+/**
+ * Play at the start, and at the end what the family offers. A lesson has next steps of its own.
+ * @param {State} state
+ * @param {Store} store
+ * @param {Commands} commands
+ */
 function action(state, store, commands) {
   const run = store.run();
   if (!run || state.phase !== 'ready' || state.playing) return null;
@@ -73,8 +88,11 @@ function action(state, store, commands) {
     @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play} ${t('narration-button.play')}</button>`;
 }
 
-/** The text for screen readers. It must not answer the open question of a lesson.
- * @param {State} state @param {string} sentence */
+/**
+ * The text for screen readers. It must not answer the open question of a lesson.
+ * @param {State} state
+ * @param {string} sentence
+ */
 function announcement(state, sentence) {
   if (state.lesson?.phase === 'asking') return t('narration-question');
   const messages = state.notices.slice(0, NOTICES_MAX).map(({ message }) => message);

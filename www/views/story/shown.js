@@ -25,7 +25,11 @@ const NO_STORY = [];
 /** Steps of a counterexample that are about no single node. */
 const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
 
-/** @param {State} state @param {Run | null} run @returns {Entry[]} by time */
+/**
+ * @param {State} state
+ * @param {Run | null} run
+ * @returns {Entry[]} by time
+ */
 export function storyOf(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
   const { lesson, scenario, check, history } = state;
@@ -46,9 +50,13 @@ export function storyOf(state, run) {
 
 const compose = memoizeLast(
   /**
-   * @param {Run} run @param {string} scenario @param {CheckReport | null} report
-   * @param {readonly Run[] | undefined} worlds @param {readonly Remark[] | false | undefined} remarks
-   * @param {number | null} followed @param {number} lastTick
+   * @param {Run} run
+   * @param {string} scenario
+   * @param {CheckReport | null} report
+   * @param {readonly Run[] | undefined} worlds
+   * @param {readonly Remark[] | false | undefined} remarks
+   * @param {number | null} followed
+   * @param {number} lastTick
    */
   (run, scenario, report, worlds, remarks, followed, lastTick) => {
     if (report) return ofCounterexample(run, report);
@@ -59,13 +67,20 @@ const compose = memoizeLast(
   },
 );
 
-/** @param {Run} run @param {number | null} node */
+/**
+ * @param {Run} run
+ * @param {number | null} node
+ */
 function followedText({ trace }, node) {
   if (node === null || !isFiltered({ followedNode: node, trace })) return null;
   return t('story-followed', { node: nodeNamesOf(trace.header).name(node) });
 }
 
-/** @param {Run} run @param {CheckReport} report @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @param {CheckReport} report
+ * @returns {Entry[]}
+ */
 function ofCounterexample({ trace: { header, events } }, { story, violation }) {
   const at = (/** @type {{ ms: number }} */ moment) => Math.min(tickOf(moment), header.ticks);
   const steps = story.map((step) => ({
@@ -79,7 +94,11 @@ function ofCounterexample({ trace: { header, events } }, { story, violation }) {
   return [...steps, { tick: at(violation), text: '', wrong: wrongText(header, violation) }];
 }
 
-/** The first violation in each world. @param {readonly Run[]} worlds @returns {Entry[]} */
+/**
+ * The first violation in each world.
+ * @param {readonly Run[]} worlds
+ * @returns {Entry[]}
+ */
 function ofWorlds(worlds) {
   const end = Math.max(...worlds.map(({ trace }) => trace.header.ticks));
   const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
@@ -102,9 +121,11 @@ function ofWorlds(worlds) {
 
 /**
  * A remark replaces the entries in its time. Of several remarks, the last in the text counts.
- * @param {Entry[]} entries @param {readonly Remark[]} remarks
+ * @param {Entry[]} entries
+ * @param {readonly Remark[]} remarks
  * @param {readonly Run[]} runs a remark must fit one of them
- * @param {number} lastTick of the playhead @returns {Entry[]}
+ * @param {number} lastTick of the playhead
+ * @returns {Entry[]}
  */
 function withRemarks(entries, remarks, runs, lastTick) {
   const fitting = remarks.flatMap(({ text, node, settings, from, until }) => {
@@ -121,23 +142,33 @@ function withRemarks(entries, remarks, runs, lastTick) {
   ].sort((a, b) => a.tick - b.tick);
 }
 
-/** @param {Run} run @param {Record<string, string>} settings */
+/**
+ * @param {Run} run
+ * @param {Record<string, string>} settings
+ */
 const hasSettings = ({ trace: { header } }, settings) =>
   Object.entries(settings).every(
     ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
   );
 
-/** Of several entries at the playhead, it is the one that was chosen. If none was, a run begins
+/**
+ * Of several entries at the playhead, it is the one that was chosen. If none was, a run begins
  * with its first entry, and otherwise shows the latest.
- * @param {Pick<State, 'now' | 'ticks' | 'entry'>} state @param {Entry[]} story
- * @returns {number} an index; -1 if no entry has come yet */
+ * @param {Pick<State, 'now' | 'ticks' | 'entry'>} state
+ * @param {Entry[]} story
+ * @returns {number} an index; -1 if no entry has come yet
+ */
 export function currentEntry({ now, ticks, entry }, story) {
   const latest = story.findLastIndex(({ tick }) => tick <= now);
   if (entry !== null && story[entry]?.tick === story[latest]?.tick) return entry;
   return now === 0 && ticks > 0 ? Math.min(latest, 0) : latest;
 }
 
-/** @param {State} state @param {Run | null} run @returns {Entry | undefined} */
+/**
+ * @param {State} state
+ * @param {Run | null} run
+ * @returns {Entry | undefined}
+ */
 export function shownEntry(state, run) {
   const story = storyOf(state, run);
   return story[currentEntry(state, story)];

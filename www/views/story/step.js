@@ -11,7 +11,11 @@ import { currentEntry, storyOf } from './shown.js';
 /** Of the events of one tick, these kinds are told before all others: the first before the rest. */
 const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
 
-/** @param {Store} store @param {1 | -1} by forward or back @returns {Action} */
+/**
+ * @param {Store} store
+ * @param {1 | -1} by forward or back
+ * @returns {Action}
+ */
 export function stepFrom(store, by) {
   const [state, run] = [store.state(), store.run()];
   const { now, ticks } = state;
@@ -26,8 +30,11 @@ export function stepFrom(store, by) {
   return { type: 'seek', now: tick, isStep: true };
 }
 
-/** @param {Run} run @param {number} tick @returns {number | undefined} the event that is told
- *   after a step to this tick */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {number | undefined} the event that is told after a step to this tick
+ */
 export function eventAt({ trace: { header, events } }, tick) {
   const from = upperBound(events.time, tick - 1);
   const kinds = events.kind.subarray(from, upperBound(events.time, tick));

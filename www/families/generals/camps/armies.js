@@ -52,8 +52,12 @@ export function armiesOf(frame) {
   return isCrowded ? armies.map((one) => ({ ...one, label: '' })) : armies;
 }
 
-/** From the lowest camp it passes beside the flag.
- * @param {Camp} camp @param {Ring} layout @returns {Point[]} where the march begins and ends */
+/**
+ * From the lowest camp it passes beside the flag.
+ * @param {Camp} camp
+ * @param {Ring} layout
+ * @returns {Point[]} where the march begins and ends
+ */
 function towardsCity({ x, y }, { city, scale, ring }) {
   const aside = y > ring.y + 0.99 * ring.ry ? -44 * scale : 0;
   const center = { x: city.x, y: city.y - 32 * city.scale };
@@ -69,8 +73,13 @@ function towardsCity({ x, y }, { city, scale, ring }) {
   }));
 }
 
-/** It passes above the tally. From the lowest camp that would lead back into the ring, so this army
- * leaves on the other side. @param {Camp} camp @param {Ring} layout @returns {Point[]} */
+/**
+ * It passes above the tally. From the lowest camp that would lead back into the ring, so this army
+ * leaves on the other side.
+ * @param {Camp} camp
+ * @param {Ring} layout
+ * @returns {Point[]}
+ */
 function awayFromCity({ x, y, side }, { scale, ring }) {
   const isLowest = y > ring.y + 0.99 * ring.ry;
   const way = isLowest
@@ -85,7 +94,11 @@ function awayFromCity({ x, y, side }, { scale, ring }) {
   return way.map(([dx, dy]) => ({ x: x + side * dx * scale, y: y + dy * scale }));
 }
 
-/** The way that an army has come. @param {Pen} pen @param {Army} one */
+/**
+ * The way that an army has come.
+ * @param {Pen} pen
+ * @param {Army} one
+ */
 export function drawMarch(pen, { from, at, scale, value }) {
   const angle = Math.atan2(at.y - from.y, at.x - from.x);
   const [dx, dy] = [14 * scale * Math.sin(angle), -14 * scale * Math.cos(angle)];
@@ -97,8 +110,12 @@ export function drawMarch(pen, { from, at, scale, value }) {
     .paint(`march.${value}`);
 }
 
-/** Its word is left out where it would cover the name of a general.
- * @param {Pen} pen @param {Army} one @param {CampFrame['layout']} layout */
+/**
+ * Its word is left out where it would cover the name of a general.
+ * @param {Pen} pen
+ * @param {Army} one
+ * @param {CampFrame['layout']} layout
+ */
 export function drawArmy(pen, { at, scale, flip, value, label, box }, { size, names }) {
   pen.group({ x: at.x, y: at.y + 12 * scale, scale, flip }, () => army(pen, value));
   const half = box.width / 2;

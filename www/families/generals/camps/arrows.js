@@ -35,23 +35,33 @@ const LETTERS_MAX = 6;
  * compete. */
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
-/** Whether a general sends this report of its order, or another passes it on to the followed one.
- * @param {Scene} scene @param {number} id a message @param {number} general */
+/**
+ * Whether a general sends this report of its order, or another passes it on to the followed one.
+ * @param {Scene} scene
+ * @param {number} id a message
+ * @param {number} general
+ */
 function isReportOf({ trace, index, followedNode }, id, general) {
   const [, first, ...relays] = index.path(id);
   const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
   return first === general && (relays.length === 0 || isPassedOn);
 }
 
-/** While a lesson traces a report, only its messages and the orders are shown.
- * @param {Scene} scene @param {number} id a message */
+/**
+ * While a lesson traces a report, only its messages and the orders are shown.
+ * @param {Scene} scene
+ * @param {number} id a message
+ */
 export function isShown(scene, id) {
   const traced = tracedGeneral(scene);
   if (traced === null) return isMessageShown(scene, id);
   return scene.trace.messages.from[id] === COMMANDER || isReportOf(scene, id, traced);
 }
 
-/** @param {Frame} frame @returns {Arrow[]} */
+/**
+ * @param {Frame} frame
+ * @returns {Arrow[]}
+ */
 export function arrowsOf(frame) {
   const { trace, index, layout, followedNode } = frame;
   const { n, values, outcomes } = trace.header;
@@ -76,7 +86,10 @@ export function arrowsOf(frame) {
   }));
 }
 
-/** @param {Pen} pen @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow */
+/**
+ * @param {Pen} pen
+ * @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow
+ */
 export function drawArrow(pen, { route, values, hasLie }) {
   const hue = hueOf(values);
   if (values.every((value) => value === null)) {
@@ -88,14 +101,20 @@ export function drawArrow(pen, { route, values, hasLie }) {
   arrowhead(pen, route).paint(hasLie ? 'arrow-lie' : `dot.${hue}`);
 }
 
-/** @param {Arrow['values']} values
- * @returns {string} that of those that arrived, `u` if they differ */
+/**
+ * @param {Arrow['values']} values
+ * @returns {string} that of those that arrived, `u` if they differ
+ */
 export function hueOf(values) {
   const [first, ...others] = values.filter((value) => value !== null);
   return first && others.every((value) => value === first) ? first : 'u';
 }
 
-/** @param {Arrow['values']} values @param {boolean} hasWords or else letters @returns {Word[]} */
+/**
+ * @param {Arrow['values']} values
+ * @param {boolean} hasWords or else letters
+ * @returns {Word[]}
+ */
 export const wordsOf = (values, hasWords) =>
   values.map((value) => {
     if (value === null) return { value, text: t('stage-lost') };
@@ -103,14 +122,27 @@ export const wordsOf = (values, hasWords) =>
     return { value, text: isWord ? t(`value-${value}.inline`) : valueStyle(value).letter };
   });
 
-/** @param {Word[]} words @param {number} size */
+/**
+ * @param {Word[]} words
+ * @param {number} size
+ */
 const widthOf = (words, size) => textWidth(words.map(({ text }) => text).join(' '), size, 700);
 
-/** @param {Point} at @param {Word[]} words @param {number} size of the text @returns {Box} */
+/**
+ * @param {Point} at
+ * @param {Word[]} words
+ * @param {number} size of the text
+ * @returns {Box}
+ */
 const tagBox = (at, words, size) =>
   boxAround(at, Math.max(0.8 * size, widthOf(words, size) / 2 + 0.5 * size), 0.8 * size);
 
-/** @param {Pen} pen @param {Point} at @param {Word[]} words @param {number} size */
+/**
+ * @param {Pen} pen
+ * @param {Point} at
+ * @param {Word[]} words
+ * @param {number} size
+ */
 export function drawTag(pen, at, words, size) {
   roundedRect(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
   const left = at.x - widthOf(words, size) / 2;
@@ -126,8 +158,11 @@ const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
 
 /**
  * Draws the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
- * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
- * @param {Box[]} obstacles @param {boolean} hasLetters even where words would fit
+ * @param {Pen} pen
+ * @param {Arrow[]} arrows
+ * @param {number} scale of the camps
+ * @param {Box[]} obstacles
+ * @param {boolean} hasLetters even where words would fit
  */
 export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
@@ -154,7 +189,9 @@ export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
 /**
  * Two generals who send receipts have a list beside each arrow, with a tag for each message. If
  * only the last one is lost, it stands apart, at the end of a way of its own.
- * @param {Arrow[]} arrows @param {number} scale of the camps @param {number} width of the stage
+ * @param {Arrow[]} arrows
+ * @param {number} scale of the camps
+ * @param {number} width of the stage
  */
 export function receiptsOf(arrows, scale, width) {
   const size = textSize(scale);
@@ -175,7 +212,10 @@ export function receiptsOf(arrows, scale, width) {
   });
 }
 
-/** @param {Pen} pen @param {ReturnType<typeof receiptsOf>} receipts */
+/**
+ * @param {Pen} pen
+ * @param {ReturnType<typeof receiptsOf>} receipts
+ */
 export function drawReceipts(pen, receipts) {
   for (const { at, words, size, lost } of receipts) {
     if (lost) {

@@ -25,7 +25,10 @@ const MAN =
 const SOLDIER =
   'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
 
-/** @param {Pen} pen @param {'tents' | 'tent'} form */
+/**
+ * @param {Pen} pen
+ * @param {'tents' | 'tent'} form
+ */
 export function tents(pen, form) {
   pen.ellipse(0, 3, form === 'tents' ? 50 : 30, 9).paint('ground');
   if (form === 'tents') {
@@ -45,7 +48,10 @@ function tent(pen) {
   pen.move(0, -42).line(-2, -47).move(0, -42).line(2, -47).paint('rope');
 }
 
-/** @param {Pen} pen @param {string | null} value  the value that the flag shows, if there is one */
+/**
+ * @param {Pen} pen
+ * @param {string | null} value the value that the flag shows, if there is one
+ */
 export function banner(pen, value) {
   pen.move(0, -38).line(0, -82).paint('pole');
   if (value !== null) pen.group({ x: 0.8, y: -82 }, () => flag(pen, value));
@@ -61,7 +67,11 @@ export function rider(pen, style) {
   pen.shape(HORSE).shape(MAN).ellipse(4, -54.5, 5.2).paint(style);
 }
 
-/** Four soldiers who march to the right. @param {Pen} pen @param {string} value their colour */
+/**
+ * Four soldiers who march to the right.
+ * @param {Pen} pen
+ * @param {string} value their colour
+ */
 export function army(pen, value) {
   for (const x of [-18, -6, 6, 18]) {
     pen.group({ x }, () => {
@@ -74,7 +84,11 @@ export function army(pen, value) {
 const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';
 const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
 
-/** The walled city, with its gate at the origin. @param {Pen} pen @param {string} name */
+/**
+ * The walled city, with its gate at the origin.
+ * @param {Pen} pen
+ * @param {string} name
+ */
 export function city(pen, name) {
   pen.ellipse(0, 2, 104, 13).paint('ground');
   tower(pen, -34, -30, 22, 40);

@@ -57,7 +57,10 @@ export const camps = {
   legend,
 };
 
-/** @param {Scene} scene @param {Size} size */
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
 function layOut(scene, size) {
   const least = scene.followedNode === null ? LEGEND_FROM : LEGEND_BESIDE_INBOX_FROM;
   const hasLegend = size.height >= least;
@@ -78,7 +81,8 @@ function layOut(scene, size) {
 /**
  * Names are under their camps if all of them fit and differ, else ids are. The commander's name is
  * over its crown, because its messengers all leave downwards.
- * @param {Scene} scene @param {Ring} arranged
+ * @param {Scene} scene
+ * @param {Ring} arranged
  */
 function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
@@ -106,7 +110,10 @@ function layOutNames(scene, arranged) {
 const nameBox = ({ text, x, y, size }) =>
   scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
 
-/** The city, and of each camp its tents, flag, tally, queue and name. @param {CampLayout} layout */
+/**
+ * The city, and of each camp its tents, flag, tally, queue and name.
+ * @param {CampLayout} layout
+ */
 function obstacles({ nodes, city, scale, names }) {
   return [
     scaled(city, city.scale, 0, 150, 60),
@@ -122,8 +129,12 @@ function obstacles({ nodes, city, scale, names }) {
 
 /**
  * The box of a figure that stands at a point. Its measures are those at scale 1.
- * @param {Point} foot @param {number} scale @param {number} shift to the right
- * @param {number} width @param {number} above @returns {Box}
+ * @param {Point} foot
+ * @param {number} scale
+ * @param {number} shift to the right
+ * @param {number} width
+ * @param {number} above
+ * @returns {Box}
  */
 function scaled({ x, y }, scale, shift, width, above, below = 12) {
   return {
@@ -134,7 +145,10 @@ function scaled({ x, y }, scale, shift, width, above, below = 12) {
   };
 }
 
-/** @param {Pen} pen @param {CampFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CampFrame} frame
+ */
 function drawBackground(pen, { layout }) {
   const { x, y, rx, ry } = layout.ring;
   pen.ellipse(x, y, rx, ry).paint('ring');
@@ -143,7 +157,10 @@ function drawBackground(pen, { layout }) {
   pen.group(layout.city, () => pen.cached('city', CITY_BOX, (pen) => city(pen, t('stage-city'))));
 }
 
-/** @param {Pen} pen @param {CampFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CampFrame} frame
+ */
 function drawNodes(pen, frame) {
   const { layout, followedNode } = frame;
   const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
@@ -174,15 +191,24 @@ function drawNodes(pen, frame) {
   drawEmptyRiders(pen, frame);
 }
 
-/** Two generals count no votes, and the inbox of a followed general replaces the tallies.
- * @param {Scene} scene */
+/**
+ * Two generals count no votes, and the inbox of a followed general replaces the tallies.
+ * @param {Scene} scene
+ */
 const hasTallies = (scene) => scene.trace.header.n > 2 && scene.followedNode === null;
 
-/** A traitor follows no rule, so it has neither a flag nor a tally.
- * @param {Scene} scene @param {number} id */
+/**
+ * A traitor follows no rule, so it has neither a flag nor a tally.
+ * @param {Scene} scene
+ * @param {number} id
+ */
 const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
 
-/** @param {Pen} pen @param {CampFrame} frame @param {Camp} camp */
+/**
+ * @param {Pen} pen
+ * @param {CampFrame} frame
+ * @param {Camp} camp
+ */
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale, figure } = frame.layout;
@@ -208,7 +234,10 @@ function drawCamp(pen, frame, { id, x, y }) {
 
 /**
  * A camp among hundreds.
- * @param {Pen} pen @param {number} scale @param {string | null} value @param {boolean} traitor
+ * @param {Pen} pen
+ * @param {number} scale
+ * @param {string | null} value
+ * @param {boolean} traitor
  */
 function drawDisc(pen, scale, value, traitor) {
   const r = Math.max(34, 3.2 / scale);
@@ -220,12 +249,17 @@ function drawDisc(pen, scale, value, traitor) {
 
 /**
  * Riders on their way back, and outlines of missing ones.
- * @param {Pen} pen @param {CampFrame} frame
+ * @param {Pen} pen
+ * @param {CampFrame} frame
  */
 function drawEmptyRiders(pen, frame) {
   const { layout, trace, index } = frame;
   const size = layout.riderScale / 2;
-  /** @param {Point & {angle: number}} at @param {number} scale @param {string} style */
+  /**
+   * @param {Point & {angle: number}} at
+   * @param {number} scale
+   * @param {string} style
+   */
   const draw = ({ x, y, angle }, scale, style) =>
     pen.group({ x, y: y + 8 * size, scale, flip: Math.cos(angle) < 0 }, () =>
       pen.cached(`empty ${style}`, HORSE_BOX, (pen) => rider(pen, style)),
@@ -237,7 +271,11 @@ function drawEmptyRiders(pen, frame) {
   }
 }
 
-/** @param {Pen} pen @param {CampFrame} frame @param {Message} message */
+/**
+ * @param {Pen} pen
+ * @param {CampFrame} frame
+ * @param {Message} message
+ */
 function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted }) {
   const scale = layout.riderScale / 2;
   const flagScale = Math.max(0.62, 1.5 * scale);
@@ -259,7 +297,10 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted
   });
 }
 
-/** @param {Pen} pen @param {CampFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CampFrame} frame
+ */
 function drawNames(pen, frame) {
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightOf(frame, 'node', id)) return;

@@ -170,7 +170,10 @@ export function drawQueue(pen, scene, layout, { id, x, y, side }) {
   }
 }
 
-/** @param {Pen} pen @param {number} count */
+/**
+ * @param {Pen} pen
+ * @param {number} count
+ */
 export function drawScrolls(pen, count) {
   for (let i = 0; i < count; i++) {
     const top = -8 - i * 5.5;
@@ -183,7 +186,10 @@ export function drawScrolls(pen, count) {
   }
 }
 
-/** @param {number} least @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller */
+/**
+ * @param {number} least
+ * @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller
+ */
 function niceStep(least) {
   let step = 1;
   for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;

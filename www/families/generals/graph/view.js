@@ -169,7 +169,10 @@ function drawArc(pen, scene, arc, style) {
   });
 }
 
-/** An arrow for one message selects it. @param {Arc} arc */
+/**
+ * An arrow for one message selects it.
+ * @param {Arc} arc
+ */
 const dataOf = ({ messages }) => (messages.length === 1 ? { data: { message: messages[0] } } : {});
 
 /**
@@ -241,11 +244,17 @@ function drawLabels(pen, scene, layout, relayPath) {
 
 const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
 
-/** In digits, a round would look like the number of a general. @param {number} round */
+/**
+ * In digits, a round would look like the number of a general.
+ * @param {number} round
+ */
 const romanNumeral = (round) => 'X'.repeat(round / 10) + ROMAN_UNITS[round % 10];
 
-/** The round and the value, such as "II: R", or how often each value is sent: "III: A×1 R×3".
- * @param {Scene} scene @param {Arc} arc */
+/**
+ * The round and the value, such as "II: R", or how often each value is sent: "III: A×1 R×3".
+ * @param {Scene} scene
+ * @param {Arc} arc
+ */
 function labelOf({ trace: { header, messages } }, { messages: ids }) {
   const values = shownOrder(header.values).flatMap((value) => {
     const count = ids.filter((id) => messages.value[id] === value).length;

@@ -35,7 +35,10 @@ export const world = {
   footer: (worlds, { follow }) => sameInboxes(worlds, follow),
 };
 
-/** @param {World} world @param {number} node a lieutenant, or a group that acts as one */
+/**
+ * @param {World} world
+ * @param {number} node a lieutenant, or a group that acts as one
+ */
 function inboxOf(world, node) {
   const { run, tick, groupSize } = world;
   if (run.index.faults.byzantine(tick, node * groupSize)) {
@@ -54,9 +57,13 @@ function inboxOf(world, node) {
   </div>`;
 }
 
-/** All that a node receives in a run: the values by round, phase and path. A literal stands for
+/**
+ * All that a node receives in a run: the values by round, phase and path. A literal stands for
  * itself, because it may have another name in another run.
- * @param {Run} run @param {number} node @returns {Map<string, string>} */
+ * @param {Run} run
+ * @param {number} node
+ * @returns {Map<string, string>}
+ */
 function receivedBy({ trace: { header, events, messages }, index }, node) {
   const arrivals = node < header.n ? index.arrivals(Infinity, node) : [];
   const ids = Array.from(arrivals, (event) => events.message[event]);
@@ -71,9 +78,14 @@ function receivedBy({ trace: { header, events, messages }, index }, node) {
   );
 }
 
-/** Whether a node is honest in two runs, and has by now received all that it will: the same in
+/**
+ * Whether a node is honest in two runs, and has by now received all that it will: the same in
  * both.
- * @param {Run} here @param {Run} there @param {number} node @param {number} tick */
+ * @param {Run} here
+ * @param {Run} there
+ * @param {number} node
+ * @param {number} tick
+ */
 export function hasSameInbox(here, there, node, tick) {
   if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;
   const [one, other] = [receivedBy(here, node), receivedBy(there, node)];
@@ -85,8 +97,11 @@ export function hasSameInbox(here, there, node, tick) {
   );
 }
 
-/** A loyal commander in one of two worlds must be obeyed, and so in both.
- * @param {World[]} worlds @param {number} i the first of the two */
+/**
+ * A loyal commander in one of two worlds must be obeyed, and so in both.
+ * @param {World[]} worlds
+ * @param {number} i the first of the two
+ */
 function dutyText(worlds, i) {
   const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
   if (loyal.length !== 1) return nothing;
@@ -98,8 +113,11 @@ function dutyText(worlds, i) {
   return html`<br>${t('worlds-same.must', names)}`;
 }
 
-/** Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
- * @param {World[]} worlds @param {number | null} follow */
+/**
+ * Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
+ * @param {World[]} worlds
+ * @param {number | null} follow
+ */
 function sameInboxes(worlds, follow) {
   const hasInboxes = worlds.every(isTriangle);
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];

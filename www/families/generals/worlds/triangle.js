@@ -33,7 +33,11 @@ const SIDES = [
   [2, 1],
 ];
 
-/** A program has the values a and b. @param {Run} run @param {number | null} value */
+/**
+ * A program has the values a and b.
+ * @param {Run} run
+ * @param {number | null} value
+ */
 export const orderOf = ({ trace }, value) => {
   const name = trace.header.values[value ?? -1];
   return name === undefined ? null : name === 'a' ? 'a' : 'r';
@@ -43,13 +47,20 @@ export const orderOf = ({ trace }, value) => {
 export const roleName = (corner) =>
   corner === 0 ? t('stage-commander') : t('node-general', { name: String(corner) });
 
-/** @param {Point} from @param {Point} to @param {number} share */
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} share
+ */
 const between = (from, to, share) => ({
   x: from.x + share * (to.x - from.x),
   y: from.y + share * (to.y - from.y),
 });
 
-/** @param {Moment} moment @param {Size} size */
+/**
+ * @param {Moment} moment
+ * @param {Size} size
+ */
 function layOut({ run, tick, groupSize }, { width, height }) {
   const { n, ticks } = run.trace.header;
   const wide = SPACING * (groupSize - 1);
@@ -78,7 +89,12 @@ function layOut({ run, tick, groupSize }, { width, height }) {
   return { scale, hasWords, text, corners, nodes, merged, half, isClose };
 }
 
-/** @param {Triangle} triangle @param {number} from @param {number} to corners @returns {Route} */
+/**
+ * @param {Triangle} triangle
+ * @param {number} from
+ * @param {number} to corners
+ * @returns {Route}
+ */
 function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
   const [a, b] = [corners[from], corners[to]];
   const sign = Math.sign(b.x - a.x);
@@ -101,7 +117,11 @@ function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
   return straightRoute(ends[0], ends[1], 0, a);
 }
 
-/** @param {Pen} pen @param {Moment} moment @param {Size} size */
+/**
+ * @param {Pen} pen
+ * @param {Moment} moment
+ * @param {Size} size
+ */
 export function drawTriangle(pen, moment, size) {
   const triangle = { ...moment, ...layOut(moment, size) };
   const { merged, nodes, groupSize, corners } = triangle;
@@ -116,8 +136,12 @@ export function drawTriangle(pen, moment, size) {
   for (const id of inFlight) drawMessage(pen, triangle, id);
 }
 
-/** The first message from one corner to another, if it has arrived.
- * @param {Moment} moment @param {number} from @param {number} to corners */
+/**
+ * The first message from one corner to another, if it has arrived.
+ * @param {Moment} moment
+ * @param {number} from
+ * @param {number} to corners
+ */
 export function firstMessage({ run, tick, groupSize }, from, to) {
   const { messages, header } = run.trace;
   const cornerOf = (/** @type {number} */ node) => Math.floor(node / groupSize);
@@ -129,7 +153,12 @@ export function firstMessage({ run, tick, groupSize }, from, to) {
   return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
 }
 
-/** @param {Pen} pen @param {Triangle} triangle @param {number} from @param {number} to */
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} from
+ * @param {number} to
+ */
 function drawSide(pen, triangle, from, to) {
   const message = firstMessage(triangle, from, to);
   if (!message) return;
@@ -150,7 +179,11 @@ function drawSide(pen, triangle, from, to) {
   );
 }
 
-/** @param {Pen} pen @param {Triangle} triangle @param {number} corner */
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} corner
+ */
 function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
@@ -165,7 +198,11 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
   pen.text(fits ? role : short, x, bottom + text + 3, 'group-name', { size: text });
 }
 
-/** @param {Pen} pen @param {Triangle} triangle @param {number} id */
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} id
+ */
 function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, merged }, id) {
   const { x, y } = nodes[id];
   const isTraitor = run.index.faults.byzantine(tick, id);
@@ -183,8 +220,13 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
   pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
 }
 
-/** Between groups there are too many messages for riders. Those inside a group are not drawn once
- * it has merged. @param {Pen} pen @param {Triangle} triangle @param {number} id */
+/**
+ * Between groups there are too many messages for riders. Those inside a group are not drawn once
+ * it has merged.
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} id
+ */
 function drawMessage(pen, triangle, id) {
   const { run, tick, nodes, groupSize, scale, merged } = triangle;
   const { from, to, departed, arrived, value } = run.trace.messages;

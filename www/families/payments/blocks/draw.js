@@ -13,14 +13,21 @@ import { minersOf } from '../miners.js';
 /** The values whose colours the miners have. Those of A and B are for the versions of payments. */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
 
-/** Beside an attacker, red is the only colour.
- * @param {Placed} tree @param {number} miner @returns {string | null} */
+/**
+ * Beside an attacker, red is the only colour.
+ * @param {Placed} tree
+ * @param {number} miner
+ * @returns {string | null}
+ */
 export const hueOf = ({ scene }, miner) =>
   scene.trace.header.faulty.length === 0 && minersOf(scene.run).shares.length <= HUES.length
     ? HUES[miner]
     : null;
 
-/** @param {Pen} pen @param {Placed} tree */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 export function drawDraw(pen, tree) {
   const { scene, grid, mined } = tree;
   if (!grid.draw) return;
@@ -47,8 +54,13 @@ export function drawDraw(pen, tree) {
   });
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {number} x @param {number} y of the bar
- * @param {number} height of the block that was won */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} x
+ * @param {number} y of the bar
+ * @param {number} height of the block that was won
+ */
 function drawWinner(pen, { scene }, x, y, height) {
   const text = t('blocks-draw.wins', { height });
   const half = textWidth(text, 12, 700) / 2 + 4;

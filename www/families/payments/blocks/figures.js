@@ -2,13 +2,19 @@
 
 /** @import { Pen } from '../../../draw/pen.js' */
 
-/** The sign of a miner, around the origin. @param {Pen} pen */
+/**
+ * The sign of a miner, around the origin.
+ * @param {Pen} pen
+ */
 export function pickaxe(pen) {
   pen.move(-8, 11).line(4, -7).paint('pole', { width: 2.6 });
   pen.shape('M -10 -9 Q 8 -17 14 5 Q 5 -9 -10 -9 Z').paint('rider');
 }
 
-/** The merchant's shop. @param {Pen} pen */
+/**
+ * The merchant's shop.
+ * @param {Pen} pen
+ */
 export function shop(pen) {
   pen.rect(-21, -30, 42, 30).paint('mark');
   pen.rect(-15, -19, 13, 10).paint('wall');

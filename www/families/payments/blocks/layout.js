@@ -17,8 +17,9 @@ import { readersOf } from '../readers.js';
 /** @import { Team, Tree } from './tree.js' */
 
 /** @typedef {ReturnType<typeof placeTree>} Placed */
-/** @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of
- *   many */
+/**
+ * @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of many
+ */
 
 /** How long the columns take to move after a new block, in milliseconds at normal speed. */
 const SLIDE_MS = 300;
@@ -29,11 +30,19 @@ const ROOMY = { width: 560, height: 420 };
 /** From this height on, a double spend on a smaller stage has short labels. */
 const LABELS_FROM = 280;
 
-/** @param {number} value @param {number} least @param {number} most */
+/**
+ * @param {number} value
+ * @param {number} least
+ * @param {number} most
+ */
 const clamp = (value, least, most) => Math.min(most, Math.max(least, value));
 
-/** The tree moves, so nothing but the size is known in advance.
- * @param {Scene} _scene @param {Size} size @returns {Layout} */
+/**
+ * The tree moves, so nothing but the size is known in advance.
+ * @param {Scene} _scene
+ * @param {Size} size
+ * @returns {Layout}
+ */
 export const layOut = (_scene, size) => ({
   size,
   nodes: [],
@@ -44,8 +53,12 @@ export const layOut = (_scene, size) => ({
   legend: null,
 });
 
-/** The sizes that are the same during a whole run.
- * @param {Scene} scene @param {Tree['lanes']} lanes @param {Size} size */
+/**
+ * The sizes that are the same during a whole run.
+ * @param {Scene} scene
+ * @param {Tree['lanes']} lanes
+ * @param {Size} size
+ */
 function gridOf({ trace }, { open, secret }, { width, height }) {
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const margin = isRoomy ? 20 : 10;
@@ -78,7 +91,10 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
     width: pitch * 0.8,
     height: Math.min(row - over, Math.max(pitch * 1.02, hasLabels ? 48 : 0)),
   };
-  /** With secret lanes, the first public lane is next to them. @param {number} lane */
+  /**
+   * With secret lanes, the first public lane is next to them.
+   * @param {number} lane
+   */
   const y = (lane) => {
     const place = lane < 0 ? open - 1 - lane : secret > 0 ? open - 1 - lane : lane;
     return top + row * place + (lane < 0 ? between - over / 2 : 0) + (row + over) / 2;
@@ -102,8 +118,13 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   };
 }
 
-/** The column of each height. While the run plays, they move from where they were.
- * @param {Scene} scene @param {Tree} tree @param {number} capacity @param {number} now */
+/**
+ * The column of each height. While the run plays, they move from where they were.
+ * @param {Scene} scene
+ * @param {Tree} tree
+ * @param {number} capacity
+ * @param {number} now
+ */
 function slidingColumns(scene, tree, capacity, now) {
   const columns = columnsOf(tree.heights, capacity);
   const since = tree.mined.at(-1)?.tick ?? 0;
@@ -118,8 +139,13 @@ function slidingColumns(scene, tree, capacity, now) {
   return columns;
 }
 
-/** Fills a box with the miners of a team. The area of a disc grows with its hash power.
- * @param {Scene} scene @param {number[]} team @param {Box} box @returns {Disc[]} */
+/**
+ * Fills a box with the miners of a team. The area of a disc grows with its hash power.
+ * @param {Scene} scene
+ * @param {number[]} team
+ * @param {Box} box
+ * @returns {Disc[]}
+ */
 function discsIn(scene, team, { x, y, width, height }) {
   const isAlone = (/** @type {number} */ node) =>
     team.length <= DISCS_MAX || highlightOf(scene, 'node', node) === 'selected';
@@ -156,7 +182,11 @@ export const placeTree = memoizeWeak((/** @type {Frame} */ frame) => {
   const grid = gridOf(scene, tree.lanes, frame.layout.size);
   const columns = slidingColumns(scene, tree, grid.capacity, frame.now);
   const { block, pitch } = grid;
-  /** @param {number} height @param {number} lane @returns {Point} */
+  /**
+   * @param {number} height
+   * @param {number} lane
+   * @returns {Point}
+   */
   const at = (height, lane) => ({
     x: grid.margin + block.width / 2 + pitch * (columns.get(height) ?? NaN),
     y: grid.y(lane),
@@ -173,7 +203,10 @@ export const placeTree = memoizeWeak((/** @type {Frame} */ frame) => {
       positionsAt(height).map((one) => [one, at(height, tree.lanes.of(one))]),
     ),
   );
-  /** Miners without a free lane stand on the lower edge of their block. @param {Team} team */
+  /**
+   * Miners without a free lane stand on the lower edge of their block.
+   * @param {Team} team
+   */
   const placeTeam = (team) => {
     const [tip, height] = [blocks.get(team.tip), chain.heightOf(team.tip) + 1];
     const next = team.lane !== null && columns.has(height) ? at(height, team.lane) : null;

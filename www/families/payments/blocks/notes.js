@@ -19,7 +19,10 @@ import { tiesOf } from './tree.js';
 /** The width of the buttons in the upper corner. */
 const TOOLBAR = 176;
 
-/** @param {Pen} pen @param {Placed} tree */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 export function drawNotes(pen, tree) {
   const { purchase, grid } = tree;
   if (purchase) drawConfirmations(pen, tree, purchase);
@@ -33,8 +36,13 @@ export function drawNotes(pen, tree) {
   if (grid.hasTally && tree.mined.length > 0) drawTally(pen, tree);
 }
 
-/** The text in the upper corner of a small stage.
- * @param {Pen} pen @param {Placed} tree @param {string} text @param {string} style */
+/**
+ * The text in the upper corner of a small stage.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {string} text
+ * @param {string} style
+ */
 function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
   const lines = wrapText(text, scene.layout.size.width - TOOLBAR - grid.margin - indent, 12);
   const top = Math.max(13, 25 - 7 * (lines.length - 1));
@@ -43,8 +51,11 @@ function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
   );
 }
 
-/** A partition explains a fork, also when it is over.
- * @param {Placed} tree @returns {string} empty if there was none */
+/**
+ * A partition explains a fork, also when it is over.
+ * @param {Placed} tree
+ * @returns {string} empty if there was none
+ */
 function splitText({ scene: { index, names, now } }) {
   const last = index.faults.all.findLast(({ kind, tick }) => kind === 'partition' && tick <= now);
   const part = index.faults.detail(last?.event ?? -1)?.side ?? [];
@@ -55,7 +66,10 @@ function splitText({ scene: { index, names, now } }) {
   return t(id, { nodes, count: part.length });
 }
 
-/** @param {Pen} pen @param {Placed} tree */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 function drawHeadings(pen, tree) {
   const { grid, lanes, purchase, scene, teams } = tree;
   const split = splitText(tree);
@@ -78,8 +92,11 @@ function drawHeadings(pen, tree) {
   } else pen.text(t(`blocks-${id}`), grid.margin, y + 15, 'remark-attacker', { size: 12 });
 }
 
-/** Between the lanes: how the secret chain compares with the public one.
- * @param {Pen} pen @param {Placed} tree */
+/**
+ * Between the lanes: how the secret chain compares with the public one.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 function drawRace(pen, { teams, chain, best, grid, scene }) {
   const [attacker, honest] = [true, false].map((hides) => teams.find((one) => one.hides === hides));
   if (!attacker?.next || !honest?.next || attacker.tip === best) return;
@@ -92,8 +109,11 @@ function drawRace(pen, { teams, chain, best, grid, scene }) {
   pen.text(text, left, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest', { size });
 }
 
-/** Says why honest miners extend the attacker's block although their own chain is as long.
- * @param {Placed} tree @returns {string} empty if they do not, or if there is no space */
+/**
+ * Says why honest miners extend the attacker's block although their own chain is as long.
+ * @param {Placed} tree
+ * @returns {string} empty if they do not, or if there is no space
+ */
 function followersText({ purchase, lanes, teams, chain, mined, grid, scene, isAttacker }) {
   if (purchase || lanes.secret === 0 || !grid.isRoomy) return '';
   const team = teams.find(
@@ -109,7 +129,11 @@ function followersText({ purchase, lanes, teams, chain, mined, grid, scene, isAt
   });
 }
 
-/** The blocks that confirm a payment. @param {Placed} tree @param {Purchase} purchase */
+/**
+ * The blocks that confirm a payment.
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ */
 function confirmationsOf({ blocks, chain, grid }, { block, end }) {
   if (block === null) return [];
   return [...blocks]
@@ -121,7 +145,11 @@ function confirmationsOf({ blocks, chain, grid }, { block, end }) {
     }));
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Purchase} purchase */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ */
 function drawConfirmations(pen, tree, purchase) {
   const r = tree.grid.over * 0.4;
   if (r < 5) return;
@@ -135,7 +163,11 @@ function drawConfirmations(pen, tree, purchase) {
   }
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Purchase} purchase */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ */
 function drawMerchant(pen, tree, purchase) {
   const { grid, scene } = tree;
   const { payment, shipped, unpaid, depth } = purchase.entry;
@@ -165,8 +197,12 @@ function drawMerchant(pen, tree, purchase) {
   pen.text(note, left, y - 9, 'remark');
 }
 
-/** Joins the two blocks that spend the same coin.
- * @param {Pen} pen @param {Placed} tree @param {Purchase} payment */
+/**
+ * Joins the two blocks that spend the same coin.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} payment
+ */
 function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, value }) {
   const rival = chain
     .placements(entry.payment.id)
@@ -201,8 +237,11 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, va
     pen.text(t('blocks-twice.note'), x, y + 14, 'remark');
 }
 
-/** A selfish miner that is ahead will replace the public blocks since the fork.
- * @param {Placed} tree @returns {string} empty if there are no such blocks */
+/**
+ * A selfish miner that is ahead will replace the public blocks since the fork.
+ * @param {Placed} tree
+ * @returns {string} empty if there are no such blocks
+ */
 function secretLeadText({ scene, teams, chain, mined, best, isAttacker }) {
   const tip = teams.find(({ hides }) => hides)?.tip ?? best;
   const all = chain.heightOf(best);
@@ -215,8 +254,11 @@ function secretLeadText({ scene, teams, chain, mined, best, isAttacker }) {
   return t('blocks-lost.secret', { count: own.length, all });
 }
 
-/** How many blocks the attacker has found, how many of them count, and how many are stale.
- * @param {Pen} pen @param {Placed} tree */
+/**
+ * How many blocks the attacker has found, how many of them count, and how many are stale.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 function drawTally(pen, tree) {
   const { scene, grid, chain, mined, best, isStale, isAttacker } = tree;
   const main = mined.filter(({ position }) => chain.within(position, best));
@@ -258,8 +300,11 @@ function drawTally(pen, tree) {
 /**
  * The attacker's share of the blocks that were found differs from its power only by luck. Its share
  * of the chain differs from that because blocks became stale.
- * @param {Pen} pen @param {Placed} tree @param {{id: string, count: number, all: number}[]} rows
- * @param {number} power @param {number} bottom
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {{id: string, count: number, all: number}[]} rows
+ * @param {number} power
+ * @param {number} bottom
  */
 function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bottom) {
   const whole = scene.layout.size.width - 2 * margin;

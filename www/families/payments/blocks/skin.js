@@ -53,8 +53,11 @@ export const blocks = {
   },
 };
 
-/** A miner, for screen readers.
- * @param {import('../../../views/stage/scene.js').Scene} scene @param {number} id */
+/**
+ * A miner, for screen readers.
+ * @param {import('../../../views/stage/scene.js').Scene} scene
+ * @param {number} id
+ */
 export function describeMiner(scene, id) {
   const { shares, tip, isSecret } = minersOf(scene.run);
   if (id >= shares.length) return '';
@@ -66,7 +69,11 @@ export function describeMiner(scene, id) {
   });
 }
 
-/** @param {Placed} tree @param {number} position @returns {string} the end of its styles' names */
+/**
+ * @param {Placed} tree
+ * @param {number} position
+ * @returns {string} the end of its styles' names
+ */
 function kindOf({ chain, isStale, isSecret, isAttacker }, position) {
   if (position === GENESIS) return 'honest';
   if (isStale(position)) return 'stale';
@@ -74,15 +81,23 @@ function kindOf({ chain, isStale, isSecret, isAttacker }, position) {
   return isAttacker(chain.blocks[position].miner) ? 'attacker' : 'honest';
 }
 
-/** @param {Pen} pen @param {Point} from @param {Point} to @param {number} half a block's width */
+/**
+ * @param {Pen} pen
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} half a block's width
+ */
 function connect(pen, from, to, half) {
   const [start, end] = [from.x + half, to.x - half];
   const middle = (start + end) / 2;
   return pen.move(start, from.y).curve(middle, from.y, middle, to.y, end, to.y);
 }
 
-/** Joins each block to the last one of its chain that is shown, and counts those in between.
- * @param {Pen} pen @param {Placed} tree */
+/**
+ * Joins each block to the last one of its chain that is shown, and counts those in between.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
 function drawLinks(pen, tree) {
   const { chain, grid } = tree;
   const half = grid.block.width / 2;
@@ -104,7 +119,12 @@ function drawLinks(pen, tree) {
   }
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {number} position @param {Point} at */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} position
+ * @param {Point} at
+ */
 function drawBlock(pen, tree, position, at) {
   const { chain } = tree;
   const { width, height } = tree.grid.block;
@@ -134,7 +154,11 @@ function drawBlock(pen, tree, position, at) {
   });
 }
 
-/** @param {Placed} tree @param {Block | null} block @param {string} kind */
+/**
+ * @param {Placed} tree
+ * @param {Block | null} block
+ * @param {string} kind
+ */
 function subtitleOf({ scene }, block, kind) {
   if (!block) return t('blocks-genesis');
   if (kind === 'stale') return t('blocks-stale');
@@ -142,9 +166,14 @@ function subtitleOf({ scene }, block, kind) {
   return t('blocks-by', { name: nodeName(scene.names, block.miner) });
 }
 
-/** The payment of a double spend says who gets it. Other payments are signs of their versions.
- * @param {Pen} pen @param {Placed} tree @param {Block} block @param {number} top
- * @param {boolean} hasWords */
+/**
+ * The payment of a double spend says who gets it. Other payments are signs of their versions.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Block} block
+ * @param {number} top
+ * @param {boolean} hasWords
+ */
 function drawPayments(pen, tree, { payments }, top, hasWords) {
   const { purchase, lanes } = tree;
   const { width, height } = tree.grid.block;
@@ -186,7 +215,11 @@ function drawPayments(pen, tree, { payments }, top, hasWords) {
     pen.text(t('blocks-more', { count: left }), x + SIGN * shown.length - 4, middle + 4, 'note');
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Placed['teams'][number]} team */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Placed['teams'][number]} team
+ */
 function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
   const { grid, scene } = tree;
   const { width, height } = grid.block;
@@ -234,7 +267,11 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
   for (const disc of discs) drawMiner(pen, tree, disc);
 }
 
-/** @param {Pen} pen @param {Placed} tree @param {Disc} disc */
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Disc} disc
+ */
 function drawMiner(pen, tree, { node, count, x, y, r }) {
   const [{ scene, isAttacker }, hue] = [tree, hueOf(tree, node)];
   const kind = isAttacker(node) ? 'attacker' : 'honest';

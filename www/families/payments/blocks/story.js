@@ -35,13 +35,20 @@ export function minersText(run) {
   );
 }
 
-/** @param {Run} run @param {Chain} chain @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
 export function chainEntries(run, chain) {
   const { isSecret } = minersOf(run);
   const secret = chain.blocks.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ tick, position }) => !isSecret(tick, position));
   const { name } = nodeNamesOf(run.trace.header);
-  /** @param {string} id @returns {(block: Block) => Entry} */
+  /**
+   * @param {string} id
+   * @returns {(block: Block) => Entry}
+   */
   const mined =
     (id) =>
     ({ tick, height, miner }) => ({
@@ -59,7 +66,11 @@ export function chainEntries(run, chain) {
   ];
 }
 
-/** @param {Run} run @param {Block[]} open the blocks that were never secret @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @param {Block[]} open the blocks that were never secret
+ * @returns {Entry[]}
+ */
 function forkEntries(run, open) {
   const { name } = nodeNamesOf(run.trace.header);
   const siblings = [...groupBy(open, ({ parent }) => parent).values()];
@@ -72,7 +83,12 @@ function forkEntries(run, open) {
   }));
 }
 
-/** @param {Run} run @param {Chain} chain @param {Block[]} secret @returns {Entry[]} */
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {Block[]} secret
+ * @returns {Entry[]}
+ */
 function publicationEntries(run, chain, secret) {
   const { publishedAt } = minersOf(run);
   const { correct } = readersOf(run).network;
@@ -88,13 +104,20 @@ function publicationEntries(run, chain, secret) {
   });
 }
 
-/** Correct miners leave a branch for a longer one. Those that leave the same branch share an entry.
+/**
+ * Correct miners leave a branch for a longer one. Those that leave the same branch share an entry.
  * It stands at a violation, if there is one among these changes.
- * @param {Run} run @param {Chain} chain @returns {Entry[]} */
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
 function switchEntries(run, chain) {
   const { header } = run.trace;
   const violated = new Set(run.report.violations.map(tickOf));
-  /** @param {Reorganisation} change @returns {number} the first block that the miner gives up */
+  /**
+   * @param {Reorganisation} change
+   * @returns {number} the first block that the miner gives up
+   */
   function branchOf({ tick, node, left }) {
     let block = chain.head(tick - 1, node);
     for (let count = 1; count < left; count++) block = chain.blocks[block]?.parent;
@@ -105,7 +128,10 @@ function switchEntries(run, chain) {
     ...(all.find(({ tick }) => violated.has(tick)) ?? all[0]),
     nodes: [...new Set(all.map(({ node }) => node))].sort((a, b) => a - b),
   }));
-  /** @param {(typeof switches)[number]} change @returns {Entry} */
+  /**
+   * @param {(typeof switches)[number]} change
+   * @returns {Entry}
+   */
   const entryOf = ({ tick, left, nodes }) => ({
     tick,
     text: t('story-switch', { nodes: nodesText(header, nodes), count: nodes.length, left }),
@@ -115,8 +141,12 @@ function switchEntries(run, chain) {
   return [...firstAfterEachFault(run, harmless, TOLD_MAX, entryOf), ...harmful.map(entryOf)];
 }
 
-/** The first payment that the merchant loses, or else the first for which it ships.
- * @param {Run} run @param {Chain} chain @returns {Entry[]} */
+/**
+ * The first payment that the merchant loses, or else the first for which it ships.
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
 function merchantEntries(run, chain) {
   const { header, events } = run.trace;
   const { ledger, payments } = readersOf(run);
@@ -148,8 +178,11 @@ function merchantEntries(run, chain) {
   ];
 }
 
-/** How a lottery ends. The newest blocks may still be on their way, so whether the chains are the
- * same is the verdict of the core. @param {Run} run */
+/**
+ * How a lottery ends. The newest blocks may still be on their way, so whether the chains are the
+ * same is the verdict of the core.
+ * @param {Run} run
+ */
 export function chainsText(run) {
   const { ticks, byzantine } = run.trace.header;
   const { chain, ledger, network } = readersOf(run);

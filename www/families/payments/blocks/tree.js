@@ -57,7 +57,11 @@ const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   return { ...count, byHeight, of: (/** @type {number} */ position) => lanes[position] ?? 0 };
 });
 
-/** @param {number} wanted @param {boolean} secret @param {(lane: number) => boolean} isFree */
+/**
+ * @param {number} wanted
+ * @param {boolean} secret
+ * @param {(lane: number) => boolean} isFree
+ */
 function freeLane(wanted, secret, isFree) {
   if (wanted < 0 === secret && isFree(wanted)) return wanted;
   let lane = secret ? -1 : 0;
@@ -71,8 +75,11 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } })
   return events.time.filter((_, event) => kinds.includes(events.kind[event]));
 });
 
-/** While the run plays, changes that follow each other quickly appear together.
- * @param {Scene} scene @returns {number} the tick to show */
+/**
+ * While the run plays, changes that follow each other quickly appear together.
+ * @param {Scene} scene
+ * @returns {number} the tick to show
+ */
 export function steadyTick({ run, now, paused, remarkedAt }) {
   if (paused) return now;
   const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, now)];
@@ -115,8 +122,12 @@ export function treeOf(scene) {
   };
 }
 
-/** @param {Scene} scene @param {ReturnType<typeof lanesOf>} lanes
- * @param {Map<number, number>} ends @returns {Team[]} the highest first */
+/**
+ * @param {Scene} scene
+ * @param {ReturnType<typeof lanesOf>} lanes
+ * @param {Map<number, number>} ends
+ * @returns {Team[]} the highest first
+ */
 function teamsOf(scene, lanes, ends) {
   const { now } = scene;
   const chain = chainIn(scene);
@@ -134,7 +145,10 @@ function teamsOf(scene, lanes, ends) {
     lane: null,
   })).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
   const taken = new Set();
-  /** @param {Team} team @param {number} lane */
+  /**
+   * @param {Team} team
+   * @param {number} lane
+   */
   const isFree = (team, lane) =>
     !taken.has(lane) && (ends.get(lane) ?? 0) <= chain.heightOf(team.tip);
   /** @param {Team} team */
@@ -157,8 +171,11 @@ function teamsOf(scene, lanes, ends) {
   });
 }
 
-/** The ties that are over: an honest block and one of the attacker were the highest at once.
- * @param {Chain} chain @param {Tree} tree */
+/**
+ * The ties that are over: an honest block and one of the attacker were the highest at once.
+ * @param {Chain} chain
+ * @param {Tree} tree
+ */
 export function tiesOf(chain, { mined, best, isAttacker }) {
   let top = 0;
   const tied = mined.flatMap((block, i) => {
@@ -171,8 +188,11 @@ export function tiesOf(chain, { mined, best, isAttacker }) {
   return { won, all: tied.length };
 }
 
-/** The followed payment; else one that is lost, the next to be shipped, or the last.
- * @param {Scene} scene @returns {Purchase | null} */
+/**
+ * The followed payment; else one that is lost, the next to be shipped, or the last.
+ * @param {Scene} scene
+ * @returns {Purchase | null}
+ */
 function purchaseOf(scene) {
   const [{ now }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
   const chain = chainIn(scene);
@@ -192,8 +212,12 @@ function purchaseOf(scene) {
   return { entry, value, block: found?.block ?? null, end };
 }
 
-/** @param {Scene} scene @param {Team[]} teams @param {Purchase | null} purchase
- * @param {boolean} isOpen no block of the run is secret */
+/**
+ * @param {Scene} scene
+ * @param {Team[]} teams
+ * @param {Purchase | null} purchase
+ * @param {boolean} isOpen no block of the run is secret
+ */
 function pinnedHeights(scene, teams, purchase, isOpen) {
   const { blocks, heightOf, within, reorganisations, placements, head, minedBy } = chainIn(scene);
   const heights = teams.flatMap(({ tip }) => [heightOf(tip), heightOf(tip) + 1]);
@@ -220,7 +244,8 @@ function pinnedHeights(scene, teams, purchase, isOpen) {
 /**
  * Chooses the heights that fit into some columns: the important ones, then the latest. Where
  * heights are left out, a gap takes half a column. If there is space, no gap hides a single height.
- * @param {number[]} important the greatest first @param {number} capacity
+ * @param {number[]} important the greatest first
+ * @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
 export function columnsOf(important, capacity) {

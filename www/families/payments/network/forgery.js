@@ -18,8 +18,10 @@ const SIZE_MIN = 7;
 /** The end of the arrow stays free for the cross of a rejection. */
 const END = 10;
 
-/** The first forgery that was rejected, and the payment that it was made from.
- * @param {DotFrame} frame */
+/**
+ * The first forgery that was rejected, and the payment that it was made from.
+ * @param {DotFrame} frame
+ */
 function paymentsOf(frame) {
   const [{ trace, layout }, followed] = [frame, followedIn(frame)];
   const { from, to, value } = trace.messages;
@@ -45,7 +47,10 @@ function paymentsOf(frame) {
   });
 }
 
-/** @param {Pen} pen @param {DotFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ */
 export function drawPayments(pen, frame) {
   for (const { lines, size, box } of paymentsOf(frame)) {
     lines.forEach(({ text, name }, i) => {

@@ -27,8 +27,12 @@ export function connectionStyle(scene, ends) {
   return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
 }
 
-/** Draws from whom each node got the payment that the reader follows. A small network has arrows,
- * also for rejected copies. @param {Pen} pen @param {Frame} frame */
+/**
+ * Draws from whom each node got the payment that the reader follows. A small network has arrows,
+ * also for rejected copies.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawSpread(pen, frame) {
   const [{ layout, trace, now }, followed] = [frame, followedIn(frame)];
   if (!followed) return;
@@ -48,8 +52,10 @@ export function drawSpread(pen, frame) {
   }
 }
 
-/** @param {Scene} scene
- * @returns {number[]} messages with the followed payment, in a small network */
+/**
+ * @param {Scene} scene
+ * @returns {number[]} messages with the followed payment, in a small network
+ */
 export function rejectedCopies(scene) {
   const [{ header, events, messages }, followed] = [scene.trace, followedIn(scene)];
   if (!followed || followed.order.length > ARROWS_MAX) return [];
@@ -59,7 +65,11 @@ export function rejectedCopies(scene) {
     .filter((id) => messages.about[id] === followed.id);
 }
 
-/** Marks where messages were just lost or refused. @param {Pen} pen @param {Frame} frame */
+/**
+ * Marks where messages were just lost or refused.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
 export function drawUndelivered(pen, { trace, layout, now }) {
   const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));

@@ -26,8 +26,12 @@ const RIPPLE_MS = 900;
 const SEGMENTS = 40;
 const STRIPES = 5;
 
-/** A node's version of a payment. One that its chain confirms replaces the one that it received.
- * @param {Scene} scene @param {Wave} wave @param {number} id */
+/**
+ * A node's version of a payment. One that its chain confirms replaces the one that it received.
+ * @param {Scene} scene
+ * @param {Wave} wave
+ * @param {number} id
+ */
 function versionAt(scene, wave, id) {
   const receipt = wave.by[id];
   const received = receipt && receipt.tick <= scene.now ? receipt.value : null;
@@ -36,8 +40,12 @@ function versionAt(scene, wave, id) {
   );
 }
 
-/** How many payments these nodes hold together, by version.
- * @param {Scene} scene @param {number[]} ids @returns {[string, number][]} */
+/**
+ * How many payments these nodes hold together, by version.
+ * @param {Scene} scene
+ * @param {number[]} ids
+ * @returns {[string, number][]}
+ */
 function countVersions(scene, ids) {
   const held = ids.map((id) => readersOf(scene).payments.holds(scene.now, id).values);
   return VERSIONS.flatMap((version) => {
@@ -49,7 +57,8 @@ function countVersions(scene, ids) {
 /**
  * One version; or the number of payments by version; or the height of the chain, and whether it
  * ends in another block than most.
- * @param {Scene} scene @param {number} id
+ * @param {Scene} scene
+ * @param {number} id
  * @returns {{value?: string | null, parts?: [string, number][], height?: number, behind?: boolean}}
  */
 export function contentOf(scene, id) {
@@ -103,7 +112,11 @@ export const look = {
   },
 };
 
-/** @param {Pen} pen @param {DotFrame} frame @param {Wave['by'][number]} receipt */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {Wave['by'][number]} receipt
+ */
 function drawRipple(pen, { trace, layout, now }, receipt) {
   if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
   const age = (now - receipt.tick) / (RIPPLE_MS * playbackSpeedAt(trace, now));
@@ -115,13 +128,22 @@ function drawRipple(pen, { trace, layout, now }, receipt) {
   );
 }
 
-/** @param {Pen} pen @param {number} r @param {number} height of the node's chain */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} height of the node's chain
+ */
 function drawHeight(pen, r, height, behind = false) {
   pen.ellipse(0, 0, r).paint(behind ? 'disc-behind' : 'mark');
   if (r >= 7) pen.text(String(height), 0, r * 0.3, 'disc-count', { size: r * 0.86 });
 }
 
-/** @param {Pen} pen @param {number} r @param {[string, number][]} parts @param {number} total */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {[string, number][]} parts
+ * @param {number} total
+ */
 export function drawPie(pen, r, parts, total) {
   pen.ellipse(0, 0, r).paint('mark');
   let drawn = 0;
@@ -140,7 +162,11 @@ export function drawPie(pen, r, parts, total) {
   pen.text(String(drawn), 0, r * 0.25, 'disc-count', { size: r * 0.68 });
 }
 
-/** @param {Pen} pen @param {number} r @param {number} count */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} count
+ */
 function drawInbox(pen, r, count) {
   const [x, y] = [r * 0.7, -r * 1.05];
   pen.group({ x, y, data: { inbox: count } }, () => {
@@ -150,7 +176,11 @@ function drawInbox(pen, r, count) {
   });
 }
 
-/** The mark of the merchant. @param {Pen} pen @param {number} r  of the disc */
+/**
+ * The mark of the merchant.
+ * @param {Pen} pen
+ * @param {number} r of the disc
+ */
 export function drawAwning(pen, r) {
   const [top, low, half] = [-1.4 * r, -0.98 * r, 0.82 * r];
   const at = (/** @type {number} */ stripe, /** @type {number} */ wide) =>
@@ -172,7 +202,10 @@ export function drawAwning(pen, r) {
   pen.paint('awning', { width: Math.max(0.8, r / 18) });
 }
 
-/** @param {Scene} scene @returns {{title: string, segments: Segment[]}} */
+/**
+ * @param {Scene} scene
+ * @returns {{title: string, segments: Segment[]}}
+ */
 export function tallyOf(scene) {
   const [{ payments, chain }, followed] = [readersOf(scene), followedIn(scene)];
   const nodes = countedNodes(scene);

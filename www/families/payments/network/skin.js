@@ -33,8 +33,12 @@ export const network = {
   ...dots,
   layOut(scene, size) {
     const shop = readersOf(scene).ledger?.shop;
-    /** The inbox, and the merchant's loss. @param {Point} at @param {number} r
-     * @param {number} id */
+    /**
+     * The inbox, and the merchant's loss.
+     * @param {Point} at
+     * @param {number} r
+     * @param {number} id
+     */
     const marks = ({ x, y }, r, id) => [
       boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5),
       ...(id === shop ? [boxAround({ x, y: y + r + 10 }, 30, 6)] : []),
@@ -71,8 +75,11 @@ export const network = {
   legend,
 };
 
-/** While a payment is followed, only messages with it count as having content.
- * @param {Scene} scene @param {number} id */
+/**
+ * While a payment is followed, only messages with it count as having content.
+ * @param {Scene} scene
+ * @param {number} id
+ */
 function contentOf(scene, id) {
   const [{ trace }, followed] = [scene, followedIn(scene)];
   const carried = carriedBy(trace, id);
@@ -91,7 +98,11 @@ function drawBlock(pen) {
   pen.move(-5.5, -1.5).line(5.5, -1.5).move(0, -5.5).line(0, -1.5).paint('block-line');
 }
 
-/** @param {Pen} pen @param {Scene} scene @param {number} id */
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {number} id
+ */
 function drawVersions(pen, { trace }, id) {
   const carried = carriedBy(trace, id);
   const shown = carried
@@ -106,8 +117,10 @@ function drawVersions(pen, { trace }, id) {
     pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }
 
-/** The symbols of the legend by the id of their text.
- * @satisfies {Record<string, (pen: Pen) => void>} */
+/**
+ * The symbols of the legend by the id of their text.
+ * @satisfies {Record<string, (pen: Pen) => void>}
+ */
 const SYMBOLS = {
   'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
   'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
@@ -127,8 +140,10 @@ const SYMBOLS = {
 function legend(frame) {
   const { trace, layout } = frame;
   const [{ chain, ledger }, followed] = [readersOf(frame), followedIn(frame)];
-  /** Which symbols occur, the most important first.
-   * @type {Record<keyof typeof SYMBOLS, unknown>} */
+  /**
+   * Which symbols occur, the most important first.
+   * @type {Record<keyof typeof SYMBOLS, unknown>}
+   */
   const occurs = {
     'stage-forged': forgeriesIn(trace).length > 0,
     'stage-pie': !followed && !chain && trace.header.clients > 0,

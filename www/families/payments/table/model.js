@@ -16,7 +16,8 @@ import { sum } from '../../../views/stage/scene.js';
  * @property {'versions' | 'balances' | 'stores'} show
  * @property {'before' | 'after'} stage before or after a chain has confirmed versions
  * @property {[number, number] | null} stores the two nodes whose stores are compared
- * @property {number} column @property {number} row where a table begins that is too large to show
+ * @property {number} column
+ * @property {number} row where a table begins that is too large to show
  * @property {{ node: number, payment: number } | null} cell that is selected
  */
 /** @type {TableSettings} */
@@ -41,10 +42,14 @@ export const ROWS_MAX = 120;
  * @property {number | null} number  the balance, where the cell does not say a version
  * @property {boolean} short  below 0
  */
-/** @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
- *   byzantine: boolean}} Row */
-/** @typedef {{payment: Payment, falses: number, nones: number, made: boolean,
- *   overdraft: boolean}} Head */
+/**
+ * @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
+ *   byzantine: boolean}} Row
+ */
+/**
+ * @typedef {{payment: Payment, falses: number, nones: number, made: boolean, overdraft: boolean}}
+ *   Head
+ */
 /**
  * @typedef {object} TableModel
  * @property {'before' | 'after'} stage
@@ -58,14 +63,20 @@ export const ROWS_MAX = 120;
  * @property {{from: number, to: number, all: number}} nodes
  */
 
-/** @param {number} from @param {number} all @param {number} most */
+/**
+ * @param {number} from
+ * @param {number} all
+ * @param {number} most
+ */
 function windowOf(from, all, most) {
   const start = Math.max(0, Math.min(from, all - 1));
   return { from: start, to: Math.min(all, start + most), all };
 }
 
 /**
- * @param {Run} run @param {number} tick @param {TableSettings} settings
+ * @param {Run} run
+ * @param {number} tick
+ * @param {TableSettings} settings
  * @returns {TableModel}
  */
 export function tableModel(run, tick, settings) {
@@ -109,8 +120,13 @@ export function tableModel(run, tick, settings) {
   };
 }
 
-/** The client's balance, as a node computes it from its payments.
- * @param {Payments} payments @param {number} tick @param {number} node @param {number} start */
+/**
+ * The client's balance, as a node computes it from its payments.
+ * @param {Payments} payments
+ * @param {number} tick
+ * @param {number} node
+ * @param {number} start
+ */
 export const balanceAt = (payments, tick, node, start) =>
   start -
   sum(
@@ -119,16 +135,23 @@ export const balanceAt = (payments, tick, node, start) =>
     ),
   );
 
-/** A version that was tampered with pays nobody. @param {Payment} payment @param {number}
- * [value] */
+/**
+ * A version that was tampered with pays nobody.
+ * @param {Payment} payment
+ * @param {number} [value]
+ */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
-/** Counts false and empty cells over the whole table.
- * @param {Payments} payments @param {Payments['held']} held @param {number} tick
+/**
+ * Counts false and empty cells over the whole table.
+ * @param {Payments} payments
+ * @param {Payments['held']} held
+ * @param {number} tick
  * @param {number} made
- * @returns {Sums} */
+ * @returns {Sums}
+ */
 function sumsOf(payments, held, tick, made) {
   const [falses, nones] = [
     new Array(payments.nodeCount).fill(0),
@@ -147,20 +170,29 @@ function sumsOf(payments, held, tick, made) {
   return { falses, nones, columnFalses, columnNones };
 }
 
-/** @typedef {{list: Payment[], columns: TableModel['columns'], made: number, balance: number,
- *   show: TableSettings['show']}} Scene */
+/**
+ * @typedef {{list: Payment[], columns: TableModel['columns'], made: number, balance: number, show:
+ *   TableSettings['show']}} Scene
+ */
 
-/** @param {number | undefined} value @param {Payment} payment @returns {Truth} */
+/**
+ * @param {number | undefined} value
+ * @param {Payment} payment
+ * @returns {Truth}
+ */
 function truthOf(value, payment) {
   if (value === VERSION.tampered) return 'tampered';
   if (value !== VERSION.a && value !== VERSION.b) return 'none';
   return value === payment.record ? 'true' : 'false';
 }
 
-/** The visible cells of a row. A balance is what is left after the payments that the row has so
+/**
+ * The visible cells of a row. A balance is what is left after the payments that the row has so
  * far.
- * @param {Scene} scene @param {(payment: Payment) => number | undefined} versionOf
- * @returns {Cell[]} */
+ * @param {Scene} scene
+ * @param {(payment: Payment) => number | undefined} versionOf
+ * @returns {Cell[]}
+ */
 function cellsOf({ list, columns, made, show, balance }, versionOf) {
   let left = balance;
   const cells = list.slice(0, columns.to).map((payment) => {
@@ -175,8 +207,10 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
-/** @typedef {Entry & {differs: Difference, there: number | null}} Marked  `there` is its rank in
- *   the other store */
+/**
+ * @typedef {Entry & {differs: Difference, there: number | null}} Marked `there` is its rank in the
+ *   other store
+ */
 /**
  * @typedef {object} Stores
  * @property {[Marked | null, Marked | null][]} lines  by rank
@@ -186,9 +220,14 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * @property {number} missing
  */
 
-/** @param {Payments} payments @param {number} tick @param {number} node
- * @param {ArrayLike<number>} values of the rows @param {ArrayLike<number>} times
- * @returns {Entry[]} */
+/**
+ * @param {Payments} payments
+ * @param {number} tick
+ * @param {number} node
+ * @param {ArrayLike<number>} values of the rows
+ * @param {ArrayLike<number>} times
+ * @returns {Entry[]}
+ */
 export function storeOf(payments, tick, node, values, times) {
   return Array.from(payments.arrivals(tick, node), (event, i) => ({
     rank: i + 1,
@@ -198,7 +237,11 @@ export function storeOf(payments, tick, node, values, times) {
   }));
 }
 
-/** @param {Entry[]} store @param {Entry[]} other @returns {Marked[]} */
+/**
+ * @param {Entry[]} store
+ * @param {Entry[]} other
+ * @returns {Marked[]}
+ */
 function marked(store, other) {
   const there = new Map(other.map((entry) => [entry.payment.id, entry]));
   return store.map((entry) => {
@@ -214,7 +257,11 @@ function marked(store, other) {
   });
 }
 
-/** @param {Entry[]} one @param {Entry[]} other @returns {Stores} */
+/**
+ * @param {Entry[]} one
+ * @param {Entry[]} other
+ * @returns {Stores}
+ */
 export function compareStores(one, other) {
   const [left, right] = [marked(one, other), marked(other, one)];
   const both = left.filter(({ differs }) => differs !== 'missing');
@@ -230,9 +277,12 @@ export function compareStores(one, other) {
   };
 }
 
-/** The two nodes that are compared: at first 3 and 17.
- * @param {{table: TableSettings, names: string[]}} state @param {number} nodes
- * @returns {[number, number]} */
+/**
+ * The two nodes that are compared: at first 3 and 17.
+ * @param {{table: TableSettings, names: string[]}} state
+ * @param {number} nodes
+ * @returns {[number, number]}
+ */
 export function storesShown({ table, names }, nodes) {
   if (table.stores) return table.stores;
   const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {

@@ -21,21 +21,31 @@ import { readersOf } from '../readers.js';
  * @property {'nobody' | 'most' | 'few' | null} held  how many held that version before
  */
 
-/** Their names by number. @type {Map<number, keyof Counts>} */
+/**
+ * Their names by number.
+ * @type {Map<number, keyof Counts>}
+ */
 const NAMES = new Map([
   [VERSION.a, 'a'],
   [VERSION.b, 'b'],
   [VERSION.tampered, 'tampered'],
 ]);
 
-/** @param {(number | null)[]} values @returns {Counts} */
+/**
+ * @param {(number | null)[]} values
+ * @returns {Counts}
+ */
 function count(values) {
   const counts = { a: 0, b: 0, tampered: 0, none: 0 };
   for (const value of values) counts[NAMES.get(value ?? VERSION.none) ?? 'none'] += 1;
   return counts;
 }
 
-/** @param {Counts} before @param {number} value @returns {PaymentResult['held']} */
+/**
+ * @param {Counts} before
+ * @param {number} value
+ * @returns {PaymentResult['held']}
+ */
 function shareOf(before, value) {
   const name = NAMES.get(value);
   if (!name || before[name] === 0) return 'nobody';
@@ -43,13 +53,21 @@ function shareOf(before, value) {
   return others.length === 0 ? 'most' : 'few';
 }
 
-/** @param {Judged} judged the verdict on a payment @returns {PaymentResult['state']} */
+/**
+ * @param {Judged} judged the verdict on a payment
+ * @returns {PaymentResult['state']}
+ */
 function stateOf({ verdict, violation }) {
   if (violation) return violation.reason === 'undecided' ? 'undecided' : 'split';
   return verdict === 'held' ? 'agreed' : 'open';
 }
 
-/** @param {Run} run @param {number} tick @param {Payment} payment @returns {PaymentResult} */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {Payment} payment
+ * @returns {PaymentResult}
+ */
 function resultOf(run, tick, payment) {
   const { payments, network } = readersOf(run);
   const { correct } = network;
@@ -65,8 +83,9 @@ function resultOf(run, tick, payment) {
 }
 
 /**
- * @param {Run} run @param {number} tick
- * @returns {PaymentResult[]}  for every payment made up to the tick
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {PaymentResult[]} for every payment made up to the tick
  */
 export const paymentResults = (run, tick) =>
   settlementOf(run) ? madeBy(run, tick).map((payment) => resultOf(run, tick, payment)) : [];

@@ -30,16 +30,21 @@ import {
 /** @import { PaymentResult } from './results.js' */
 /** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
 
-/** @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
- *   change: (settings: Partial<TableSettings>) => void }} State with that of the table */
+/**
+ * @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
+ *   change: (settings: Partial<TableSettings>) => void }} State with that of the table
+ */
 
 const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
 
 /**
  * A row of buttons; the chosen one is pressed.
  * @template {string} T
- * @param {string} legend @param {T[]} choices @param {T} chosen
- * @param {(choice: T) => string} name @param {(choice: T) => void} choose
+ * @param {string} legend
+ * @param {T[]} choices
+ * @param {T} chosen
+ * @param {(choice: T) => string} name
+ * @param {(choice: T) => void} choose
  */
 function choice(legend, choices, chosen, name, choose) {
   return html`<div class="choices" role="group" aria-label=${legend}>${choices.map(
@@ -49,7 +54,11 @@ function choice(legend, choices, chosen, name, choose) {
   )}</div>`;
 }
 
-/** @param {State} state @param {Run} run @param {TableModel} model */
+/**
+ * @param {State} state
+ * @param {Run} run
+ * @param {TableModel} model
+ */
 function controls({ table, change: set }, run, model) {
   return html`${choice(
     t('table-show-legend'),
@@ -71,8 +80,11 @@ function controls({ table, change: set }, run, model) {
     }`;
 }
 
-/** Buttons to page through a table that is too large to show at once.
- * @param {State} state @param {TableModel} model */
+/**
+ * Buttons to page through a table that is too large to show at once.
+ * @param {State} state
+ * @param {TableModel} model
+ */
 function pages({ change }, { columns, nodes }) {
   const page = (
     /** @type {string} */ what,
@@ -95,8 +107,11 @@ function pages({ change }, { columns, nodes }) {
   )}`;
 }
 
-/** The entries of the legend. Which version is the true one differs from run to run.
- * @param {TableModel} model @returns {string[][]} style, letter, meaning */
+/**
+ * The entries of the legend. Which version is the true one differs from run to run.
+ * @param {TableModel} model
+ * @returns {string[][]} style, letter, meaning
+ */
 function keysOf({ record, rows, heads }) {
   const recorded = record[0]?.letter ?? 'a';
   const other = recorded === 'b' ? 'a' : 'b';
@@ -108,7 +123,12 @@ function keysOf({ record, rows, heads }) {
   return [...keys, ['cell-none', '', t('table-empty-key')]];
 }
 
-/** The legend of the table. @param {Run} run @param {TableModel} model @param {State} state */
+/**
+ * The legend of the table.
+ * @param {Run} run
+ * @param {TableModel} model
+ * @param {State} state
+ */
 function legend(run, model, { table }) {
   if (table.show !== 'versions') {
     return html`<p class="small quiet">${t(`table-legend.${table.show}`)}</p>`;
@@ -123,10 +143,18 @@ function legend(run, model, { table }) {
     <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
 }
 
-/** Whether the stage follows a payment. @param {State} state @param {Payment} payment */
+/**
+ * Whether the stage follows a payment.
+ * @param {State} state
+ * @param {Payment} payment
+ */
 const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
 
-/** @param {State} state @param {Run} run @param {Payment} payment */
+/**
+ * @param {State} state
+ * @param {Run} run
+ * @param {Payment} payment
+ */
 function cellSentence({ table, names, now }, run, payment) {
   const { payments } = readersOf(run);
   if (!table.cell || table.cell.payment !== payment.id) return null;
@@ -158,7 +186,10 @@ function cellSentence({ table, names, now }, run, payment) {
   return [received, decided].map((text) => text && html`<p>${coloredText(text)}</p>`);
 }
 
-/** @param {Payment} payment @param {Payment['versions'][number]} version */
+/**
+ * @param {Payment} payment
+ * @param {Payment['versions'][number]} version
+ */
 function versionLine(payment, { value, amount, balance, hash }) {
   const text = t('table-version', {
     version: versionMarkup(versionLetter(value)),
@@ -172,7 +203,10 @@ function versionLine(payment, { value, amount, balance, hash }) {
     ${balance < 0 ? html`<b class="wrong">${t('table-overdrawn')}</b>` : null}</li>`;
 }
 
-/** @param {PaymentResult['after']} counts @returns {string} such as "A 3 · B 5 · none 1" */
+/**
+ * @param {PaymentResult['after']} counts
+ * @returns {string} such as "A 3 · B 5 · none 1"
+ */
 function versionCounts({ a, b, tampered, none }) {
   const parts = [`${versionMarkup('a')} ${a}`, `${versionMarkup('b')} ${b}`];
   if (tampered > 0) parts.push(`${versionMarkup('t')} ${tampered}`);
@@ -180,7 +214,10 @@ function versionCounts({ a, b, tampered, none }) {
   return parts.join(' · ');
 }
 
-/** @param {State} state @param {Run} run */
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
 function details(state, run) {
   const { payments } = readersOf(run);
   const payment = payments.payment(Number(state.stage.follow));
@@ -193,7 +230,10 @@ function details(state, run) {
     </section>`;
 }
 
-/** @param {State} state @param {Run} run */
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
 function view(state, run) {
   const model = tableModel(run, state.now, state.table);
   const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
@@ -210,9 +250,12 @@ function view(state, run) {
     </div>`;
 }
 
-/** A key of everything that the table shows. It only changes with the time if a payment was made,
+/**
+ * A key of everything that the table shows. It only changes with the time if a payment was made,
  * stored or settled.
- * @param {{ now: number, ticks: number }} state @param {Store} store */
+ * @param {{ now: number, ticks: number }} state
+ * @param {Store} store
+ */
 function contentKey({ now, ticks }, store) {
   const run = store.run();
   if (!run) return '';
@@ -222,7 +265,10 @@ function contentKey({ now, ticks }, store) {
   return [payments.stored(now), payments.madeBy(now), settling, rows, now >= ticks].join();
 }
 
-/** @param {Event} event @returns {number | null} the node whose row is under the pointer */
+/**
+ * @param {Event} event
+ * @returns {number | null} the node whose row is under the pointer
+ */
 function nodeAt({ target }) {
   const id = /** @type {Element} */ (target).closest('[data-row-of]')?.getAttribute('data-row-of');
   return id ? Number(id) : null;
@@ -243,7 +289,10 @@ export const mount = defineView((host) => {
     const id = nodeAt(event);
     return id === null ? null : { kind: 'node', id };
   });
-  /** A click on a payment lets the stage follow it. @param {Event} event */
+  /**
+   * A click on a payment lets the stage follow it.
+   * @param {Event} event
+   */
   function onClick(event) {
     const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
     if (!clicked) return selectClicked(store, event);
@@ -280,7 +329,10 @@ const TRUTH = {
 /** @param {string} text */
 const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
 
-/** @param {Cell} cell @param {boolean} numbers whether cells say numbers */
+/**
+ * @param {Cell} cell
+ * @param {boolean} numbers whether cells say numbers
+ */
 function inside({ truth, letter, number, short }, numbers) {
   if (truth === 'unmade') return null;
   if (numbers && number === null) return unseen(t('table-empty'));
@@ -292,7 +344,12 @@ function inside({ truth, letter, number, short }, numbers) {
     : html`${shape(letter)}${valueStyle(letter).letter}${unseen(TRUTH[truth])}`;
 }
 
-/** @param {State} state @param {Head} head @param {Cell} cell @param {number | null} node */
+/**
+ * @param {State} state
+ * @param {Head} head
+ * @param {Cell} cell
+ * @param {number | null} node
+ */
 function cellOf(state, { payment }, cell, node) {
   const { table } = state;
   const numbers = table.show !== 'versions';
@@ -306,7 +363,11 @@ function cellOf(state, { payment }, cell, node) {
     data-payment=${payment.id}>${inside(cell, numbers)}</td>`;
 }
 
-/** @param {State} state @param {TableModel} model @param {Row} row */
+/**
+ * @param {State} state
+ * @param {TableModel} model
+ * @param {Row} row
+ */
 function line(state, model, { node, cells, falses, byzantine, balance }) {
   const { selection, hover, names, table } = state;
   const is = (/** @type {State['hover']} */ target) =>
@@ -328,7 +389,10 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
     ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
 }
 
-/** @param {State} state @param {Head} head */
+/**
+ * @param {State} state
+ * @param {Head} head
+ */
 function columnHead(state, { payment, made, overdraft }) {
   const chosen = isFollowed(state, payment);
   return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
@@ -340,7 +404,11 @@ function columnHead(state, { payment, made, overdraft }) {
   }</button></th>`;
 }
 
-/** Draws a share as a column inside the cell. @param {number} share @param {boolean} made */
+/**
+ * Draws a share as a column inside the cell.
+ * @param {number} share
+ * @param {boolean} made
+ */
 function shareCell(share, made) {
   const height = Math.round(24 * share * 10) / 10;
   return html`<td>${
@@ -351,7 +419,10 @@ function shareCell(share, made) {
   }</td>`;
 }
 
-/** @param {State} state @param {TableModel} model */
+/**
+ * @param {State} state
+ * @param {TableModel} model
+ */
 function grid(state, model) {
   const { heads, rows, record } = model;
   const { show } = state.table;
@@ -388,7 +459,10 @@ function differenceOf({ differs, there }) {
   return html`<span class="quiet">= ${t('table-same')}</span>`;
 }
 
-/** @param {State} state @param {Marked | null} entry */
+/**
+ * @param {State} state
+ * @param {Marked | null} entry
+ */
 function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { payment, value, since, differs } = entry;
@@ -401,8 +475,12 @@ function entryCells(state, entry) {
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
 
-/** @param {State} state @param {Payments} payments @param {0 | 1} side
- * @param {[number, number]} pair */
+/**
+ * @param {State} state
+ * @param {Payments} payments
+ * @param {0 | 1} side
+ * @param {[number, number]} pair
+ */
 function chooser({ names, change }, payments, side, pair) {
   const set = (/** @type {Event} */ { target }) => {
     /** @type {[number, number]} */
@@ -417,7 +495,10 @@ function chooser({ names, change }, payments, side, pair) {
   )}</select></label>`;
 }
 
-/** @param {State} state @param {Run} run */
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
 function twoStores(state, run) {
   const { payments } = readersOf(run);
   const { events, header } = run.trace;
@@ -453,7 +534,10 @@ function twoStores(state, run) {
   };
 }
 
-/** @param {PaymentResult} verdict @returns {string} */
+/**
+ * @param {PaymentResult} verdict
+ * @returns {string}
+ */
 export function verdictSentence({ payment, state, value, held, after }) {
   const correct = after.a + after.b + after.tampered + after.none;
   if (state === 'split') return t('table-split', { counts: versionCounts(after) });
@@ -467,7 +551,10 @@ export function verdictSentence({ payment, state, value, held, after }) {
   });
 }
 
-/** @param {State} state @param {Run} run */
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
 function verdicts(state, run) {
   const { now } = state;
   const found = paymentResults(run, now);

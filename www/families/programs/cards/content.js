@@ -15,8 +15,10 @@ import { valueName } from '../../../trace/votes.js';
 /** @typedef {ReturnType<typeof entryOf>} LogEntry */
 /** @typedef {ReturnType<typeof cardOf>} Card */
 /** @typedef {ReturnType<typeof tallyOf>} Tally */
-/** @typedef {string | boolean | null | undefined} Answer of a node: a value, yes or no, nothing in
- *   particular, or none yet */
+/**
+ * @typedef {string | boolean | null | undefined} Answer of a node: a value, yes or no, nothing in
+ *   particular, or none yet
+ */
 
 /** The usual names of an epoch: the number that grows with each new leader. */
 const EPOCHS = ['term', 'view', 'ballot'];
@@ -30,26 +32,37 @@ const TIMER_MAX = 9;
 /** Epochs take the colours of these values in turn. */
 const HUES = 'abcdeg';
 
-/** @param {number | null} epoch @returns {string} the value whose colour it has */
+/**
+ * @param {number | null} epoch
+ * @returns {string} the value whose colour it has
+ */
 export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
 
 /** @param {Data} role */
 export const isLeader = (role) => LEADERS.includes(shortText(role).toLowerCase());
 
-/** @param {Field[]} fields @returns {number | null} */
+/**
+ * @param {Field[]} fields
+ * @returns {number | null}
+ */
 const epochIn = (fields) =>
   /** @type {number | undefined} */ (
     fields.find(([name, data]) => EPOCHS.includes(name) && Number.isInteger(data))?.[1]
   ) ?? null;
 
-/** @param {Trace} trace @param {Data | undefined} data
- * @returns {string | null} the data if it is the letter of a value */
+/**
+ * @param {Trace} trace
+ * @param {Data | undefined} data
+ * @returns {string | null} the data if it is the letter of a value
+ */
 const letterIn = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
-/** An entry is a command, or a tuple or an object that ends in one and may begin with an epoch.
- * @param {Data} data */
+/**
+ * An entry is a command, or a tuple or an object that ends in one and may begin with an epoch.
+ * @param {Data} data
+ */
 export function entryOf(data) {
   const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? itemsOf(data);
   const command = parts.at(-1) ?? null;
@@ -59,11 +72,18 @@ export function entryOf(data) {
   };
 }
 
-/** @param {LogEntry} entry @returns {string} */
+/**
+ * @param {LogEntry} entry
+ * @returns {string}
+ */
 export const entryText = ({ epoch, command }) => `${epoch ?? ''} ${command}`.trim();
 
-/** A tally is a dictionary from nodes to their answers. Beside a quorum, a set of nodes is one too.
- * @param {Trace} trace @param {Data} data @returns {Map<Data, Data> | null} null if it is none */
+/**
+ * A tally is a dictionary from nodes to their answers. Beside a quorum, a set of nodes is one too.
+ * @param {Trace} trace
+ * @param {Data} data
+ * @returns {Map<Data, Data> | null} null if it is none
+ */
 function answersIn(trace, data) {
   const { set, dict } = /** @type {Tagged | null} */ (data) ?? {};
   /** @type {[Data, Data][] | undefined} */
@@ -78,8 +98,12 @@ function answersIn(trace, data) {
   return isTally ? new Map(pairs) : null;
 }
 
-/** Answers with different values do not add up.
- * @param {Trace} trace @param {Map<string, Data>} fields @param {string} name */
+/**
+ * Answers with different values do not add up.
+ * @param {Trace} trace
+ * @param {Map<string, Data>} fields
+ * @param {string} name
+ */
 function tallyOf(trace, fields, name) {
   const given = answersIn(trace, fields.get(name) ?? null);
   const answers = Array.from(
@@ -95,8 +119,11 @@ function tallyOf(trace, fields, name) {
   return { name, answers, values, count, quorum, entry: entryNamed(name, fields) };
 }
 
-/** The entry of the log that a name such as `copies of entry 3` speaks of.
- * @param {string} name @param {Map<string, Data>} fields */
+/**
+ * The entry of the log that a name such as `copies of entry 3` speaks of.
+ * @param {string} name
+ * @param {Map<string, Data>} fields
+ */
 function entryNamed(name, fields) {
   const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
   const data = itemsOf(fields.get('log') ?? [])[index - 1];
@@ -111,8 +138,12 @@ function entryNamed(name, fields) {
   };
 }
 
-/** A field as a line of a card. A pair such as `(3, 'a')` is a value with its epoch.
- * @param {Trace} trace @param {string} name @param {Data | undefined} data */
+/**
+ * A field as a line of a card. A pair such as `(3, 'a')` is a value with its epoch.
+ * @param {Trace} trace
+ * @param {string} name
+ * @param {Data | undefined} data
+ */
 function lineOf(trace, name, data) {
   const { hasLog, epochName } = formatOf(trace);
   const [epoch, second, ...rest] = itemsOf(data ?? null);
@@ -165,7 +196,10 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   };
 });
 
-/** @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene @param {number} id a node */
+/**
+ * @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene
+ * @param {number} id a node
+ */
 export function cardOf({ trace, index, now }, id) {
   const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
   const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
@@ -199,8 +233,11 @@ export function cardOf({ trace, index, now }, id) {
   };
 }
 
-/** The value that all messages inside a field have, if there are any.
- * @param {Trace} trace @param {Field} field */
+/**
+ * The value that all messages inside a field have, if there are any.
+ * @param {Trace} trace
+ * @param {Field} field
+ */
 function provenIn(trace, [, data]) {
   const [value, ...others] = itemsOf(data).map((item) => {
     const inner = new Map(/** @type {Tagged | null} */ (item)?.record);
@@ -209,8 +246,11 @@ function provenIn(trace, [, data]) {
   return value && others.every((other) => other === value) ? value : null;
 }
 
-/** A field such as `accepted_ballot` says that the value of a message is from an earlier epoch.
- * @param {Field[]} fields @returns {{name: string, epoch: number} | null} */
+/**
+ * A field such as `accepted_ballot` says that the value of a message is from an earlier epoch.
+ * @param {Field[]} fields
+ * @returns {{name: string, epoch: number} | null}
+ */
 function earlierIn(fields) {
   for (const [field, data] of fields) {
     const [, name, kind] = /^(.+)_(.+)$/.exec(field) ?? [];
@@ -220,7 +260,10 @@ function earlierIn(fields) {
   return null;
 }
 
-/** @param {Trace} trace @param {number} id a message */
+/**
+ * @param {Trace} trace
+ * @param {number} id a message
+ */
 export function contentOf(trace, id) {
   const { hasLog } = formatOf(trace);
   const fields = fieldsOf(trace, id);

@@ -34,22 +34,35 @@ const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const LEGEND_FROM = [200, 260, 340];
 const FIGURES_MAX = 150;
 
-/** @param {Box} box @param {Point} point */
+/**
+ * @param {Box} box
+ * @param {Point} point
+ */
 const contains = (box, { x, y }) =>
   box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
 
-/** The cards with the tags on their upper and lower edges.
- * @param {{boxes: Box[], scale: number}} layout @returns {Box[]} */
+/**
+ * The cards with the tags on their upper and lower edges.
+ * @param {{boxes: Box[], scale: number}} layout
+ * @returns {Box[]}
+ */
 export const withTags = ({ boxes, scale }) =>
   boxes.map((box) => ({ ...box, y: box.y - 13 * scale, height: box.height + 26 * scale }));
 
-/** @param {number} n @returns {Point[]} */
+/**
+ * @param {number} n
+ * @returns {Point[]}
+ */
 function onEllipse(n) {
   const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);
   return angles.map((angle) => ({ x: Math.sin(angle), y: -Math.cos(angle) }));
 }
 
-/** An odd node stands above both columns. @param {number} n @returns {Point[]} */
+/**
+ * An odd node stands above both columns.
+ * @param {number} n
+ * @returns {Point[]}
+ */
 function inColumns(n) {
   const right = Array.from({ length: n >> 1 }, (_, i) => ({ x: 1, y: i + 1 }));
   const left = right.map(({ y }) => ({ x: -1, y })).reverse();
@@ -58,11 +71,19 @@ function inColumns(n) {
     : [...left.splice(-1), ...right, ...left];
 }
 
-/** @param {number} n @returns {Point[]} */
+/**
+ * @param {number} n
+ * @returns {Point[]}
+ */
 const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
 
-/** Stretches points so that their cards fill an area.
- * @param {Point[]} points @param {Box} area @param {Size} card @returns {Point[]} */
+/**
+ * Stretches points so that their cards fill an area.
+ * @param {Point[]} points
+ * @param {Box} area
+ * @param {Size} card
+ * @returns {Point[]}
+ */
 function stretch(points, area, card) {
   const along = (/** @type {'x' | 'y'} */ axis, /** @type {'width' | 'height'} */ side) => {
     const all = points.map((point) => point[axis]);
@@ -74,11 +95,20 @@ function stretch(points, area, card) {
   return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
 }
 
-/** At scale 1. @param {number} lines @param {number} foot the height of all that is below them */
+/**
+ * At scale 1.
+ * @param {number} lines
+ * @param {number} foot the height of all that is below them
+ */
 const cardHeight = (lines, foot) => 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
 
-/** The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
- * with larger gaps. @param {number} n @param {Box} area @param {number} height at scale 1 */
+/**
+ * The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
+ * with larger gaps.
+ * @param {number} n
+ * @param {Box} area
+ * @param {number} height at scale 1
+ */
 function arrange(n, area, height) {
   // Between four high cards on an ellipse, labels would have no space.
   const first = n === 4 && height > 0.8 * CARD.width ? inColumns : onEllipse;
@@ -88,8 +118,13 @@ function arrange(n, area, height) {
   );
 }
 
-/** @param {number} n @param {Box} area @param {number} height of a card at scale 1
- * @param {((n: number) => Point[])[]} shapes @param {number} least scale */
+/**
+ * @param {number} n
+ * @param {Box} area
+ * @param {number} height of a card at scale 1
+ * @param {((n: number) => Point[])[]} shapes
+ * @param {number} least scale
+ */
 function largest(n, area, height, shapes, least) {
   for (let scale = SCALE.most; scale >= least; scale -= 0.02) {
     const card = { width: scale * CARD.width, height: scale * height };
@@ -112,12 +147,21 @@ function largest(n, area, height, shapes, least) {
   return null;
 }
 
-/** @param {Point} from @param {Point} to @param {Point[]} nodes @param {Size} card
- * @param {Size} size of the stage @returns {Route} */
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Point[]} nodes
+ * @param {Size} card
+ * @param {Size} size of the stage
+ * @returns {Route}
+ */
 function routeBetween(from, to, nodes, card, size) {
   const [rx, ry] = [card.width / 2 + 4, card.height / 2 + 4];
-  /** Where the line from the middle of a card to a point leaves the card.
-   * @param {Point} node @param {Point} point */
+  /**
+   * Where the line from the middle of a card to a point leaves the card.
+   * @param {Point} node
+   * @param {Point} point
+   */
   const edge = (node, { x, y }) => {
     const share = Math.min(rx / Math.abs(x - node.x), ry / Math.abs(y - node.y));
     return { x: node.x + share * (x - node.x), y: node.y + share * (y - node.y) };
@@ -151,8 +195,12 @@ function routeBetween(from, to, nodes, card, size) {
   return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
 }
 
-/** The space for the cards. It leaves a margin for the border of a partition.
- * @param {Size} size @param {number} rows of the legend @returns {Box} */
+/**
+ * The space for the cards. It leaves a margin for the border of a partition.
+ * @param {Size} size
+ * @param {number} rows of the legend
+ * @returns {Box}
+ */
 function areaOf({ width, height }, rows) {
   const legend = legendHeight(rows);
   const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
@@ -161,9 +209,12 @@ function areaOf({ width, height }, rows) {
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
 }
 
-/** The lines and tallies that a card has, and those for which there is room around it. A fault can
+/**
+ * The lines and tallies that a card has, and those for which there is room around it. A fault can
  * keep some from ever appearing. So that no card moves then, a program with a quorum gets room for
- * all, or beside a log for one tally. @param {Scene['trace']} trace */
+ * all, or beside a log for one tally.
+ * @param {Scene['trace']} trace
+ */
 function contentsOf(trace) {
   const { names, needed, hasRole, hasQuorum, hasLog, slots } = formatOf(trace);
   const role = Number(hasRole);
@@ -179,13 +230,20 @@ function contentsOf(trace) {
   return { own, room };
 }
 
-/** Cards with as much as fits. Lines below the name go first, then the chips of tallies, then more
- * lines. @param {Scene['trace']} trace @param {Box} area */
+/**
+ * Cards with as much as fits. Lines below the name go first, then the chips of tallies, then more
+ * lines.
+ * @param {Scene['trace']} trace
+ * @param {Box} area
+ */
 function fit(trace, area) {
   const foot = formatOf(trace).hasFoot ? CARD.foot : 4;
   const { own, room } = contentsOf(trace);
   const most = room.lines;
-  /** @param {number} linesMax @param {number} tally its height */
+  /**
+   * @param {number} linesMax
+   * @param {number} tally its height
+   */
   const attempt = (linesMax, tally) => {
     const arranged = arrange(trace.header.n, area, cardHeight(linesMax, foot + room.slots * tally));
     if (!arranged) return null;
@@ -205,8 +263,11 @@ function fit(trace, area) {
   return attempt(LINES.least, TALLY.short) ?? attempt(LINES.least, 0);
 }
 
-/** As many rows as the legend probably needs, if the stage is high enough.
- * @param {Scene['trace']} trace @param {Size} size */
+/**
+ * As many rows as the legend probably needs, if the stage is high enough.
+ * @param {Scene['trace']} trace
+ * @param {Size} size
+ */
 function legendRows(trace, { width, height }) {
   return Math.min(
     Math.ceil((formatOf(trace).hasLog ? 500 : 350) / (width - 36)),
@@ -216,7 +277,8 @@ function legendRows(trace, { width, height }) {
 
 /**
  * Null if the cards do not fit.
- * @param {Scene} scene @param {Size} size
+ * @param {Scene} scene
+ * @param {Size} size
  */
 export function layOut({ trace }, size) {
   if (trace.header.n > NODES_MAX) return null;

@@ -14,8 +14,11 @@ import { entryOf } from './content.js';
 export const isReplicatedLog = (trace) =>
   ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
 
-/** The fields of each node that is not Byzantine, after each tick in which one of them changes.
- * @param {Run} run @param {string[]} names */
+/**
+ * The fields of each node that is not Byzantine, after each tick in which one of them changes.
+ * @param {Run} run
+ * @param {string[]} names
+ */
 function* statesOf({ trace, index }, names) {
   const changes = names
     .flatMap((name) => (fieldHistory(trace).get(name) ?? []).map((one) => ({ ...one, name })))
@@ -30,9 +33,15 @@ function* statesOf({ trace, index }, names) {
 }
 
 const logHistory = memoizeWeak((/** @type {Run} */ run) => {
-  /** By index: the entry that was committed first. @type {{tick: number, command: string}[]} */
+  /**
+   * By index: the entry that was committed first.
+   * @type {{tick: number, command: string}[]}
+   */
   const commits = [];
-  /** When each command first stood in a log. @type {Map<string, number>} */
+  /**
+   * When each command first stood in a log.
+   * @type {Map<string, number>}
+   */
   const appended = new Map();
   for (const { tick, state } of statesOf(run, ['log', 'committed'])) {
     itemsOf(state.log ?? []).forEach((entry, i) => {
@@ -44,13 +53,18 @@ const logHistory = memoizeWeak((/** @type {Run} */ run) => {
   return { commits, appended };
 });
 
-/** @param {Run} run @param {number} tick
- * @returns {number} how many entries any node has committed */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {number} how many entries any node has committed
+ */
 export const committedBy = (run, tick) =>
   logHistory(run).commits.filter((one) => one.tick <= tick).length;
 
 /**
- * @param {Run} run @param {number} tick @param {string} command
+ * @param {Run} run
+ * @param {number} tick
+ * @param {string} command
  * @returns {'committed' | 'lost' | 'open'} lost: it stood in a log, and now no log has it
  */
 export function fateOf(run, tick, command) {

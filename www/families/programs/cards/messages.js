@@ -36,8 +36,12 @@ const ARROWS_MAX = 12;
 /** How long a loss is marked after the message would have arrived, in ms at normal speed. */
 const LOSS_MS = 600;
 
-/** The parts of a label. With logs, the colour already tells the epoch.
- * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+/**
+ * The parts of a label. With logs, the colour already tells the epoch.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
 function createLabel({ trace, index, names }, { scale }, id) {
   const content = contentOf(trace, id);
   const { hasLog, epochName } = formatOf(trace);
@@ -63,19 +67,32 @@ function createLabel({ trace, index, names }, { scale }, id) {
   return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
 }
 
-/** What is computed once for each message.
- * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}} */
+/**
+ * What is computed once for each message.
+ * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}}
+ */
 const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
 
-/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
 const labelOf = (scene, layout, id) =>
   (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
 
-/** Labels shrink less than cards. @param {CardLayout} layout */
+/**
+ * Labels shrink less than cards.
+ * @param {CardLayout} layout
+ */
 const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
 
-/** @param {Scene} scene @param {CardLayout} layout @param {Pick<Message, 'id' | 'x' | 'y'>} message
- * @returns {Box} */
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {Pick<Message, 'id' | 'x' | 'y'>} message
+ * @returns {Box}
+ */
 export function messageBox(scene, layout, { id, x, y }) {
   const scale = labelScale(layout);
   const half = (scale * labelOf(scene, layout, id).width) / 2;
@@ -85,8 +102,12 @@ export function messageBox(scene, layout, { id, x, y }) {
   return boxAround(center, half, (scale * LABEL.height) / 2);
 }
 
-/** The part of its route on which a label covers no card, or else the whole route.
- * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+/**
+ * The part of its route on which a label covers no card, or else the whole route.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
 function freeSpan(scene, layout, id) {
   const { from, to } = scene.trace.messages;
   const { at } = layout.route(from[id], to[id]);
@@ -98,32 +119,52 @@ function freeSpan(scene, layout, id) {
   return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
 }
 
-/** A message crosses its free span at a constant speed, unless a partition stops it.
- * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+/**
+ * A message crosses its free span at a constant speed, unless a partition stops it.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
 export function shareOf(scene, layout, id) {
   const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
   return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
 }
 
-/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
 function isStopped(scene, layout, id) {
   const reach = reachOf(scene, layout, id);
   return reach < 1 && shareOf(scene, layout, id) >= reach;
 }
 
-/** @param {Pen} pen @param {string} hue @param {boolean} [hasFlap] */
+/**
+ * @param {Pen} pen
+ * @param {string} hue
+ * @param {boolean} [hasFlap]
+ */
 export function drawEnvelope(pen, hue, hasFlap = true) {
   roundedRect(pen, boxAround({ x: 0, y: 0 }, 10, 7.5), 2).paint(`message.${hue}`);
   if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
 }
 
-/** @param {Pen} pen @param {boolean} isYes */
+/**
+ * @param {Pen} pen
+ * @param {boolean} isYes
+ */
 function drawAnswer(pen, isYes) {
   if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
   else cross(pen, 3.5).paint('undelivered');
 }
 
-/** @param {Pen} pen @param {CardFrame} frame @param {Message} message @param {Box} box */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Message} message
+ * @param {Box} box
+ */
 export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
   pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
@@ -140,8 +181,12 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   });
 }
 
-/** An envelope shows the answer or the value, if there is one. Where a label or another envelope
- * would cover it, the arrow must do. @param {Pen} pen @param {CardFrame} frame */
+/**
+ * An envelope shows the answer or the value, if there is one. Where a label or another envelope
+ * would cover it, the arrow must do.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawDots(pen, frame) {
   const taken = frame.messages.flatMap(({ box }) => box ?? []);
   for (const { id, x, y, box } of frame.messages) {
@@ -161,8 +206,11 @@ export function drawDots(pen, frame) {
   }
 }
 
-/** An arrow ends where its message will stop. The route of a lost message is dotted.
- * @param {Pen} pen @param {CardFrame} frame */
+/**
+ * An arrow ends where its message will stop. The route of a lost message is dotted.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawArrows(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
   for (const { route } of lossesOf(frame, frame.layout)) along(pen, route).paint('route-lost');
@@ -193,9 +241,12 @@ export function drawLoss(pen) {
   cross(pen, 3).paint('sign-light');
 }
 
-/** The marks of the messages that were just lost, or that a crashed node has just missed. They keep
+/**
+ * The marks of the messages that were just lost, or that a crashed node has just missed. They keep
  * clear of each other, and of the tags of a card.
- * @param {Scene} scene @param {CardLayout} layout */
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ */
 export function lossesOf(scene, layout) {
   const { trace, index, now } = scene;
   const { from, to, outcome } = trace.messages;
@@ -218,7 +269,10 @@ export function lossesOf(scene, layout) {
   return marks;
 }
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawLosses(pen, frame) {
   for (const { id, box } of lossesOf(frame, frame.layout))
     pen.group({ x: box.x + LOSS, y: box.y + LOSS, data: { undelivered: id } }, () => drawLoss(pen));

@@ -38,7 +38,10 @@ const SEGMENTS = 48;
 const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawCards(pen, frame) {
   const { boxes, scale } = frame.layout;
   boxes.forEach(({ x, y }, id) => {
@@ -46,7 +49,11 @@ export function drawCards(pen, frame) {
   });
 }
 
-/** @param {Pen} pen @param {CardFrame} frame @param {number} id */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
 function drawCard(pen, frame, id) {
   const height = frame.layout.card.height / frame.layout.scale;
   const card = cardOf(frame, id);
@@ -85,7 +92,12 @@ function drawCard(pen, frame, id) {
   drawClient(pen, frame, id, height);
 }
 
-/** A ring that runs down. @param {Pen} pen @param {number} r @param {number} left 0 to 1 */
+/**
+ * A ring that runs down.
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} left 0 to 1
+ */
 export function drawTimer(pen, r, left) {
   const width = r / 4.5;
   pen.ellipse(0, 0, r).paint('timer-track', { width });
@@ -98,7 +110,12 @@ export function drawTimer(pen, r, left) {
   pen.paint('timer', { width });
 }
 
-/** @param {Pen} pen @param {CardFrame} frame @param {number} id @param {Card} card */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ * @param {Card} card
+ */
 function drawName(pen, { trace, names, layout }, id, { timer }) {
   const name = nodeName(names, id);
   const isShort = name.length <= NAME_MAX;
@@ -113,7 +130,11 @@ function drawName(pen, { trace, names, layout }, id, { timer }) {
   });
 }
 
-/** @param {Pen} pen @param {string} text @param {string} plate its style */
+/**
+ * @param {Pen} pen
+ * @param {string} text
+ * @param {string} plate its style
+ */
 function drawRole(pen, text, plate, ink = 'entry-text') {
   const box = { x: BESIDE.x, y: PADDING - 1, width: WIDTH - PADDING - BESIDE.x, height: LINE };
   roundedRect(pen, box, 6).paint(plate);
@@ -121,7 +142,10 @@ function drawRole(pen, text, plate, ink = 'entry-text') {
   pen.text(fitted(text, box.width, 12, 700), center, box.y + 14, ink, { size: 12.5 });
 }
 
-/** @param {Pen} pen @param {Card} card */
+/**
+ * @param {Pen} pen
+ * @param {Card} card
+ */
 function drawRoleOf(pen, { role, isLeader, standsOut, hue }) {
   if (isLeader) {
     drawRole(pen, role, `plate.${hue}`);
@@ -130,8 +154,12 @@ function drawRoleOf(pen, { role, isLeader, standsOut, hue }) {
   else drawRole(pen, role, 'ground', 'card-role');
 }
 
-/** The role takes the first line.
- * @param {Pen} pen @param {CardFrame} frame @param {Card} card */
+/**
+ * The role takes the first line.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ */
 function drawLines(pen, { trace, layout }, { lines, hue }) {
   const first = Number(formatOf(trace).hasRole);
   lines.slice(0, layout.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
@@ -157,7 +185,12 @@ function drawLines(pen, { trace, layout }, { lines, hue }) {
   });
 }
 
-/** @param {Pen} pen @param {Box} box @param {LogEntry} entry @param {boolean} isCommitted */
+/**
+ * @param {Pen} pen
+ * @param {Box} box
+ * @param {LogEntry} entry
+ * @param {boolean} isCommitted
+ */
 export function drawEntry(pen, box, entry, isCommitted) {
   const [hue, size] = [hueOf(entry.epoch), box.height / 2 + 1];
   roundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
@@ -167,8 +200,12 @@ export function drawEntry(pen, box, entry, isCommitted) {
     pen.text(text, box.x + box.width / 2, box.y + box.height / 2 + 0.36 * size, style, { size });
 }
 
-/** Of a long log the end is shown, after the number of earlier entries.
- * @param {Pen} pen @param {CardFrame} frame @param {Card} card */
+/**
+ * Of a long log the end is shown, after the number of earlier entries.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ */
 function drawLog(pen, { trace }, { log, committed }) {
   const { entryLength } = formatOf(trace);
   const cells = entryLength <= 3 ? 4 : 3;
@@ -187,7 +224,10 @@ function drawLog(pen, { trace }, { log, committed }) {
   }
 }
 
-/** @param {Pen} pen @param {Card} card */
+/**
+ * @param {Pen} pen
+ * @param {Card} card
+ */
 function drawValue(pen, { value, hasDecided }) {
   const box = { x: 0, y: 0, width: INNER, height: FOOT };
   if (value === null) return;
@@ -201,18 +241,28 @@ function drawValue(pen, { value, hasDecided }) {
   if (hasDecided) pen.group({ x: INNER - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
-/** @param {CardFrame} frame @param {number} event of a request */
+/**
+ * @param {CardFrame} frame
+ * @param {number} event of a request
+ */
 const commandIn = ({ index }, event) =>
   index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
 
-/** @param {Scene} scene @param {number} id
- * @returns the last request to a node of a replicated log */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns the last request to a node of a replicated log
+ */
 const requestTo = ({ trace, index, now }, id) =>
   isReplicatedLog(trace) &&
   index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
 
-/** The tags on the lower edges of cards: commands of clients, and decisions.
- * @param {Scene} scene @param {CardLayout} layout @returns {Box[]} */
+/**
+ * The tags on the lower edges of cards: commands of clients, and decisions.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @returns {Box[]}
+ */
 export function lowerTags(scene, { boxes, scale }) {
   const { hasFoot } = formatOf(scene.trace);
   return boxes
@@ -222,9 +272,13 @@ export function lowerTags(scene, { boxes, scale }) {
     .map((box) => ({ ...box, y: box.y + box.height, height: 11 * scale }));
 }
 
-/** A tag on the lower edge tells what became of the last command that a client sent to the node.
- * @param {Pen} pen @param {CardFrame} frame @param {number} id @param {number} height of the
- *   card */
+/**
+ * A tag on the lower edge tells what became of the last command that a client sent to the node.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ * @param {number} height of the card
+ */
 function drawClient(pen, frame, id, height) {
   const request = requestTo(frame, id);
   if (!request) return;
@@ -239,8 +293,12 @@ function drawClient(pen, frame, id, height) {
   });
 }
 
-/** A tag on the upper edge tells of a request, an early timer or a restart.
- * @param {Pen} pen @param {CardFrame} frame @param {number} id */
+/**
+ * A tag on the upper edge tells of a request, an early timer or a restart.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
 function drawEvent(pen, frame, id) {
   const { trace, index, now } = frame;
   const since = now - EVENT_MS * playbackSpeedAt(trace, now);

@@ -14,8 +14,10 @@ import { withTags } from './layout.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** The border round `ids` of a group is the outline of some convex polygons.
- * @typedef {{group: number[], ids: number[], polygons: Point[][], label?: Box}} Border */
+/**
+ * The border round `ids` of a group is the outline of some convex polygons.
+ * @typedef {{group: number[], ids: number[], polygons: Point[][], label?: Box}} Border
+ */
 
 /** The space between a card and the border at scale 1. */
 const MARGIN = 14;
@@ -26,11 +28,19 @@ const TEXT_SIZE = 12;
 /** The radius of the mark of a lost message. */
 export const LOSS = 7.5;
 
-/** Positive if the way from `a` over `b` to `c` turns right.
- * @param {Point} a @param {Point} b @param {Point} c */
+/**
+ * Positive if the way from `a` over `b` to `c` turns right.
+ * @param {Point} a
+ * @param {Point} b
+ * @param {Point} c
+ */
 const turn = (a, b, c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
-/** Andrew's monotone chain. @param {Point[]} points @returns {Point[]} clockwise */
+/**
+ * Andrew's monotone chain.
+ * @param {Point[]} points
+ * @returns {Point[]} clockwise
+ */
 function convexHull(points) {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   return [sorted, sorted.toReversed()].flatMap((all) => {
@@ -45,11 +55,17 @@ function convexHull(points) {
   });
 }
 
-/** @param {Point[][]} polygons convex and clockwise @param {Point} point */
+/**
+ * @param {Point[][]} polygons convex and clockwise
+ * @param {Point} point
+ */
 const isInside = (polygons, point) =>
   polygons.some((all) => all.every((one, i) => turn(one, all[(i + 1) % all.length], point) >= 0));
 
-/** @param {Point[]} polygon @returns {Point[]} its corners, and points on its edges */
+/**
+ * @param {Point[]} polygon
+ * @returns {Point[]} its corners, and points on its edges
+ */
 const pointsOn = (polygon) =>
   polygon.flatMap((a, i) => {
     const b = polygon[(i + 1) % polygon.length];
@@ -60,7 +76,11 @@ const pointsOn = (polygon) =>
     }));
   });
 
-/** Points on the rounded corners of a larger box. @param {Box} box @param {number} margin */
+/**
+ * Points on the rounded corners of a larger box.
+ * @param {Box} box
+ * @param {number} margin
+ */
 const cornersOf = ({ x, y, width, height }, margin) =>
   Array.from({ length: 20 }, (_, i) => {
     const angle = ((i + 0.5) * Math.PI) / 10;
@@ -74,9 +94,13 @@ const cornersOf = ({ x, y, width, height }, margin) =>
 /** @type {(layout: CardLayout) => Map<string, Border[]>} */
 const bordersIn = memoizeWeak(() => new Map());
 
-/** The border of a group is its convex hull. If that would touch another card, bands join the cards
+/**
+ * The border of a group is its convex hull. If that would touch another card, bands join the cards
  * of the group. If these would too, each card gets its own border.
- * @param {number[]} group @param {CardLayout} layout @returns {Border[]} */
+ * @param {number[]} group
+ * @param {CardLayout} layout
+ * @returns {Border[]}
+ */
 function bordersOf(group, { boxes, nodes, scale }) {
   const round = (/** @type {number[]} */ ids) =>
     convexHull(ids.flatMap((id) => cornersOf(boxes[id], MARGIN * scale)));
@@ -95,7 +119,12 @@ function bordersOf(group, { boxes, nodes, scale }) {
   return [{ group, ids: group, polygons: [...own.map(({ polygons }) => polygons[0]), ...bands] }];
 }
 
-/** @param {Scene} scene @param {CardLayout} layout @param {number} tick @returns {Border[]} */
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} tick
+ * @returns {Border[]}
+ */
 function bordersAt({ index }, layout, tick) {
   const groups = index.faults.groups(tick).slice(1);
   const key = groups.join(' ');
@@ -106,7 +135,9 @@ function bordersAt({ index }, layout, tick) {
 
 /**
  * A message that is sent over a cut link stops at the border, or else in the middle.
- * @param {Scene} scene @param {CardLayout} layout @param {number} id
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
  * @returns {number} the share of its route that it travels
  */
 export function reachOf(scene, layout, id) {
@@ -130,8 +161,11 @@ export function reachOf(scene, layout, id) {
   return step / STEPS;
 }
 
-/** The background covers the inner half of the lines, and all lines inside the border.
- * @param {Pen} pen @param {CardFrame} frame */
+/**
+ * The background covers the inner half of the lines, and all lines inside the border.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawBorders(pen, frame) {
   for (const { ids, polygons } of bordersAt(frame, frame.layout, frame.now)) {
     pen.group({ data: { partition: ids.join(' ') } }, () => {
@@ -146,8 +180,13 @@ export function drawBorders(pen, frame) {
   }
 }
 
-/** The position on a border that covers the least of the cards, and then of the routes.
- * @param {Border} border @param {Size} label @param {CardLayout} layout @param {Box[]} taken */
+/**
+ * The position on a border that covers the least of the cards, and then of the routes.
+ * @param {Border} border
+ * @param {Size} label
+ * @param {CardLayout} layout
+ * @param {Box[]} taken
+ */
 function placeLabel({ polygons }, { width, height }, layout, taken) {
   const { size, nodes, boxes, route } = layout;
   const routes = [...nodes.keys()]
@@ -181,7 +220,11 @@ function placeLabel({ polygons }, { width, height }, layout, taken) {
   return best.box;
 }
 
-/** @param {Scene} scene @param {CardLayout} layout @returns {{text: string, box: Box}[]} */
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @returns {{text: string, box: Box}[]}
+ */
 export function borderLabels(scene, layout) {
   const { nodes, scale } = layout;
   return bordersAt(scene, layout, scene.now).map((border, _, all) => {
@@ -197,7 +240,10 @@ export function borderLabels(scene, layout) {
   });
 }
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 export function drawBorderLabels(pen, frame) {
   const size = TEXT_SIZE * frame.layout.scale;
   for (const { text, box } of borderLabels(frame, frame.layout)) {

@@ -40,7 +40,10 @@ const SPOKEN_MAX = 6;
 /** @param {{box: Box}[]} all */
 const boxesOf = (all) => all.map(({ box }) => box);
 
-/** Only for a run whose cards fit. @type {Skin<CardLayout>} */
+/**
+ * Only for a run whose cards fit.
+ * @type {Skin<CardLayout>}
+ */
 export const cards = {
   detailed: false,
   showsFaults: true,
@@ -61,7 +64,10 @@ export const cards = {
   legend,
 };
 
-/** Links that are cut by themselves, and not by a partition. @param {Scene} scene */
+/**
+ * Links that are cut by themselves, and not by a partition.
+ * @param {Scene} scene
+ */
 function singleCuts({ index: { faults }, now }) {
   const groups = faults.groups(now);
   const isInGroup = (/** @type {number[]} */ ends) =>
@@ -69,7 +75,10 @@ function singleCuts({ index: { faults }, now }) {
   return faults.cutLinks(now).filter(isInGroup);
 }
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
 function drawLinks(pen, frame) {
   const { route } = frame.layout;
   const { edges, complete } = frame.trace.header;
@@ -99,7 +108,10 @@ function legend(frame) {
     .map(({ id }) => programKindOf(trace, id));
   const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
-  /** @param {string} id @param {(pen: Pen) => void} draw */
+  /**
+   * @param {string} id
+   * @param {(pen: Pen) => void} draw
+   */
   const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
@@ -138,8 +150,12 @@ function legend(frame) {
   return { entries, captions: [invites && t('stage-invitation')] };
 }
 
-/** What a card shows besides its value, for screen readers.
- * @param {Scene} scene @param {number} id @returns {(string | false)[]} */
+/**
+ * What a card shows besides its value, for screen readers.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {(string | false)[]}
+ */
 export function describeCard(scene, id) {
   const { trace, index, names } = scene;
   const { role, lines, tallies, log, committed } = cardOf(scene, id);

@@ -14,13 +14,19 @@ import { CARD } from './layout.js';
 const INNER = CARD.width - 2 * CARD.padding;
 const SIZE = 11.5;
 
-/** @param {Tally} tally @returns {string} such as "2×A 1×B", or "3" for answers without a value */
+/**
+ * @param {Tally} tally
+ * @returns {string} such as "2×A 1×B", or "3" for answers without a value
+ */
 export function countText({ values, count }) {
   const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
   return values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
 }
 
-/** @param {Tally} tally @returns {string} such as "2×A 1×B, needs 3" */
+/**
+ * @param {Tally} tally
+ * @returns {string} such as "2×A 1×B, needs 3"
+ */
 export function tallyText(tally) {
   const { count, quorum, entry } = tally;
   const counted = countText(tally);
@@ -30,7 +36,11 @@ export function tallyText(tally) {
   return count === 0 ? t('stage-no-answers') : counted;
 }
 
-/** @param {Pen} pen @param {Tally} tally @param {boolean} hasChips */
+/**
+ * @param {Pen} pen
+ * @param {Tally} tally
+ * @param {boolean} hasChips
+ */
 export function drawTally(pen, tally, hasChips) {
   const { name, answers, count, quorum, entry } = tally;
   const text = tallyText(tally);
@@ -49,9 +59,14 @@ export function drawTally(pen, tally, hasChips) {
   );
 }
 
-/** A chip about an entry of the log looks like that entry.
- * @param {Pen} pen @param {number} node @param {Answer} answer @param {number} width
- * @param {Tally['entry']} [entry] */
+/**
+ * A chip about an entry of the log looks like that entry.
+ * @param {Pen} pen
+ * @param {number} node
+ * @param {Answer} answer
+ * @param {number} width
+ * @param {Tally['entry']} [entry]
+ */
 function drawChip(pen, node, answer, width, entry) {
   const isValue = typeof answer === 'string';
   const sign = isValue ? valueStyle(answer).letter : answer === false ? '×' : '';

@@ -20,8 +20,12 @@ const DRAG_MIN = 5;
 /** The radius of the brush, as a share of the field's side. */
 const BRUSH_RADIUS = 0.04;
 
-/** The nodes under a brush that moves in a straight line.
- * @param {ReturnType<typeof field.layOut>} layout @param {Point} from @param {Point} to */
+/**
+ * The nodes under a brush that moves in a straight line.
+ * @param {ReturnType<typeof field.layOut>} layout
+ * @param {Point} from
+ * @param {Point} to
+ */
 export function nodesUnder({ nodes, r, square }, from, to) {
   const radius = Math.max(r, BRUSH_RADIUS * square.width);
   const [dx, dy] = [to.x - from.x, to.y - from.y];
@@ -32,13 +36,18 @@ export function nodesUnder({ nodes, r, square }, from, to) {
   });
 }
 
-/** @param {Host} host of the toolbar, which is inside the stage
- * @param {(edited: EditedRun) => void} open @returns {(run: Run) => unknown} renders it */
+/**
+ * @param {Host} host of the toolbar, which is inside the stage
+ * @param {(edited: EditedRun) => void} open
+ * @returns {(run: Run) => unknown} renders it
+ */
 export function createBrush({ el, store, update, signal }, open) {
   /** The number of the value that is painted. */
   let chosen = 0;
-  /** From the press of a pointer until the click that follows its release.
-   * @type {{ layout: ReturnType<typeof field.layOut>, last: Point, nodes: Set<number> } | null} */
+  /**
+   * From the press of a pointer until the click that follows its release.
+   * @type {{ layout: ReturnType<typeof field.layOut>, last: Point, nodes: Set<number> } | null}
+   */
   let drag = null;
   const valueOf = (/** @type {Run} */ { trace }) => valueNames(trace.header)[chosen] ?? 'a';
 

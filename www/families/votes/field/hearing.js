@@ -28,7 +28,9 @@ const RADIUS = { least: 6, most: 19 };
 /**
  * The last vote that a node has from each neighbour. A run without messages has only the values of
  * the neighbours, and not what a faulty one says: then `value` is null.
- * @param {Run} run @param {number} tick @param {number} node
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
  * @returns {{ from: number, value: number | null }[]}
  */
 export function heardBy(run, tick, node) {
@@ -44,7 +46,11 @@ export function heardBy(run, tick, node) {
   }));
 }
 
-/** @param {Run} run @param {number} tick @param {number} node */
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
 export function hearingText(run, tick, node) {
   const { header } = run.trace;
   const values = heardBy(run, tick, node).map(({ value }) => value);
@@ -57,8 +63,12 @@ export function hearingText(run, tick, node) {
   return t('field-hears', { votes: parts.join(', ') || t('neighbours-nothing') });
 }
 
-/** On a grid, each neighbour stands on its side. @param {Pen} pen @param {FieldFrame} frame
- * @param {number} node */
+/**
+ * On a grid, each neighbour stands on its side.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ * @param {number} node
+ */
 export function drawHearing(pen, { run, trace: { header }, index, now, layout }, node) {
   const { hearing: box, nodes } = layout;
   const nameOf = (/** @type {number | null} */ value) => valueName(header, value) ?? 'u';
@@ -76,7 +86,11 @@ export function drawHearing(pen, { run, trace: { header }, index, now, layout },
   });
   if (!isDrawn) return;
   const center = { x: box.x + box.width / 2, y: box.y + TITLE_HEIGHT + side / 2 };
-  /** @param {number} id @param {number | null} value @param {typeof center} at */
+  /**
+   * @param {number} id
+   * @param {number | null} value
+   * @param {typeof center} at
+   */
   function drawNode(id, value, { x, y }) {
     if (!index.faults.faulty(now, id)) return drawVote(pen, nameOf(value), x, y, r);
     pen.ellipse(x, y, r).paint('disc-faulty');

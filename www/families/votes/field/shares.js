@@ -43,8 +43,12 @@ export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   });
 });
 
-/** The rounds up to the last one that is over. @param {Pen} pen @param {Scene} scene
- * @param {Box} box */
+/**
+ * The rounds up to the last one that is over.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Box} box
+ */
 export function drawShares(pen, { run, trace, index, now }, box) {
   const census = censusOf(run);
   const round = index.votes.roundAt(now);
@@ -58,7 +62,11 @@ export function drawShares(pen, { run, trace, index, now }, box) {
   const height = box.height - TITLE_HEIGHT - AXIS_HEIGHT;
   const bottom = box.y + TITLE_HEIGHT + height;
   const right = box.x + box.width;
-  /** The upper edge of the band of a value. @param {number[]} counts @param {number} value */
+  /**
+   * The upper edge of the band of a value.
+   * @param {number[]} counts
+   * @param {number} value
+   */
   const edge = (counts, value) => bottom - (height * sum(counts.slice(0, value + 1))) / total;
   const bands = [...valueNames(trace.header).entries()].reverse();
   for (const [value, name] of bands) {

@@ -60,7 +60,10 @@ export const field = {
   },
 };
 
-/** Two panels in a box, beside each other or one above the other. @param {Box} box */
+/**
+ * Two panels in a box, beside each other or one above the other.
+ * @param {Box} box
+ */
 function halves({ x, y, width, height }) {
   const isWide = width > height;
   const size = {
@@ -73,8 +76,11 @@ function halves({ x, y, width, height }) {
   return { shares: { x, y, ...size }, hearing: { ...second, ...size } };
 }
 
-/** Divides the stage into the largest square for the field, and the panels beside it or under it.
- * @param {Size} size @returns {{ square: Box, shares: Box, hearing: Box }} */
+/**
+ * Divides the stage into the largest square for the field, and the panels beside it or under it.
+ * @param {Size} size
+ * @returns {{ square: Box, shares: Box, hearing: Box }}
+ */
 function divide({ width, height }) {
   const margin = width < NARROW ? MARGIN / 2 : MARGIN;
   const inner = width - 2 * margin;
@@ -89,8 +95,11 @@ function divide({ width, height }) {
   return { square: { x: margin, y: 0, width: side, height: side }, ...halves(rest) };
 }
 
-/** A grid has its own rows. A ring turns at the end of each row, so that neighbours touch.
- * @param {Scene} scene @param {Size} size */
+/**
+ * A grid has its own rows. A ring turns at the end of each row, so that neighbours touch.
+ * @param {Scene} scene
+ * @param {Size} size
+ */
 function layOut({ trace: { header } }, size) {
   const { n, edges, settings } = header;
   const hasLegend = size.height >= LEGEND_FROM;
@@ -126,8 +135,11 @@ function layOut({ trace: { header } }, size) {
   };
 }
 
-/** Equal squares that follow each other in a row are one rectangle. That is several times as fast.
- * @param {Pen} pen @param {FieldFrame} frame */
+/**
+ * Equal squares that follow each other in a row are one rectangle. That is several times as fast.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ */
 function drawRegions(pen, frame) {
   const { trace, index, now } = frame;
   const { nodes, r, columns } = frame.layout;
@@ -153,15 +165,23 @@ function drawRegions(pen, frame) {
   }
 }
 
-/** The starting values that the reader is painting. @param {Pen} pen @param {FieldFrame} frame */
+/**
+ * The starting values that the reader is painting.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ */
 function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
   if (!stroke) return;
   for (const id of stroke.nodes) pen.rect(nodes[id].x - r, nodes[id].y - r, 2 * r, 2 * r);
   pen.paint(`cell.${stroke.value}`);
 }
 
-/** A frame around the node that is explained, and its neighbours on a grid.
- * @param {Pen} pen @param {FieldFrame} frame @param {number} node */
+/**
+ * A frame around the node that is explained, and its neighbours on a grid.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ * @param {number} node
+ */
 function drawFocus(pen, { layout: { nodes, r } }, node) {
   const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
   pen.rect(nodes[node].x - half, nodes[node].y - half, 2 * half, 2 * half).paint('field-focus');

@@ -78,13 +78,20 @@ export const neighbours = {
   },
 };
 
-/** What a node hears, for screen readers. @param {Scene} scene @param {number} node */
+/**
+ * What a node hears, for screen readers.
+ * @param {Scene} scene
+ * @param {number} node
+ */
 export function describeTurn(scene, node) {
   const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
   return turn ? sentenceOf(scene, { node, turn }) : '';
 }
 
-/** @param {Scene} scene @param {Size} size */
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
 function layOut(scene, size) {
   const hasLegend = size.height >= LEGEND_FROM;
   const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
@@ -105,14 +112,24 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   return { focus, bubble: focus && frame.layout.lines === 0 ? bubbleOf(frame, focus) : null };
 });
 
-/** Where all hear all, the arrows would say nothing. @param {Scene} scene */
+/**
+ * Where all hear all, the arrows would say nothing.
+ * @param {Scene} scene
+ */
 const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
 
-/** Whether the nodes are taking turns now. @param {Scene} scene */
+/**
+ * Whether the nodes are taking turns now.
+ * @param {Scene} scene
+ */
 const isInTurn = ({ trace: { header }, now }) =>
   header.settings.update === 'in_place' && now < header.ticks;
 
-/** Whether a node follows the rule now. @param {Scene} scene @param {number} node */
+/**
+ * Whether a node follows the rule now.
+ * @param {Scene} scene
+ * @param {number} node
+ */
 function isVoting(scene, node) {
   const { decidedIn, roundAt } = scene.index.votes;
   const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.now) - 1;
@@ -123,7 +140,8 @@ function isVoting(scene, node) {
 /**
  * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one
  * that changes in this round, or else the one that hears most other values.
- * @param {Scene} scene @returns {Focus | null}
+ * @param {Scene} scene
+ * @returns {Focus | null}
  */
 function focusOf(scene) {
   const { run, now, selection, trace } = scene;
@@ -146,10 +164,17 @@ function focusOf(scene) {
   return turn ? { node, turn } : null;
 }
 
-/** @param {Scene} scene @param {number | null} value */
+/**
+ * @param {Scene} scene
+ * @param {number | null} value
+ */
 const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
-/** What a node heard, and what follows. @param {Scene} scene @param {Focus} focus */
+/**
+ * What a node heard, and what follows.
+ * @param {Scene} scene
+ * @param {Focus} focus
+ */
 function textsOf(scene, { node, turn: { round, heard, before, after } }) {
   const { header, messages } = scene.trace;
   const values = heard.map((id) => messages.value[id]);
@@ -173,14 +198,21 @@ function textsOf(scene, { node, turn: { round, heard, before, after } }) {
   };
 }
 
-/** @param {Scene} scene @param {Focus} focus */
+/**
+ * @param {Scene} scene
+ * @param {Focus} focus
+ */
 function sentenceOf(scene, focus) {
   const { heading, votes, result, reason } = textsOf(scene, focus);
   return `${heading} ${votes}${result && `: ${result}`}${reason && ` (${reason})`}`;
 }
 
-/** An arrow from each neighbour, with the value that it sent.
- * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
+/**
+ * An arrow from each neighbour, with the value that it sent.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
 function drawHeard(pen, frame, { node, turn: { heard } }) {
   const { nodes, r } = frame.layout;
   const { from, value } = frame.trace.messages;
@@ -198,9 +230,14 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   }
 }
 
-/** Marks the node, and the neighbours that have changed since they sent. If the reader has selected
+/**
+ * Marks the node, and the neighbours that have changed since they sent. If the reader has selected
  * the node, all others are pale.
- * @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus @param {Box} [bubble] */
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ * @param {Box} [bubble]
+ */
 function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
   const { nodes, r } = frame.layout;
   const { from, value } = frame.trace.messages;
@@ -221,7 +258,11 @@ function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
   }
 }
 
-/** @param {Pen} pen @param {NeighbourFrame} frame @param {Focus} focus */
+/**
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
 function drawCaption(pen, frame, focus) {
   const { heading, votes, result } = textsOf(frame, focus);
   const shorter = [`${heading} ${votes}: ${result}`, `${heading} …: ${result}`];
@@ -232,11 +273,19 @@ function drawCaption(pen, frame, focus) {
   lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
 }
 
-/** Places for a box outside a circle, inside the picture.
- * @param {Point} center @param {number} r @param {Size} box @param {Size} picture
- * @returns {Box[]} */
+/**
+ * Places for a box outside a circle, inside the picture.
+ * @param {Point} center
+ * @param {number} r
+ * @param {Size} box
+ * @param {Size} picture
+ * @returns {Box[]}
+ */
 function boxesAround(center, r, { width, height }, picture) {
-  /** @param {number} start @param {number} room */
+  /**
+   * @param {number} start
+   * @param {number} room
+   */
   const inside = (start, room) => Math.max(4, Math.min(start, room - 4));
   return GAPS.flatMap((gap) =>
     Array.from({ length: DIRECTIONS }, (_, i) => {
@@ -249,8 +298,13 @@ function boxesAround(center, r, { width, height }, picture) {
   );
 }
 
-/** The place around a node that covers least. Its neighbours and their arrows count most.
- * @param {NeighbourFrame} frame @param {Focus} focus @param {Size} size @returns {Box} */
+/**
+ * The place around a node that covers least. Its neighbours and their arrows count most.
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ * @param {Size} size
+ * @returns {Box}
+ */
 function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }, size) {
   const at = nodes[node];
   const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
@@ -273,7 +327,10 @@ function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }
   return boxes[costs.indexOf(Math.min(...costs))];
 }
 
-/** @param {NeighbourFrame} frame @param {Focus} focus */
+/**
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
 function bubbleOf(frame, focus) {
   const { heading, votes, result, reason } = textsOf(frame, focus);
   const values = focus.turn.heard.map((id) => nameOf(frame, frame.trace.messages.value[id])).sort();
@@ -296,7 +353,11 @@ function bubbleOf(frame, focus) {
   };
 }
 
-/** @param {Pen} pen @param {NeighbourFrame} frame @param {ReturnType<typeof bubbleOf>} bubble */
+/**
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {ReturnType<typeof bubbleOf>} bubble
+ */
 function drawBubble(
   pen,
   { layout: { nodes, r } },

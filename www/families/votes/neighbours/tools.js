@@ -18,19 +18,31 @@ import { hasRoundTable, isField } from '../form.js';
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Host } from '../../../ui/view.js' */
 
-/** @param {Run} run @param {Target | null} target @returns {number | null} null for a client too */
+/**
+ * @param {Run} run
+ * @param {Target | null} target
+ * @returns {number | null} null for a client too
+ */
 const nodeIn = ({ trace: { header } }, target) =>
   target?.kind === 'node' && target.id < header.n ? target.id : null;
 
-/** @param {Host} host of the toolbar, which is inside the stage
- * @param {(edited: EditedRun) => void} open @returns {(run: Run) => unknown} renders them */
+/**
+ * @param {Host} host of the toolbar, which is inside the stage
+ * @param {(edited: EditedRun) => void} open
+ * @returns {(run: Run) => unknown} renders them
+ */
 function createTools({ el, store, update, signal }, open) {
-  /** The first end of an edge, while the reader chooses the other one.
-   * @type {{run: Run, node: number} | null} */
+  /**
+   * The first end of an edge, while the reader chooses the other one.
+   * @type {{run: Run, node: number} | null}
+   */
   let start = null;
   const canvas = () => el.parentElement?.querySelector('canvas');
 
-  /** The stage has selected the other end by now. @param {Event} event */
+  /**
+   * The stage has selected the other end by now.
+   * @param {Event} event
+   */
   function finishEdge(event) {
     const key = event instanceof KeyboardEvent ? event.key : 'Enter';
     if (!start || event.target !== canvas() || key !== 'Enter') return;
@@ -74,7 +86,10 @@ function createTools({ el, store, update, signal }, open) {
 
 /** @type {import('../../../store/family.js').FamilyView} */
 export const mount = defineView((host, { commands }) => {
-  /** The change is at the start, so the run is shown from there. @param {EditedRun} edited */
+  /**
+   * The change is at the start, so the run is shown from there.
+   * @param {EditedRun} edited
+   */
   function open(edited) {
     host.store.dispatch({ type: 'seek', now: 0 });
     commands.openEdited(edited);

@@ -11,7 +11,10 @@ const RADIUS_MIN = 4;
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
 
-/** @param {Box} box @returns {Point} */
+/**
+ * @param {Box} box
+ * @returns {Point}
+ */
 export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
 
 /**
@@ -31,7 +34,9 @@ function radiusFor(nodes, most) {
 
 /**
  * On a circle, on a lattice or by forces. The forces are computed once, for areas of any size.
- * @param {number} n @param {[number, number][]} edges @param {string} topology
+ * @param {number} n
+ * @param {[number, number][]} edges
+ * @param {string} topology
  * @returns {(area: Box) => Arrangement}
  */
 export function byLinks(n, edges, topology) {
@@ -50,7 +55,11 @@ export function byLinks(n, edges, topology) {
   };
 }
 
-/** @param {number} n @param {[number, number][]} edges @returns {Point[]} from -1 to 1 */
+/**
+ * @param {number} n
+ * @param {[number, number][]} edges
+ * @returns {Point[]} from -1 to 1
+ */
 function byForces(n, edges) {
   const circle = Array.from({ length: n }, (_, id) => {
     const angle = (2 * Math.PI * id) / n;
@@ -70,11 +79,18 @@ function byForces(n, edges) {
   return normalize(nodes);
 }
 
-/** The number of columns of a grid is the id of the node under node 0.
- * @param {number} n @param {[number, number][]} edges */
+/**
+ * The number of columns of a grid is the id of the node under node 0.
+ * @param {number} n
+ * @param {[number, number][]} edges
+ */
 export const gridWidth = (n, edges) => edges.find(([one, two]) => one === 0 && two > 1)?.[1] ?? n;
 
-/** @param {number} n @param {[number, number][]} edges @returns {Point[]} row by row */
+/**
+ * @param {number} n
+ * @param {[number, number][]} edges
+ * @returns {Point[]} row by row
+ */
 function lattice(n, edges) {
   const width = gridWidth(n, edges);
   return normalize(
@@ -82,7 +98,10 @@ function lattice(n, edges) {
   );
 }
 
-/** @param {Point[]} points @returns {Point[]} scaled to the whole range */
+/**
+ * @param {Point[]} points
+ * @returns {Point[]} scaled to the whole range
+ */
 function normalize(points) {
   const fit = (/** @type {number[]} */ all) => {
     const [low, high] = [Math.min(...all), Math.max(...all)];

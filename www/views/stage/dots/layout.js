@@ -31,7 +31,8 @@ const DISTANCES = [1.5, 1.15];
 const CLEARANCES = [1.35, 1.15];
 
 /**
- * @param {Scene} scene @param {Size} size
+ * @param {Scene} scene
+ * @param {Size} size
  * @param {object} [options]
  * @param {number} [options.top] the height of the captions
  * @param {boolean} [options.hasTally]
@@ -68,12 +69,18 @@ const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges,
   byLinks(n, edges, settings.graph ?? 'edges'),
 );
 
-/** @param {Point} baseline its middle @param {number} width @returns {Box} of a line of text */
+/**
+ * @param {Point} baseline its middle
+ * @param {number} width
+ * @returns {Box} of a line of text
+ */
 const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
 
 /**
  * A name without a free position is shown only while its node is highlighted.
- * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
+ * @param {Scene} scene
+ * @param {Arrangement} arranged
+ * @param {Box} area
  * @param {NonNullable<Parameters<typeof layOut>[2]>} options
  */
 function layOutNames({ trace, names, hasIds }, arranged, area, { roles, marks }) {
@@ -103,8 +110,12 @@ function layOutNames({ trace, names, hasIds }, arranged, area, { roles, marks })
 
 /**
  * Prefers the outer side, where there are no links. The name must not seem to be another node's.
- * @param {Point} node @param {number} width of its name @param {Arrangement} arranged
- * @param {Box} area @param {Box[]} taken @returns {Point | undefined}
+ * @param {Point} node
+ * @param {number} width of its name
+ * @param {Arrangement} arranged
+ * @param {Box} area
+ * @param {Box[]} taken
+ * @returns {Point | undefined}
  */
 function freePosition(node, width, { nodes, r }, area, taken) {
   const center = centerOf(area);
@@ -118,7 +129,10 @@ function freePosition(node, width, { nodes, r }, area, taken) {
     const box = textBox(at, width);
     return box.x >= 0 && box.x + width <= area.width && !taken.some((other) => overlap(box, other));
   });
-  /** @param {Point} at @param {Point} other */
+  /**
+   * @param {Point} at
+   * @param {Point} other
+   */
   const gap = (at, { x, y }) =>
     Math.hypot(Math.max(0, Math.abs(x - at.x) - width / 2), y - at.y + 4);
   return CLEARANCES.map((times) =>

@@ -16,7 +16,10 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 
 /** The radius of the ring around a faulty node, in radii of its disc. */
 export const RING = 1.24;
-/** How far the letter is below the middle of each shape. @type {Record<string, number>} */
+/**
+ * How far the letter is below the middle of each shape.
+ * @type {Record<string, number>}
+ */
 const BASELINES = { up: 0.52, down: 0.14 };
 
 /**
@@ -27,11 +30,17 @@ const BASELINES = { up: 0.52, down: 0.14 };
  * @property {(scene: Scene, id: number) => string} square its style
  */
 
-/** @param {Scene} scene @param {number} id */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ */
 export const heldBy = ({ trace, index, now }, id) =>
   valueName(trace.header, index.votes.held(now, id));
 
-/** A node shows the value that it holds, and whether it has decided. @type {NodeLook} */
+/**
+ * A node shows the value that it holds, and whether it has decided.
+ * @type {NodeLook}
+ */
 const HOLDING = {
   disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldBy(frame, id)),
   marks(pen, frame, id) {
@@ -41,11 +50,19 @@ const HOLDING = {
   square: (scene, id) => (heldBy(scene, id) ? `cell.${heldBy(scene, id)}` : 'mark'),
 };
 
-/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} [look] */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {NodeLook} [look]
+ */
 export const drawNodes = (pen, frame, look = HOLDING) =>
   (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame, look);
 
-/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} look */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {NodeLook} look
+ */
 function drawDiscs(pen, frame, look) {
   const { nodes, names, r } = frame.layout;
   nodes.forEach(({ x, y }, id) => {
@@ -67,7 +84,11 @@ function drawDiscs(pen, frame, look) {
   });
 }
 
-/** @param {Pen} pen @param {number} r @param {string | null} value */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {string | null} value
+ */
 export function drawDisc(pen, r, value, isSquare = false) {
   if (isSquare) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
   else pen.ellipse(0, 0, r);
@@ -75,10 +96,17 @@ export function drawDisc(pen, r, value, isSquare = false) {
   if (value) drawValue(pen, r, value);
 }
 
-/** @param {Pen} pen @param {number} r of the disc */
+/**
+ * @param {Pen} pen
+ * @param {number} r of the disc
+ */
 export const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
 
-/** @param {Pen} pen @param {number} r @param {string} value */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {string} value
+ */
 function drawValue(pen, r, value) {
   if (literalOf(value)) {
     const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
@@ -94,14 +122,21 @@ function drawValue(pen, r, value) {
     pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'disc-letter', { size });
 }
 
-/** @param {Pen} pen @param {number} r */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ */
 function drawByzantine(pen, r) {
   pen.ellipse(0, 0, r * RING).paint('byzantine-ring', { width: 1 });
   pen.ellipse(0, 0, r).paint('disc-faulty');
   pen.group({ scale: r / 17 }, () => mask(pen));
 }
 
-/** @param {Pen} pen @param {number} r @param {() => void} [body] shows through */
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {() => void} [body] shows through
+ */
 export function drawOffline(pen, r, body) {
   pen.ellipse(0, 0, r).paint('disc-off');
   if (body) pen.group({ opacity: 0.34 }, body);
@@ -109,7 +144,12 @@ export function drawOffline(pen, r, body) {
   pen.paint('strike', { width: Math.max(2, r / 5) });
 }
 
-/** The mark of a decision. @param {Pen} pen @param {number} r @param {number} at both x and y */
+/**
+ * The mark of a decision.
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} at both x and y
+ */
 export function drawCheck(pen, r, at) {
   pen.ellipse(at, at, r).paint('badge', { width: Math.max(0.8, r / 5) });
   pen
@@ -119,10 +159,17 @@ export function drawCheck(pen, r, at) {
     .paint('badge-tick', { width: r / 3.6 });
 }
 
-/** @param {Pen} pen @param {DotFrame} frame @param {NodeLook} look */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {NodeLook} look
+ */
 function drawSquares(pen, frame, look) {
   const { nodes, r } = frame.layout;
-  /** @param {number} id @param {number} half */
+  /**
+   * @param {number} id
+   * @param {number} half
+   */
   const square = (id, half) => pen.rect(nodes[id].x - half, nodes[id].y - half, 2 * half, 2 * half);
   const size = Math.min(13, r * 1.2);
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
@@ -140,7 +187,11 @@ function drawSquares(pen, frame, look) {
   }
 }
 
-/** @param {Scene} scene @param {number} id @param {NodeLook} look */
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @param {NodeLook} look
+ */
 function squareStyle(scene, id, look) {
   if (faultOf(scene, id) === 'byzantine') return 'disc-faulty';
   return isCrashed(scene, id) ? 'mark' : look.square(scene, id);

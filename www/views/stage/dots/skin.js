@@ -46,14 +46,23 @@ export const dots = {
   legend,
 };
 
-/** @param {Scene['trace']} trace @param {number} id @param {string} value */
+/**
+ * @param {Scene['trace']} trace
+ * @param {number} id
+ * @param {string} value
+ */
 const isTag = (trace, id, value) =>
   programKindOf(trace, id) || literalOf(value) || valueFieldOf(trace, id);
 
 /** @param {DotLayout} layout */
 const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
 
-/** @param {Scene} scene @param {DotLayout} layout @param {Message} message @returns {Box} */
+/**
+ * @param {Scene} scene
+ * @param {DotLayout} layout
+ * @param {Message} message
+ * @returns {Box}
+ */
 function messageBox({ trace }, layout, { id, x, y, value }) {
   if (isTag(trace, id, value)) {
     const width = textWidth(messageLabel(trace, id), TEXT_SIZE, 700) + 10;
@@ -64,7 +73,12 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
   return { x: x - 2 * scale, y: y - 27 * scale, width: 35 * scale, height: 20 * scale };
 }
 
-/** @param {Pen} pen @param {DotFrame} frame @param {Message} message @param {Box} box */
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {Message} message
+ * @param {Box} box
+ */
 function drawMessage(pen, frame, message, box) {
   const { id, x, y, value, isLie } = message;
   const center = box.x + box.width / 2;
@@ -78,7 +92,10 @@ function drawMessage(pen, frame, message, box) {
   } else pen.group({ x, y, scale: flagScale(frame.layout) }, () => drawFlag(pen, message));
 }
 
-/** @param {Pen} pen @param {Message} message */
+/**
+ * @param {Pen} pen
+ * @param {Message} message
+ */
 function drawFlag(pen, { value, isLie }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
@@ -87,8 +104,11 @@ function drawFlag(pen, { value, isLie }) {
   if (isLie) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
-/** Who signed a message, beside its flag, where there is space.
- * @param {Pen} pen @param {DotFrame} frame */
+/**
+ * Who signed a message, beside its flag, where there is space.
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ */
 function drawSignatures(pen, { layout, messages, index, names }) {
   const taken = [...dots.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { id, box: figure } of messages) {

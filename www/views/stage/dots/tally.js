@@ -17,7 +17,10 @@ import { sum } from '../scene.js';
 const SHOWN_FROM = { bar: 150, legend: 210 };
 const HEIGHT = { bar: 22, title: 20 };
 
-/** @param {Size} size @param {boolean} hasTally */
+/**
+ * @param {Size} size
+ * @param {boolean} hasTally
+ */
 export function layOutTally(size, hasTally) {
   const height = hasTally ? size.height : 0;
   const hasLegend = height >= SHOWN_FROM.legend;
@@ -32,7 +35,10 @@ export function layOutTally(size, hasTally) {
 /** Sorts 9 before 10. */
 const NATURAL = new Intl.Collator('en', { numeric: true });
 
-/** @param {(string | null)[]} values @returns {[string, number][]} sorted by value */
+/**
+ * @param {(string | null)[]} values
+ * @returns {[string, number][]} sorted by value
+ */
 export function countValues(values) {
   const groups = groupBy(values.filter(Boolean), String);
   const text = (/** @type {string} */ value) => literalOf(value) || value;
@@ -40,14 +46,20 @@ export function countValues(values) {
   return names.map((value) => [value, groups.get(value)?.length ?? 0]);
 }
 
-/** @param {Pick<Scene, 'trace'>} scene @returns {number[]} the nodes that a tally counts */
+/**
+ * @param {Pick<Scene, 'trace'>} scene
+ * @returns {number[]} the nodes that a tally counts
+ */
 export function countedNodes({ trace: { header } }) {
   const faulty = new Set(header.faulty);
   return [...Array(header.n - header.clients).keys()].filter((id) => !faulty.has(id));
 }
 
-/** @param {[string, number][]} counts @param {number} total of which the rest has no value
- * @returns {Segment[]} */
+/**
+ * @param {[string, number][]} counts
+ * @param {number} total of which the rest has no value
+ * @returns {Segment[]}
+ */
 export function segmentsOf(counts, total) {
   const segments = counts.map(([value, count]) => ({
     style: `cell.${value}`,
@@ -60,7 +72,12 @@ export function segmentsOf(counts, total) {
   return count > 0 ? [...segments, none] : segments;
 }
 
-/** @param {Pen} pen @param {Box} box @param {string} title @param {Segment[]} segments */
+/**
+ * @param {Pen} pen
+ * @param {Box} box
+ * @param {string} title
+ * @param {Segment[]} segments
+ */
 export function drawTally(pen, { x, y, width: whole, height }, title, segments) {
   pen.text(title, x, y - 6, 'legend');
   const total = sum(segments.map(({ count }) => count));
