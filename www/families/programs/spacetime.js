@@ -127,7 +127,8 @@ export const spacetime = {
       .filter((tick) => from <= tick && tick <= until)
       .map((tick) => kept(notes, tick, () => noteAt(run, node, tick)));
   },
-  isLeader: ({ trace, index }, now, node) => cardOf({ trace, index, now }, node).isLeader,
+  isLeader: ({ trace, index }, now, node) =>
+    !index.faults.crashed(now, node) && cardOf({ trace, index, now }, node).isLeader,
   formatOf({ trace }) {
     const { epochName, tallies } = formatOf(trace);
     const quorum = Number(fieldHistory(trace).get('quorum')?.[0].json);

@@ -35,6 +35,7 @@ spacetime-failures =
 spacetime-lie = müsste { $held } sagen, sagt { $value }
 spacetime-tally = was ein Knoten gezählt hat, mit seiner Stimme
     .short = gezählt, mit der eigenen
+spacetime-epoch = Nummer von { $epoch }
 spacetime-quorum = genug
 spacetime-round = Runde { $round }
 spacetime-no-messages =

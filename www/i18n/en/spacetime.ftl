@@ -35,6 +35,7 @@ spacetime-failures =
 spacetime-lie = should say { $held }, says { $value }
 spacetime-tally = what a node has counted, with its own vote
     .short = counted, with its own
+spacetime-epoch = number of the { $epoch }
 spacetime-quorum = enough
 spacetime-round = round { $round }
 spacetime-no-messages = So large a run records only the values of the nodes, and no messages.

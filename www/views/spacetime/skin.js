@@ -129,6 +129,7 @@ function legend(frame) {
    */
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
     drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 8));
+  const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const entries = [
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
@@ -140,7 +141,7 @@ function legend(frame) {
       symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
     namesEpochs(run) &&
       epochName !== undefined &&
-      entry(epochName, (pen) => pen.text('1, 2, …', 0, 4, 'label-strong'), { width: 36 }),
+      entry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
   ];
   const window = windowOf(frame);
   const isDrawn = messagesIn(onStage(frame), window) !== null;
