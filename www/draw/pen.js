@@ -38,7 +38,7 @@
 
 /** The widths of characters in the font Inter, as shares of its size, each a little too wide. */
 const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
-/** So many times wider is bold text. */
+/** The width of bold text, relative to regular text. */
 const BOLD = 1.07;
 
 /** The widths of the characters that have occurred. */

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { FluentResource } from '@fluent/bundle';
 
 const I18N = fileURLToPath(new URL('.', import.meta.url));
-/** Each folder in these has sentences of its own. */
+/** The directories whose subfolders each have their own Fluent files. */
 const PARTS = ['../families', '../content/programs'].map((folder) => join(I18N, folder));
 const EXAMPLES = join(I18N, '../content/examples');
 
@@ -22,7 +22,7 @@ const pathsIn = (folder) =>
     .map((name) => join(folder, name));
 
 /**
- * Only in Node.
+ * Lists the Fluent files of a language. It reads the disk, so it runs only in Node.
  * @param {string} language
  * @returns {string[]} the paths of its Fluent files
  */
@@ -48,7 +48,7 @@ function nameOf(tag) {
 }
 
 /**
- * By tag, English first: the language's own name.
+ * The name of each language in that language, by its tag. English comes first.
  * @type {Record<string, string>}
  */
 export const LANGUAGES = Object.fromEntries(

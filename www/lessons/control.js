@@ -270,7 +270,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: store.state().ticks });
   }
   /**
-   * Each opening of a step and each change has its own `settings`.
+   * Whether the step or its settings have changed since `before`. Each change makes new `settings`.
    * @param {LessonState} before
    */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
@@ -364,7 +364,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
      * @param {string} scenario
      */
     watch: (scenario) => showRun(scenario, true),
-    /** This also takes back what the reader did at the nodes. */
+    /** Plays the step's run again, without the faults that the reader has added. */
     playAgain: () =>
       current(store.state().history)?.edit ? showRun(step().scenario, true) : replay(store, step()),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),

@@ -51,7 +51,7 @@ export const SUCCESSORS = new Map([
 ]);
 
 /**
- * In the reader's language, or else in English.
+ * Loads a lesson in the reader's language, or else in English.
  * @param {string} name
  * @returns {Promise<Lesson>}
  */

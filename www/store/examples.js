@@ -27,7 +27,7 @@ export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
 );
 
 /**
- * It is asked at every tick, so it remembers the last answer.
+ * The last result of `exampleOf`, which is called at every tick.
  * @type {{ scenario: string, example?: Example }}
  */
 let known = { scenario: '' };

@@ -24,7 +24,7 @@ export function upperBoundBy(items, key, limit, from, to) {
 }
 
 /**
- * The same for an array of sorted numbers.
+ * Binary search: the index of the first number above `limit`, or `to` if there is none.
  * @param {Numbers} sorted
  * @param {number} limit
  * @param {number} [from]

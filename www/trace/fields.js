@@ -89,7 +89,7 @@ export function dataText(data) {
 }
 
 /**
- * As in Python, but without quotes and spaces, and only the name of a member of an enum.
+ * Data in the notation of Python, without quotes and spaces. Of an enum's member, only its name.
  * @param {Data} data
  */
 export function shortText(data) {

@@ -49,7 +49,7 @@ function make(trace, index, by) {
 }
 
 /**
- * Each round has the same height.
+ * A scale on which each round has the same height.
  * @param {import('./timeline.js').Band[]} bands
  * @param {number} ticks
  */

@@ -36,7 +36,7 @@ export function indexTrace(trace) {
 const EVENTS_AT_ONCE = 20_000;
 
 /**
- * The same in steps, so that the page can react in between if there are many events; a step takes
+ * Builds the index of a trace in slices, so that the page can react in between. A slice takes
  * about 10 ms for 325,000 events.
  * @param {Trace} trace
  * @param {() => Promise<unknown>} pause  lets the page react

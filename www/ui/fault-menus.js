@@ -64,7 +64,7 @@ function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdit
 const note = (text) => html`<p class="small quiet">${text}</p>`;
 
 /**
- * It gets the focus of a button that goes.
+ * A titled group of buttons. It takes the focus when the focused button is removed.
  * @param {string} name
  * @param {string} title
  * @param {unknown} body

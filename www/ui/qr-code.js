@@ -3,7 +3,7 @@
 import { generate } from 'lean-qr';
 import { html, svg } from 'lit';
 
-/** In the code of a longer link, the squares are too small for the camera of a phone. */
+/** The longest link with a QR code. Beyond it, the squares are too small for a phone's camera. */
 export const QR_MAX = 1000;
 /** The white margin, in squares, that the standard asks for. */
 const MARGIN = 4;

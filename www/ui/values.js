@@ -97,7 +97,7 @@ export function countValues(header, values) {
 }
 
 /**
- * The same as an argument of a sentence, such as "A ×3 · B ×2".
+ * How often each value occurs, as an argument of a sentence: "A ×3 · B ×2".
  * @param {Header} header
  * @param {(number | null)[]} values
  */

@@ -14,7 +14,7 @@ import { defineView } from '../ui/view.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /**
- * It is not announced, because it changes all the time.
+ * The progress bar of a check. Screen readers do not announce it: it changes all the time.
  * @param {Check} check
  */
 export const progress = ({ isBusy, message, done }) =>

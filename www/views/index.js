@@ -12,7 +12,7 @@ import * as story from './story/list.js';
 
 /** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
 
-/** From left to right. Each has the name of the view with which it opens. */
+/** The tabs, from left to right. Each has the name of the view with which it opens. */
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
@@ -46,7 +46,7 @@ export function ownDiagram(store) {
 }
 
 /**
- * By their name in links (`?view=name`) and in the id of their title (`view-name`).
+ * The views, by their name in links (`?view=name`) and in the id of their title (`view-name`).
  * @type {Record<string, { tab: string, mount: FamilyView }>}
  */
 export const VIEWS = {

@@ -90,7 +90,7 @@ function joined(all, verdict) {
 }
 
 /**
- * One for each property of a run, and one for each error up to this tick.
+ * The badges: one for each property of a run, and one for each error up to this tick.
  * @param {Run} run
  * @param {number} tick
  * @returns {Badge[]}

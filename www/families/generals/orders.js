@@ -25,7 +25,7 @@ export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
  */
 export const reportOf = ({ report }) => report;
 
-/** By general, the message with the commander's order that it received. */
+/** For each general, the id of the message in which the commander's order reached it. */
 const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
   const { round, to } = trace.messages;
   const orders = byKind(trace)

@@ -120,7 +120,7 @@ function drawEdge(pen, { index }, { level, i, parent, x, y }) {
 }
 
 /**
- * Where every message is a vote, a circle shows its own report.
+ * Draws one circle of the tree. With `rule=flat` it shows its own report, not a majority.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Report} report

@@ -19,7 +19,7 @@ const CAPTIONS_MAX = 2;
 const CAPTION_MAX = 18;
 
 /**
- * Each frame asks for the same messages and notes, so they are kept.
+ * Memoizes `make` under `key`. Each frame asks for the same messages and notes.
  * @template T
  * @param {Map<number, T>} known
  * @param {number} key

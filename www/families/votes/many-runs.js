@@ -7,10 +7,10 @@ import { ROUNDS_MAX } from './controls.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
-/** Without a limit, a run of Ben-Or's algorithm beyond its bound takes a thousand rounds. */
+/** The limit of rounds for Ben-Or in a sweep. With too many faults, a run would take a thousand. */
 const ROUNDS = 100;
 const SIZES = [4, 6, 8, 11, 16, 21];
-/** Of a grid or a ring that is larger than those. */
+/** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /**

@@ -30,8 +30,10 @@ import { turnTicks } from './turns.js';
  */
 /** @typedef {{ node: number, round: number, box: Box }} Cell */
 
-/** In px: the counts, and the note if it is beside or under the table. */
-export const [COUNTS, NOTE] = [84, { width: 190, height: 32 }];
+/** The width of the column of counts, in px. */
+export const COUNTS = 84;
+/** The width of the note beside the table, and its height under the table, in px. */
+export const NOTE = { width: 190, height: 32 };
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds

@@ -9,7 +9,7 @@ import { kindOf } from '../../trace/fields.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
 
-/** How many events this looks back. */
+/** How many events before the playhead are searched for the current step. */
 const REACH = 600;
 /** For this share of the run an important step hides the steps after it. */
 const LASTING = 1 / 250;

@@ -23,7 +23,7 @@ import { formatOf } from './scene.js';
 
 /** A usual message takes at least this length, in px, and this share of the stage. */
 const FLIGHT_MIN = { length: 36, share: 1 / 14 };
-/** From how many messages the usual one is found. */
+/** The median time of flight is taken from this many messages. */
 const SAMPLE = 200;
 /** The share of the window that lies before the playhead while the window moves. */
 const PLAYHEAD_AT = 0.85;

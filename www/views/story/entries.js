@@ -28,7 +28,7 @@ import { labelOf, reasonText } from '../verdicts.js';
 
 /** How a link names the first violation. */
 const VIOLATION = 'first-wrong-decision';
-/** Of the faults of one kind, so many are told. */
+/** The most faults of one kind that a story tells. */
 const FAULTS_MAX = 6;
 /** Entries of one tick become one, as long as it has at most so many characters. */
 const JOINED_MAX = 150;

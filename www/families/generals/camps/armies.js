@@ -74,8 +74,8 @@ function towardsCity({ x, y }, { city, scale, ring }) {
 }
 
 /**
- * It passes above the tally. From the lowest camp that would lead back into the ring, so this army
- * leaves on the other side.
+ * The path of a retreating army. It passes above the camp's tally. From the lowest camp that would
+ * lead back into the ring, so its army leaves on the other side.
  * @param {Camp} camp
  * @param {Ring} layout
  * @returns {Point[]}
@@ -111,7 +111,7 @@ export function drawMarch(pen, { from, at, scale, value }) {
 }
 
 /**
- * Its word is left out where it would cover the name of a general.
+ * Draws an army. Its label is left out where it would cover the name of a general.
  * @param {Pen} pen
  * @param {Army} one
  * @param {CampFrame['layout']} layout

@@ -67,7 +67,7 @@ function sizeFor({ clientWidth, clientHeight }) {
 
 /** With more arrows, only those of the selection have labels. */
 const LABELS_MAX = 30;
-/** Of a given name in a circle. */
+/** The longest name that is written in a node's circle in place of its id. */
 const LETTERS_MAX = 2;
 
 /**

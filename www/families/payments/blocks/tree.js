@@ -112,7 +112,7 @@ export function treeOf(scene) {
     purchase,
     /** The last block of the longest public chain that somebody extends. */
     best: honest,
-    /** From the most important one on. */
+    /** The heights that must stay visible, the most important first. */
     heights: [top + 1, top, ...pinnedHeights(scene, teams, purchase, lanes.secret === 0)],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>

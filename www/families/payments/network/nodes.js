@@ -55,7 +55,8 @@ function countVersions(scene, ids) {
 }
 
 /**
- * One version; or the number of payments by version; or the height of the chain, and whether it
+ * What a node's disc shows: one version; or the number of payments by version; or the height of the
+ * chain, and whether it
  * ends in another block than most.
  * @param {Scene} scene
  * @param {number} id

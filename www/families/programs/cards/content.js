@@ -133,7 +133,7 @@ function entryNamed(name, fields) {
   return {
     hue: hueOf(epoch),
     isCommitted: index <= Number(fields.get('committed')),
-    /** Its epoch, such as “term 1”, if the node is in a later one. */
+    /** The entry's epoch, such as “term 1”, if the node is in a later one. */
     earlier: epochName && `${epochName} ${epoch}`,
   };
 }
@@ -174,7 +174,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** The fields that get a line, the epoch first. */
     names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
     epochName: others.find((name) => EPOCHS.includes(name)),
-    /** How many of them need space. Lists that appear later, such as those of a leader, do not. */
+    /** How many of `names` need a line. Lists that appear later, such as a leader's, do not. */
     needed: others.filter((name) => first.has(name) || history.get(name)?.[0].json[0] !== '[')
       .length,
     tallies,

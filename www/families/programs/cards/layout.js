@@ -96,7 +96,7 @@ function stretch(points, area, card) {
 }
 
 /**
- * At scale 1.
+ * The height of a card at scale 1.
  * @param {number} lines
  * @param {number} foot the height of all that is below them
  */

@@ -201,7 +201,7 @@ export function drawEntry(pen, box, entry, isCommitted) {
 }
 
 /**
- * Of a long log the end is shown, after the number of earlier entries.
+ * Draws a card's log. Of a long one the end is shown, after the number of earlier entries.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card

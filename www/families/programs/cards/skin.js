@@ -41,7 +41,7 @@ const SPOKEN_MAX = 6;
 const boxesOf = (all) => all.map(({ box }) => box);
 
 /**
- * Only for a run whose cards fit.
+ * The skin with cards. It needs a run and a size for which `layOut` finds room.
  * @type {Skin<CardLayout>}
  */
 export const cards = {

@@ -113,7 +113,7 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
 });
 
 /**
- * Where all hear all, the arrows would say nothing.
+ * Whether arrows show what a node hears. In a complete graph they would say nothing.
  * @param {Scene} scene
  */
 const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
