@@ -19,13 +19,14 @@ pub enum Band {
     Refuse,
 }
 
-/// The most messages of which each is drawn.
+/// The most messages for which the page shows each one.
 const DRAW_MAX: u128 = 5_000;
 /// The most messages that run without asking.
 const RUN_MAX: u128 = 200_000;
 /// The most messages of a run with its trace.
 pub const MESSAGES_MAX: u128 = 1_000_000;
-/// A run is not refused for an estimate below this: it may be smaller, and it ends at its limit.
+/// The greatest estimate of messages for which a run is not refused. The run may send fewer, and
+/// otherwise it ends at its limit of messages.
 const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;
 
 impl Band {
@@ -89,16 +90,16 @@ impl Cost {
         }
     }
 
-    /// If the run is refused: for each key of its size, the greatest value that would run and its
-    /// number of messages. Otherwise nothing.
+    /// If the run is refused: for each parameter with `Role::Size`, such as `n`, its key, the
+    /// greatest value that would run and its number of messages. Otherwise nothing.
     pub fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let refused = self.band() == Band::Refuse;
         if refused { smaller_values(scenario) } else { Vec::new() }
     }
 }
 
-/// The greatest value of each key of the size that would be small enough, all other keys as they
-/// are.
+/// For each parameter with `Role::Size`, the greatest value with which the run is not refused, if
+/// the other parameters stay as they are.
 fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {

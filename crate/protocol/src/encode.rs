@@ -190,7 +190,8 @@ fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
     columns
 }
 
-/// The columns of the changes. Their ticks are always wide: timers may fire after the last event.
+/// The columns of the changes. Their ticks are always f64: timers may fire after the last event,
+/// whose tick decides the width of the other columns.
 fn changes(changes: &Changes) -> Vec<NamedColumn<'_>> {
     let mut columns = vec![
         ("changes", "time", Cells::WideTicks(Borrowed(&changes.time))),
@@ -301,7 +302,7 @@ pub enum Cells<'a> {
     Bytes(Cow<'a, [u8]>),
     /// Written as u16.
     Shorts(Cow<'a, [u16]>),
-    /// Ids of nodes, written as u16. No scenario has more nodes.
+    /// Ids of nodes, written as u16. The ids of every scenario fit into 16 bits.
     Nodes(Cow<'a, [NodeId]>),
     /// Written as u32.
     Numbers(Cow<'a, [u32]>),

@@ -71,7 +71,7 @@ pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION
     Err(_) => panic!("Cargo's versions are numbers"),
 };
 
-/// A protocol. Every scenario that it is asked about is one of its own.
+/// A protocol. Its methods are called only with scenarios that name this protocol.
 pub trait Protocol: Sync {
     /// Its name and all else that is the same for every scenario.
     fn algorithm(&self) -> &'static Algorithm;
@@ -80,8 +80,8 @@ pub trait Protocol: Sync {
     /// them. Nodes have inputs only with `groups::INPUTS`, and lie only with `groups::strategy`.
     fn params(&self) -> Vec<Param>;
 
-    /// Reads its parameters. It reports to `reader` each value that the table allows, but its nodes
-    /// do not.
+    /// Reads its parameters. It reports an error to `reader` for each value that the table of
+    /// parameters allows, but that is invalid for `members`, such as `f >= n`.
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
     /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
@@ -141,8 +141,8 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// The result of a run, computed without an engine. It is faster and equals the engine's result
-    /// in every bit. `None` where that is not possible.
+    /// The result of a run, computed without an engine. It is faster, and equals the engine's
+    /// result except that it has no duration. `None` if the scenario needs the engine.
     fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
         None
     }

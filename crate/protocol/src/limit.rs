@@ -57,7 +57,8 @@ impl Limit {
         if engine.faults().omissions.is_exhausted() {
             return Some(Self::Churn);
         }
-        // A run that has come to rest would go on with the next entry of its schedule.
+        // A run with no events left has reached `until` if the next scheduled entry is not before
+        // it.
         let awaited = engine.faults().next_tick().filter(|_| engine.is_open());
         let next = awaited.unwrap_or(engine.now());
         scenario.until.filter(|&until| next >= until).map(|tick| Self::Until { tick })

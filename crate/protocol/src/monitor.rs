@@ -213,8 +213,9 @@ impl Judgement {
         self
     }
 
-    /// The judgement on a run whose properties must hold for each subject. One is violated if it is
-    /// for any, else open if it is for any, and vacuous only if it is for all.
+    /// The judgement on a run whose properties must hold for each subject. A property gets its
+    /// worst verdict among the subjects in `parts`. From worst to best: violated, open, held,
+    /// vacuous.
     pub fn of_all(properties: Vec<PropertyInfo>, parts: Vec<(SubjectId, Self)>) -> Self {
         let open = properties.into_iter().map(|property| (property.name, Verdict::Open));
         let terminated = parts.iter().all(|(_, part)| part.terminated);
@@ -317,8 +318,8 @@ impl<S> Monitor<S> {
         Self { properties, judgement }
     }
 
-    /// Judges the state at a tick. The last state comes with the end of the run, unless a mere
-    /// limit has stopped it.
+    /// Judges the state at a tick. `end` is `Some` only for the last state, and only if the run
+    /// came to a `RunEnd`, not to a limit of time or messages.
     pub fn observe(&mut self, tick: Tick, state: &S, end: Option<RunEnd>) {
         for (index, Property { info, predicate }) in self.properties.iter().enumerate() {
             if self.judgement.verdicts.0[index].1 == Verdict::Violated {

@@ -190,7 +190,7 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     })
 }
 
-/// The settings that were given, but leave nothing to choose beside another one.
+/// The settings that were given, but have no effect because another setting overrides them.
 fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
     let is_random = matches!(scenario.graph, Graph::Random { .. } | Graph::Regular { .. });

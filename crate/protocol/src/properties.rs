@@ -276,8 +276,8 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// How many correct nodes have each value. No predicate depends on more than which values there
-/// are, so a replay need not look at all nodes after each change.
+/// How many correct nodes have each value. Predicates depend only on the set of values, so a replay
+/// skips the changes that leave this set as it is.
 struct ValueCounts<T>(Vec<(Option<T>, usize)>);
 
 impl<T: Copy + PartialEq> ValueCounts<T> {

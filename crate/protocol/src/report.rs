@@ -90,7 +90,7 @@ pub struct MessageCounts {
     pub sent: u32,
     /// How many arrived; `None` if the trace has no messages.
     pub delivered: Option<u32>,
-    /// How many were lost or cut off; `None` if the trace has no messages.
+    /// How many were not delivered, for any reason; `None` if the trace has no messages.
     pub dropped: Option<u32>,
 }
 
@@ -113,8 +113,8 @@ pub struct NodeReport {
     pub heard: BTreeMap<ValueName, u32>,
 }
 
-/// Reports on a finished run. A node that was Byzantine at any time, or crashed for good, counts as
-/// faulty.
+/// Reports on a finished run. A node that was Byzantine at any time, or is crashed at the end,
+/// counts as faulty.
 pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
     let trace = run.trace();
     let faults = run.faults();

@@ -9,7 +9,8 @@ pub fn scaled(part: u64, whole: u64, scale: u64) -> u64 {
     }
 }
 
-/// A number with these decimal places, or with as many more as it takes to tell it from `ends`.
+/// Formats `number` with `places` decimal places. Uses more if it would otherwise be rounded to one
+/// of `ends`, such as 0 or 100.
 pub fn decimal(number: f64, places: usize, ends: &[f64]) -> String {
     let text = format!("{number:.places$}");
     let misleads = !ends.contains(&number) && text.parse().is_ok_and(|read| ends.contains(&read));

@@ -1,4 +1,5 @@
-//! Runs. The result does not depend on the slices in which a run advances.
+//! Runs of a scenario. A run advances by a budget of events at a time, and its result does not
+//! depend on the budgets.
 
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::limit::Limit;
@@ -147,7 +148,8 @@ pub trait TracedRun {
     fn advance(&mut self, budget: u32) -> bool;
     /// What the monitor has found in the finished run; for a program, also before its end.
     fn judge(&self, scenario: &Scenario) -> Judgement;
-    /// The report on the run. The faulty of `scenario` are those of the whole run.
+    /// The report on the run. `scenario.faulty` includes the nodes that became faulty during the
+    /// run.
     fn report(&self, scenario: &Scenario, judgement: &Judgement) -> ProtocolReport;
     /// The names of the values so far, by number.
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
@@ -179,8 +181,8 @@ pub trait ProtocolRun: TracedRun {
     fn steps(&self) -> u64 {
         0
     }
-    /// Appends the gauges of the node whose program has run last, and names it. `None` if no program
-    /// has run since the last call.
+    /// Appends to the vector the gauges (variables as numbers) of the node whose program has run
+    /// last, and returns the id of that node. `None` if no program has run since the last call.
     fn gauges(&self, _out: &mut Vec<Gauge>) -> Option<NodeId> {
         None
     }

@@ -196,8 +196,8 @@ impl Scenario {
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
 
-    /// The value of a key as it follows from others. Built-in algorithms have a usual fault model,
-    /// but that of a program is never guessed.
+    /// The value of a key as it follows from others. For built-in algorithms `faults` and `timing`
+    /// have defaults. They are never guessed for a program.
     pub fn derived(&self, key: &str) -> Option<String> {
         let is_program = self.has_program();
         self.protocol.derived(self, key).or_else(|| match key {
@@ -305,8 +305,8 @@ impl Scenario {
     }
 }
 
-/// A graph that takes more random draws than this is not examined: it would take longer than the
-/// whole rest of a preview.
+/// The limit on `topology::draws` up to which the connected components of a graph are computed. A
+/// larger graph would take longer than the whole rest of a preview.
 const DRAWS_MAX: u64 = 10_000;
 
 choice! {
@@ -410,8 +410,8 @@ fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
     counted && first.inputs.is_empty() && first.network.regions.is_none()
 }
 
-/// A copy of `first` with another seed. It does not read all settings again, because a sweep does
-/// this for each run.
+/// A copy of `first` with another seed. It does not read all settings again, which would be slow: a
+/// sweep changes the seed for each run.
 fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     let mut again = first.clone();
     if settings.word("faulty").is_some() {
@@ -459,7 +459,8 @@ impl Scenario {
         Adversary::new(faulty, self.strategy.behaviour(self.alphabet()), self.values, self.seed)
     }
 
-    /// The ticks that a node waits for one exchange of messages: the longest delay, and two more.
+    /// The ticks that a node waits for one exchange of messages: twice the network's `delay`, which
+    /// covers any jitter, plus two ticks.
     pub fn slot_ticks(&self) -> Tick {
         2 + 2 * self.network.delay
     }

@@ -1,4 +1,5 @@
-//! How a property is violated, as codes with parameters. Each language has their sentences.
+//! How a property is violated, as codes with parameters. Each language of the user interface has a
+//! sentence for each code.
 
 use crate::monitor::Name;
 use crate::report::{RunError, as_milliseconds};

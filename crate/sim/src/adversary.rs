@@ -25,9 +25,9 @@ pub enum Behaviour {
     Random,
     /// A random value for each key and receiver.
     Equivocate,
-    /// One random value for the whole run.
+    /// One random value for each sender, for the whole run.
     Same,
-    /// As `Same` in phase 1, and as `Random` in later phases.
+    /// As in the exercise of the course (2020): `Same` in phase 1, and `Random` in later phases.
     Course,
     /// The truth, until the node crashes while it sends.
     Crash,

@@ -51,7 +51,7 @@ pub struct Setup {
     pub until: Option<Tick>,
     /// How many rounds have an end that nodes are told about.
     pub rounds: Round,
-    /// The observer, if it ends the run.
+    /// The observer, if the protocol needs one to end the run.
     pub observer: Option<Observer>,
     /// The checker's source of faults.
     pub source: Option<Box<dyn FaultSource>>,
@@ -275,8 +275,8 @@ impl Engine {
         true
     }
 
-    /// Lets the observer look at the values of all nodes. When no message may be sent any more,
-    /// nothing can change, so the observer would draw wrong conclusions.
+    /// Lets the observer look at the values of all nodes. If no message may be sent any more, the
+    /// run ends instead: the observer would take the unchanged values for a fixed point.
     fn observe(&mut self) {
         if !self.open {
             return self.cut();

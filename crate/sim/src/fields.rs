@@ -1,12 +1,12 @@
 //! How a protocol describes its messages and nodes to a recorded run: by kinds and named fields.
-//! Protocols keep their own types, and sweeps never ask for this form.
+//! Protocols keep their own types. Sweeps (many runs without a full trace) need no descriptions.
 
 use serde::Serialize;
 use std::borrow::Cow;
 
 /// The most bytes of one value as JSON.
 const VALUE_BYTES_MAX: usize = 32_000;
-/// Stands for a longer value.
+/// The JSON that replaces a value longer than `VALUE_BYTES_MAX`.
 const TOO_LONG: &str = r#"{"repr":"…"}"#;
 
 /// A kind of message, as its protocol declares it.
@@ -31,7 +31,8 @@ impl MessageKind {
 pub struct Fields {
     /// Each name with its value as JSON.
     pub named: Vec<(Cow<'static, str>, String)>,
-    /// The work that it took to describe them, in bytes and steps. A trace limits the sum.
+    /// The work that it took to describe the fields: their bytes, plus any steps that a protocol
+    /// adds. A trace stops recording fields when their total cost exceeds a limit.
     pub cost: usize,
 }
 

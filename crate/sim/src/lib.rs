@@ -1,5 +1,5 @@
-//! The simulation of nodes that send messages to each other. Nodes ask, the engine acts, and all
-//! events have one total order.
+//! The simulation of nodes that send messages to each other. Nodes request effects, such as
+//! sending, and the engine carries them out. All events have one total order.
 //!
 //! Nothing here depends on a protocol.
 //!
@@ -99,7 +99,7 @@ pub type Tick = u64;
 /// The ticks of a millisecond. Reports and tables have milliseconds.
 pub const MILLISECOND: Tick = 1_000;
 
-/// A share or a probability is a number of millionths. This is 1.
+/// Shares and probabilities are in millionths, so `MILLION` stands for 100 %.
 pub const MILLION: u64 = 1_000_000;
 
 /// The round of a message or a decision, the first being 1; 0 where there is none.

@@ -1,4 +1,4 @@
-//! The key of a message. No other message of the same sender has it.
+//! The key of a message. No other message from the same sender to the same receiver has that key.
 //!
 //! The fault schedule and all random draws about a message use it.
 
@@ -103,7 +103,7 @@ impl Path {
     /// The greatest node id that a path can name.
     pub const HOP_MAX: u16 = 1_023;
 
-    /// The path of a message that `origin` sends of itself.
+    /// The path of a message that starts at `origin` and has not been relayed.
     pub fn from_origin(origin: NodeId) -> Self {
         Self { hops: [0; HOPS_MAX], len: 0 }.then(origin)
     }

@@ -1,8 +1,8 @@
 //! The network: when a message departs and when it arrives. Only faults make it lose one.
 //!
-//! Nodes are equally far apart, or in regions. Those with messengers lie on a circle, so a message
-//! takes as long as the straight line between two nodes. The time of each message varies at random.
-//! It does not depend on its value.
+//! Nodes are equally far apart, or in regions. If messengers carry the messages, the nodes lie on a
+//! circle, and the delay between two nodes is proportional to their distance. The time of each
+//! message varies at random. It does not depend on its value.
 
 mod config;
 
@@ -52,7 +52,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// The network of so many nodes at the start.
+    /// The network of `nodes` nodes at the start of a run.
     pub fn new(config: &NetworkConfig, nodes: u32, seed: u64) -> Self {
         let base_delays = match config.messengers {
             Some(_) => chords(nodes, config.delay),
@@ -79,7 +79,7 @@ impl Network {
         self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
 
-    /// Whether a receiver rejects a message.
+    /// Whether a receiver rejects a message whose value is `says`.
     pub fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
         self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// A message. The adversary sees its key and its value, and may change the value.
 pub trait Message: Clone {
-    /// Its key. No other message of the same sender has it.
+    /// Its key. No other message from the same sender to the same receiver has that key.
     fn key(&self) -> MessageKey;
     /// Its value.
     fn value(&self) -> Value;
@@ -86,7 +86,7 @@ pub struct MessageMeta {
 /// What the engine and the adversary see of a message.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageView {
-    /// Its key. No other message of the same sender has it.
+    /// Its key. No other message from the same sender to the same receiver has that key.
     pub key: MessageKey,
     /// Its value.
     pub value: Value,
@@ -122,14 +122,15 @@ pub trait Node {
     fn set_byzantine(&mut self, _byzantine: bool) {}
 
     /// A message in the name of this node, for the fault schedule. `None` if the protocol has no
-    /// such message, or if nobody could make it up.
+    /// such message, or if the message cannot be forged.
     fn forge(&self, _key: MessageKey, _value: Value, _fields: &str) -> Option<Self::Message> {
         None
     }
 
     /// A twin (Bano et al. 2021): a copy of this node before its start, which believes that its id
-    /// is `role` and its input `input`. Running it must not affect other nodes. `None` if changing
-    /// the values of messages covers all lies.
+    /// is `role` and its input `input`. Running it must not affect other nodes. `None` if the
+    /// protocol needs no twins, because changing the values of messages already gives every
+    /// possible lie.
     fn twin(&self, _role: NodeId, _input: Value) -> Option<Self>
     where
         Self: Sized,
@@ -137,7 +138,8 @@ pub trait Node {
         None
     }
 
-    /// Whether the fault schedule means this timer by `name`. An empty name stands for any timer.
+    /// Whether `name`, as the fault schedule writes it, refers to the given timer. An empty name
+    /// stands for any timer.
     fn has_timer(&self, _timer: Timer, name: &str) -> bool {
         name.is_empty()
     }
@@ -219,7 +221,7 @@ impl NodeEvent {
         Self { value: Some(value), ..self }
     }
 
-    /// Sets the round of the event. A number above `Round::MAX` becomes that.
+    /// Sets the round of the event. It saturates at `Round::MAX`.
     #[must_use]
     pub fn round(self, round: u32) -> Self {
         Self { round: round.min(u32::from(Round::MAX)) as Round, ..self }
@@ -242,13 +244,13 @@ pub enum Effect {
     Wake(Tick, Timer),
     /// Do not wake the node for this timer, however often it was set.
     Cancel(Timer),
-    /// Record that the report of a path is missing.
+    /// Record that the message with this relay path has not arrived, as in OM(m).
     Silence(Path),
     /// Record that the node holds a value from this round on.
     Hold(Value, Round),
     /// Record the result of a coin toss in this round.
     Toss(Value, Round),
-    /// Tell the observer that chance has chosen what the node holds. The trace does not record it.
+    /// Tell the observer that the node's value was chosen at random. The trace does not record it.
     Chance,
     /// Decide on a value in this round.
     Decide(Value, Round),
@@ -338,7 +340,7 @@ impl<M> Context<M> {
         self.effects.push(Effect::Report(event));
     }
 
-    /// Records that the report of a path is missing.
+    /// Records that the message with the relay path `path` has not arrived, as in OM(m).
     pub fn report_silence(&mut self, path: Path) {
         self.effects.push(Effect::Silence(path));
     }
@@ -348,7 +350,7 @@ impl<M> Context<M> {
         self.effects.push(Effect::Hold(value, round));
     }
 
-    /// Tells the observer that chance chooses what the node holds, so the same state may have
+    /// Tells the observer that the node's value is chosen at random, so the same state may have
     /// another successor next time.
     pub fn note_chance(&mut self) {
         self.effects.push(Effect::Chance);

@@ -1,5 +1,5 @@
-//! Omission faults that follow from a rule: random loss, missed messages, and churn. The engine
-//! applies them together with the fault schedule.
+//! Omission faults that are drawn at random, not scheduled: random loss, missed messages, and
+//! churn. The engine applies them together with the fault schedule.
 //!
 //! A node that is offline sends nothing and handles no message. Its state and timers stay.
 
@@ -21,7 +21,7 @@ pub struct Omissions {
     loss: u64,
     miss: u32,
     churn: Option<Churn>,
-    /// When each node next goes offline or comes back, with its draws.
+    /// When each node next goes offline or comes back, with the RNG stream of its churn.
     changes: BTreeMap<(Tick, NodeId), Draws>,
     offline: BTreeSet<NodeId>,
     changed: u32,
@@ -86,7 +86,7 @@ impl Omissions {
         self.changes.first_key_value().map(|(&(tick, _), _)| tick)
     }
 
-    /// Whether the run has ended because there were too many changes.
+    /// Whether the run has ended because nodes went offline or came back too often.
     pub fn is_exhausted(&self) -> bool {
         self.changed > CHANGES_MAX
     }

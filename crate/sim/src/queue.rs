@@ -2,8 +2,8 @@
 //! which they were added.
 //!
 //! The queue consists of hierarchical timing wheels (Varghese and Lauck 1987). A tick has eleven
-//! digits of six bits. An event that is not due yet waits in the list of the first digit in which
-//! its tick differs from the present one.
+//! digits of six bits. An event that is not due yet waits in the wheel of the most significant
+//! digit in which its tick differs from the present tick, in the list for its value of that digit.
 
 use crate::Tick;
 use std::collections::VecDeque;

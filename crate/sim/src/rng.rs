@@ -34,7 +34,7 @@ impl Purpose {
     pub const MISS: Self = Self(12);
     /// The seed of one run of a sweep.
     pub const SWEEP: Self = Self(13);
-    /// Which ids the faulty have.
+    /// Which ids the faulty nodes have.
     pub const FAULTY_IDS: Self = Self(14);
     /// How long a message takes between two regions.
     pub const LATENCY: Self = Self(15);

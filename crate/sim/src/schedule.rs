@@ -9,10 +9,10 @@ use crate::{NodeId, Round, Tick, Value};
 /// An entry of the fault schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScheduleEntry {
-    /// It comes after all other events of this tick. At tick 0 the nodes start only before the
-    /// first entry that needs a running node.
+    /// An action that is applied after all other events of its tick. At tick 0, entries are applied
+    /// before the nodes start, until one of them needs a running node.
     At(Tick, Action),
-    /// It comes whenever one of these messages is sent.
+    /// A fault that is applied whenever a selected message is sent.
     On(Selector, MessageFault),
 }
 
@@ -106,8 +106,8 @@ pub enum Action {
 /// What happens to a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MessageFault {
-    /// Its sender crashes. Of this message and those that directly follow it, only the first one to
-    /// each of these receivers is still sent.
+    /// Its sender crashes during a broadcast: this message and the sends that directly follow it in
+    /// the handler. Each listed receiver still gets its first one of those; nobody else gets any.
     Crash(Vec<NodeId>),
     /// It gets another value, other fields, or both.
     Alter(Option<Value>, Payload),
@@ -136,7 +136,7 @@ impl ScheduleEntry {
         }
     }
 
-    /// The node that it makes crash or change sides.
+    /// The node that the entry crashes, corrupts or restores.
     pub fn makes_faulty(&self) -> Option<NodeId> {
         match self {
             Self::At(_, Action::Corrupt(node) | Action::Restore(node) | Action::Crash(node)) => {

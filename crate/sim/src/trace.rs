@@ -67,7 +67,7 @@ pub struct Trace {
     /// How many messages there are, with those that were withheld.
     numbered: u32,
     tally: Tally,
-    /// Whether each message is recorded or counted by itself.
+    /// Whether an engine adds each message. If `false`, only their total number is known.
     has_messages: bool,
     /// Whether there are subjects and details of messages.
     network_columns: bool,
@@ -77,11 +77,11 @@ pub struct Trace {
     last_path: usize,
     events: Events,
     messages: Messages,
-    /// The events in which a node noticed silence, and the path whose report is missing.
+    /// The index of each `SILENCE` event, with the relay path of the missing message.
     silences: Vec<(u32, Path)>,
     /// The subjects in messages that can contain several, one message after another.
     contents: Vec<(SubjectId, Value)>,
-    /// The messages that are signed, and who signed them, in the order of signing.
+    /// Two columns with one row for each signature, in the order of signing: message and signer.
     signatures: (Vec<u32>, Vec<NodeId>),
     descriptions: Descriptions,
     changes: Changes,
@@ -166,7 +166,7 @@ impl Trace {
         &self.messages
     }
 
-    /// The events in which a node noticed silence, and the path whose report is missing.
+    /// The index of each `SILENCE` event, with the relay path of the missing message.
     pub fn silences(&self) -> &[(u32, Path)] {
         &self.silences
     }
@@ -193,7 +193,7 @@ impl Trace {
         &self.contents
     }
 
-    /// The messages that are signed, and who signed them, in the order of signing.
+    /// Two columns with one row for each signature, in the order of signing: message and signer.
     pub fn signatures(&self) -> (&[u32], &[NodeId]) {
         (&self.signatures.0, &self.signatures.1)
     }
@@ -246,11 +246,11 @@ impl Trace {
 /// The sums of a run.
 #[derive(Clone, Debug)]
 pub struct Tally {
-    /// Messages that entered a queue.
+    /// Messages that were sent. Withheld ones and those of a node to itself do not count.
     pub sent: u32,
-    /// Messages that arrived.
+    /// Messages that their receiver has handled.
     pub delivered: u32,
-    /// Messages lost or cut off.
+    /// Messages that were lost, cut off, refused, missed or rejected.
     pub dropped: u32,
     /// The last round of any message.
     pub rounds: Round,

@@ -177,8 +177,8 @@ impl Engine {
         }
     }
 
-    /// Whether a node may send. It may not if the trace is full, if it is offline, or if the
-    /// run has ended.
+    /// Whether a node may send. It may not if the limit of messages is reached, if it is offline or
+    /// crashed, or if the run has ended.
     pub(super) fn may_send(&mut self, from: NodeId) -> bool {
         if self.open && self.trace.tally().sent >= self.limit {
             self.reached_limit = Some(self.limit);
@@ -256,10 +256,11 @@ impl Engine {
             trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
         let sent = Sent { now, from, to, view, value, cause, contents, signers, slot };
-        let (cause, lost) = match way {
-            Some((_, route)) => (trace.send(&sent, route), route.lost),
-            None => (trace.withhold(&sent), true),
+        let cause = match way {
+            Some((_, route)) => trace.send(&sent, route),
+            None => trace.withhold(&sent),
         };
+        let lost = way.is_none_or(|(_, route)| route.lost);
         Delivery { slot, sequence, cause, step: DeliveryStep::Depart, lost }
     }
 

@@ -19,19 +19,20 @@ pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
 /// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
 pub struct Faults {
-    /// The faults that follow from a rule.
+    /// The faults that are not in the schedule: random loss, missed messages and churn.
     pub omissions: Omissions,
     /// Sorted by [`ScheduleEntry::order`].
     all: Vec<ScheduleEntry>,
     outcomes: Vec<EntryOutcome>,
     /// The index of the next entry with a tick.
     next: usize,
-    /// How many messages there were from a sender to a receiver, if an entry names these two.
+    /// The number of messages so far, by sender and receiver. Only links that an entry names, or
+    /// that `next_message` was called for, are counted.
     counts: BTreeMap<(NodeId, NodeId), u32>,
     /// Delayed messages that have not arrived yet.
     delayed: Vec<u32>,
-    /// The Byzantine nodes at the start, and the nodes that changed sides, with whether they are
-    /// Byzantine now.
+    /// The Byzantine nodes at the start, and the nodes that the schedule has corrupted or restored,
+    /// with whether they are Byzantine now.
     initially_byzantine: Vec<NodeId>,
     toggled: BTreeMap<NodeId, bool>,
     crashed: BTreeMap<NodeId, Crash>,
@@ -52,7 +53,7 @@ pub struct Faults {
 struct Crash {
     /// Whether the schedule has no restart after it.
     permanent: bool,
-    /// Whether it happened at a message. Then all messages before that one still depart.
+    /// Whether the node crashed while sending a message. If so, its earlier messages still depart.
     while_sending: bool,
 }
 
@@ -97,8 +98,8 @@ impl Faults {
         new
     }
 
-    /// Adds entries during the run. Requests stay last within their tick, so the order is the same
-    /// if the other entries are there from the start.
+    /// Adds entries during the run. Requests stay last within their tick. So a replay that has the
+    /// other entries from the start applies all entries in the same order.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
         let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
         self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
@@ -110,8 +111,8 @@ impl Faults {
         }
     }
 
-    /// The id of the next message from `from` to `to`. A link is counted only from the first call
-    /// on, so that must come before its first message.
+    /// The id of the next message from `from` to `to`. The first call for a link starts counting
+    /// its messages, so it must come before the first message on that link.
     pub(super) fn next_message(&mut self, from: NodeId, to: NodeId) -> MessageId {
         MessageId { from, to, count: *self.counts.entry((from, to)).or_default() + 1 }
     }
@@ -152,7 +153,7 @@ impl Faults {
             || (self.counts.contains_key(&(from, to)) && self.all.iter().any(drops_all))
     }
 
-    /// Whether the schedule has made a node change sides.
+    /// Whether the schedule has corrupted or restored a node.
     pub fn has_turned(&self, node: NodeId) -> bool {
         self.toggled.contains_key(&node)
     }
@@ -162,7 +163,7 @@ impl Faults {
         self.has_turned(node) || self.initially_byzantine.binary_search(&node).is_ok()
     }
 
-    /// Whether a node is Byzantine, or an entry has had an effect.
+    /// Whether any node was Byzantine at the start, or any entry has had an effect.
     pub fn any_so_far(&self) -> bool {
         !self.initially_byzantine.is_empty() || self.outcomes.iter().any(Result::is_ok)
     }
@@ -264,12 +265,13 @@ impl Faults {
             || self.partitions.iter().any(separates)
     }
 
-    /// Whether a node that changed sides is a Byzantine node now.
+    /// Whether `node` is Byzantine now; `None` if the schedule has never corrupted or restored it.
     pub(super) fn is_byzantine_now(&self, node: NodeId) -> Option<bool> {
         self.toggled.get(&node).copied()
     }
 
-    /// The nodes that count as faulty if the run ends now: they changed sides or are crashed.
+    /// The nodes that count as faulty if the run ends now: the schedule has corrupted or restored
+    /// them, or they are crashed.
     pub fn made_faulty(&self) -> Vec<NodeId> {
         let nodes: BTreeSet<_> = self.toggled.keys().chain(self.crashed.keys()).copied().collect();
         nodes.into_iter().collect()
@@ -280,7 +282,8 @@ impl Faults {
         self.all.iter().zip(self.outcomes.iter().copied())
     }
 
-    /// Whether the run waits for the decision of a node.
+    /// Whether a node has never been Byzantine and has not crashed permanently. The run waits only
+    /// for the decisions of such nodes.
     pub fn is_correct(&self, node: NodeId) -> bool {
         !self.lies(node) && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
     }
@@ -333,7 +336,8 @@ impl Engine {
         }
     }
 
-    /// A fault without an end disturbs the network only when it begins.
+    /// Records the outcome of the entry at `index` and, if it had an effect, updates the GST. An
+    /// entry without an end counts only the first time that it has an effect.
     fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
         let faults = &mut self.faults;
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
@@ -348,7 +352,7 @@ impl Engine {
         self.trace.fault_on_node(self.now, kind, node, NONE)
     }
 
-    /// `unfinished` is the rest of the handler that the node runs.
+    /// Crashes `node`. If it crashes in a handler, `unfinished` has the effects that are left.
     fn crash(&mut self, node: NodeId, unfinished: Option<Vec<Effect>>) -> Result<u32, Missed> {
         let schedule = &mut self.faults;
         require(!schedule.crashed(node), Missed::Already)?;
@@ -452,7 +456,7 @@ impl Engine {
         Ok(self.node_event(EventKind::HEAL, NONE))
     }
 
-    /// The message bypasses the adversary.
+    /// Sends a forged message in the name of the sender of `key`. The adversary does not change it.
     fn inject(
         &mut self,
         key: MessageKey,
@@ -541,7 +545,8 @@ impl Engine {
             return None;
         }
         let key = self.nodes.view(slot).key;
-        // A message that was not sent does not count, so after a restart another one has its name.
+        // The message at which a node crashes is not counted, so the entry could select another one
+        // after a restart. Each entry therefore crashes the node only once.
         let crashes = |&index: &usize| {
             matches!(schedule.all[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
                 && schedule.outcomes[index].is_err()
@@ -675,8 +680,8 @@ impl Engine {
         }
     }
 
-    /// Removes a message from the delayed ones, and says whether it was one. Without a trace, a
-    /// later message may get its number.
+    /// Removes a message from the delayed ones, and says whether it was one. If the trace does not
+    /// keep all messages, a later message may reuse its number.
     pub(super) fn forget_delay(&mut self, message: u32) -> bool {
         let delayed = &mut self.faults.delayed;
         let before = delayed.len();

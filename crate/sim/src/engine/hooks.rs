@@ -38,8 +38,8 @@ pub struct Twin {
     pub input: Value,
 }
 
-/// Chooses faults while a run goes on. Each entry that it returns must have a later tick, or be on
-/// the message at hand. A restart must come together with its crash.
+/// Chooses faults while a run goes on. Each entry that it returns must have a later tick, or select
+/// the message that is being sent. A restart must come together with its crash.
 pub trait FaultSource: fmt::Debug {
     /// The twins of this run.
     fn twins(&mut self) -> Vec<Twin> {
@@ -121,13 +121,14 @@ impl Engine {
         self.cut();
     }
 
-    /// Ends the run before this tick, in place of any earlier time limit. No round ends after it.
+    /// Ends the run before `tick`, which replaces any previous time limit. No round ends after the
+    /// run is cut off.
     pub fn end_before(&mut self, tick: Tick) {
         self.until = Some(tick);
         self.until_ends_rounds = true;
     }
 
-    /// Nodes are told the end of at most so many further rounds.
+    /// Lets at most `further` more rounds end.
     pub fn limit_rounds(&mut self, further: Round) {
         self.rounds = self.rounds.min(self.ended.saturating_add(further));
     }
@@ -221,7 +222,8 @@ impl Engine {
         }
     }
 
-    /// After a handler of a node, or after an entry of the schedule.
+    /// Calls the hooks after a handler of `node`, or after an entry of the schedule if it is
+    /// `None`.
     #[cold]
     pub(super) fn after_step(&mut self, node: Option<NodeId>) {
         let Some(mut hooks) = self.hooks.take() else { return };
@@ -234,8 +236,9 @@ impl Engine {
         self.hooks = Some(hooks);
     }
 
-    /// Rounds without messages take no time. In a supervised run they wait for a restart or a
-    /// request, which would otherwise come after the last round.
+    /// Whether the end of the next round waits for a scheduled restart, heal or request. Rounds
+    /// without messages take no time, so all of them would otherwise end before that entry. Only a
+    /// run with a supervisor waits.
     pub(super) fn rounds_wait(&self) -> bool {
         self.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
             && self.last_round_end == Some(self.now)

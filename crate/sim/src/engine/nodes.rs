@@ -49,9 +49,9 @@ pub trait AnyNodes: Any {
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
     /// The values that the nodes hold.
     fn held(&self) -> Vec<Option<Value>>;
-    /// The fields of a node's state that readers see.
+    /// The fields of a node's state for the trace; see `Node::state`.
     fn state(&self, id: NodeId) -> Option<Fields>;
-    /// The name of a node's timer, if readers see it.
+    /// The name of a node's timer in the trace; `None` if the timer is not recorded.
     fn timer_name(&self, id: NodeId, timer: Timer) -> Option<String>;
     /// What the engine and the adversary may see of a message.
     fn view(&self, slot: u32) -> MessageView;

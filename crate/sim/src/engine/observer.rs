@@ -3,7 +3,7 @@
 
 use crate::{NodeId, Round, Tick, Value};
 
-/// Stands for no value. No value has this number.
+/// The placeholder for a node that holds no value. No real value has the number 252.
 pub(super) const ABSENT: Value = Value(252);
 
 /// An observer: what it waits for, and what it has seen so far.
@@ -11,7 +11,7 @@ pub(super) const ABSENT: Value = Value(252);
 pub struct Observer {
     /// The honest nodes that count.
     pub honest: Vec<NodeId>,
-    /// The numbers of the values that they hold before the first round.
+    /// The inputs of the nodes in `honest`, each as the number in its `Value`.
     pub start: Vec<u8>,
     /// When the first round is over.
     pub first: Tick,
@@ -23,11 +23,11 @@ pub struct Observer {
     pub until_decided: bool,
     /// How many more rounds the run has after the nodes have converged or decided.
     pub after: Round,
-    /// Whether each round follows from the one before, unless a node has noted chance in it. Then
-    /// a state that occurs twice occurs again and again.
+    /// Whether rounds are deterministic, except those in which a node reports `Effect::Chance`. If
+    /// so, a state that occurs twice is a cycle.
     pub repeats: bool,
-    /// Whether faulty nodes send the same in every round. Then rounds still repeat if more nodes
-    /// become faulty.
+    /// Whether faulty nodes send the same in every round. If so, `repeats` stays true when more
+    /// nodes become Byzantine.
     pub constant_lies: bool,
     /// What it has seen.
     pub observation: Observation,
@@ -42,7 +42,7 @@ pub struct Observation {
     pub unanimous: Option<(Round, Value)>,
     /// The round in which the honest converged or decided.
     pub reached: Option<Round>,
-    /// In how many later rounds they did not hold that value.
+    /// In how many rounds after `unanimous` not all honest nodes held its value.
     pub lost: Round,
     /// The period of a state that repeats without unanimity, and the round since which it does: 0
     /// for the start. A period of 1 is a fixed point, 2 a cycle of two.
@@ -128,7 +128,7 @@ impl Observer {
 }
 
 impl Observation {
-    /// Notes whether the state is that of the last round or the one before.
+    /// Sets `stuck` if `state` equals the state of one or two rounds ago. `start` has the inputs.
     fn notice_repetition(&mut self, state: &[u8], start: &[u8]) {
         for (back, earlier) in self.past.iter().rev().enumerate() {
             if earlier == state && self.stuck.is_none() {

@@ -100,7 +100,7 @@ pub enum Messengers {
     Each,
 }
 
-/// What receivers do with messages that carry data.
+/// How receivers check the signatures and the data of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Validation {
     /// Whether they check signatures, and reject what is changed or invalid.

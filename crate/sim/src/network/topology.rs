@@ -53,8 +53,9 @@ impl GraphBuilder {
     }
 }
 
-/// The graph of `n` nodes. If `client_links` is not 0, a client comes after them, with edges to at
-/// most so many random nodes. With more than one it has at least two, if there are two nodes.
+/// The graph of `n` nodes. If `client_links` is not 0, it also has a client with the id `n` and
+/// with edges to at most `client_links` random nodes. If `client_links` and `n` are both above 1,
+/// the client has at least two edges.
 pub fn neighbours(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbours {
     let mut graph = build(kind, n, seed);
     if client_links > 0 {
@@ -68,7 +69,8 @@ pub fn neighbours(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbo
     graph.neighbours
 }
 
-/// The different nodes that a client draws, ascending: any one, and `count - 1` different ones.
+/// The random nodes that a client is linked to, ascending. `count - 1` are drawn without
+/// replacement, and one more from all nodes. That one may be a duplicate, which is removed.
 pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = (0..n).collect();
     let further = nodes.len().min(count as usize - 1);
@@ -190,8 +192,7 @@ impl Graph {
     }
 }
 
-/// The nodes in groups, each in ascending order. Those of one group can reach one another and
-/// nobody else.
+/// The connected components of the first `n` nodes, each in ascending order.
 pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     let mut seen = vec![false; neighbours.len()];
     // Clients do not send anything on.
@@ -213,7 +214,7 @@ pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     groups
 }
 
-/// About how many random draws the graph takes.
+/// About how many steps it takes to build `graph` with `n` nodes: random draws, or edges.
 pub fn draws(graph: &Graph, n: u32) -> u64 {
     let n = u64::from(n);
     match *graph {

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// The most bytes of all changes, and the bytes of one without its texts.
 const BYTES_MAX: usize = 8_000_000;
 const CHANGE_BYTES: usize = 40;
-/// The most work to describe states, changed or not, and the least work for one.
+/// The limit on the total `Fields::cost` of all states, changed or not, and the fixed cost that
+/// each state adds.
 const COST_MAX: usize = 30_000_000;
 const STATE_COST: usize = 200;
 

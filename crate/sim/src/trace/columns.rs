@@ -22,7 +22,7 @@ pub struct Events {
     pub value: Vec<u8>,
     /// The round, the first being 1; 0 where there is none.
     pub round: Vec<Round>,
-    /// The subject that it is about, or [`NONE`]; empty if no run of the protocol has any.
+    /// The subject that it is about, or [`NONE`]; empty unless the network has inboxes.
     pub subject_id: Vec<u32>,
 }
 
@@ -51,14 +51,14 @@ pub struct Messages {
     pub cause: Vec<u32>,
     /// Its phase within the round.
     pub phase: Vec<u8>,
-    /// Where its path starts in [`super::Trace::hops`]. The path has as many nodes as the round
-    /// says.
+    /// Where its path starts in [`super::Trace::hops`]. If its key is a path, the length is
+    /// `round`.
     pub path: Vec<u32>,
-    /// Details that only networks between nodes have; empty in other runs.
+    /// Further columns; empty unless the network has inboxes.
     pub details: MessageDetails,
 }
 
-/// Details of the messages of a network between nodes, column by column.
+/// Details of the messages of a network with inboxes, column by column.
 #[derive(Debug, Default)]
 pub struct MessageDetails {
     /// The subject that it is about, or [`NONE`].

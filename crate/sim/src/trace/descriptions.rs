@@ -6,7 +6,7 @@ use crate::fields::{Fields, MessageKind};
 
 /// The most bytes of all fields together. Later messages have only their kind.
 const BYTES_MAX: usize = 4_000_000;
-/// The most kinds, and the number of every further one.
+/// The most kinds that are interned. All further kinds share the index `KINDS_MAX`.
 const KINDS_MAX: usize = u8::MAX as usize;
 
 /// The kinds and fields of the messages.

@@ -46,7 +46,7 @@ impl EventKind {
         HANDLE = 11, "handle";
         /// A message reaches a node that has no link to its sender.
         REFUSE = 12, "refuse";
-        /// A receiver is offline when it should handle a message.
+        /// A receiver is offline or crashed when it should handle a message.
         MISS = 13, "miss";
         /// A receiver rejects an invalid message.
         REJECT = 14, "reject";
@@ -108,7 +108,7 @@ pub enum Missed {
     NoValue,
     /// It is so already.
     Already,
-    /// The node has crashed.
+    /// The node has crashed, or is offline.
     Crashed,
 }
 
@@ -127,7 +127,7 @@ pub enum Outcome {
     Pending = 4,
     /// It reached a node that has no link to its sender.
     Refused = 5,
-    /// Its receiver was offline.
+    /// Its receiver was offline or crashed.
     Missed = 6,
     /// Its receiver rejected it as invalid.
     Rejected = 7,

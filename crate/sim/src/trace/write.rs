@@ -111,7 +111,7 @@ impl Trace {
         }
     }
 
-    /// A node notices that the report of a path is missing.
+    /// A node notices that the message with the relay path `path` is missing.
     pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
         let round = path.round();
         let from = path.sender();

@@ -3,11 +3,11 @@
 //! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
 //! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
-//! coin. Protocol B tolerates f Byzantine nodes if n > 5f, protocol A with f crashes if n > 2f. The
-//! course's exercise is a third variant with fixed thresholds.
+//! coin. Protocol B tolerates f Byzantine nodes if n > 5f, and protocol A tolerates f crashes if
+//! n > 2f. The course's exercise is a third variant with fixed thresholds.
 //!
-//! A decision is valid if it is the value that all honest nodes start with, if they start with one.
-//! In protocol A all nodes count, because a node is sincere until it crashes.
+//! Validity: if all honest nodes have the same input, only that value may be decided. In protocol A
+//! the inputs of all nodes count, because a node does not lie before it crashes.
 
 mod node;
 mod params;

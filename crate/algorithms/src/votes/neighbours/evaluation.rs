@@ -24,7 +24,7 @@ use std::ops::Range;
 /// fit into the memory of the page.
 const CHANGES_MAX: u32 = 1_000_000;
 /// The run ends with the round in which this many messages have been sent. That bounds its time.
-/// The largest grid sends fewer in the most rounds.
+/// The largest grid stays below this limit even with the greatest allowed `rounds`.
 const MESSAGES_MAX: u32 = 500_000_000;
 
 /// A vote in progress.
@@ -64,7 +64,7 @@ pub(super) struct VoteEvaluation {
 struct VoterState {
     /// Its index in the order of votes.
     turn: u32,
-    /// How many neighbours it has, and from how many it has heard its own value last.
+    /// How many neighbours it has, and how many of their latest votes equal its own value.
     degree: u32,
     agreeing: u32,
     /// The round in which its value has changed last.
@@ -373,7 +373,7 @@ impl VoteEvaluation {
                 self.note(EventKind::CRASH, from, NOTHING);
             }
         }
-        // Its next votes may differ, unless it has fallen silent. That is for good.
+        // A faulty node may send other values next round. Once it sends nothing, it stays silent.
         if self.sent > sent_before {
             self.due.insert(self.voters[from as usize].turn);
         }

@@ -134,7 +134,7 @@ impl Protocol for MajorityVote {
 }
 
 impl MajorityVote {
-    /// Whether the run of a scenario is evaluated, also where it has a trace.
+    /// Whether `scenario` is computed without the engine even if a trace is asked for.
     fn is_large(&self, scenario: &Scenario) -> bool {
         !self.among_all && scenario.n > SIMULATED_NODES_MAX && scenario.is_reliable()
     }

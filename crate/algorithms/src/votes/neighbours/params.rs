@@ -83,8 +83,9 @@ pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
     UNTIL,
 ];
 
-/// The default of `rounds`. A grid of 64 by 64 needs about 1,000 rounds, and one in a hundred more
-/// than 3,000. Liars often keep a vote from ever settling, so such a run gets fewer.
+/// The default of `rounds`. A grid of 64 by 64 needs about 1,000 rounds, and more than 3,000 in one
+/// run of a hundred. Faulty nodes often keep a vote from converging, so a run with any gets fewer
+/// rounds.
 fn default_rounds(members: &Members) -> Round {
     const SMALL_VOTE: Round = 1_000;
     const LARGE_VOTE: Round = 10_000;

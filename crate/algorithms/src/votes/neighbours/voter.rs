@@ -31,7 +31,7 @@ pub struct Vote {
 }
 
 impl Vote {
-    /// A vote at its place in the protocol.
+    /// A vote for `value` with the round, phase and sender of `step`.
     pub fn new(step: StepKey, value: Value) -> Self {
         Self { step, value }
     }
