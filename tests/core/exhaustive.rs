@@ -220,11 +220,13 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
     let model = "n=2 f=0 faults=crash timing=sync problem=custom";
     for (line, name) in [
         ("me.x = me.now", "me.now"),
-        ("getattr(me, 'n' + 'ow')", "getattr"),
-        ("me.x = str(me)", "str(me)"),
+        ("getattr(me, 'n' + 'ow', 0)", "me.now"),
+        ("me.x = time.time()", "me.now"),
+        ("me.x = str(me)", "vars(me), str(me)"),
+        ("me.x = len(vars(me))", "vars(me), str(me)"),
         ("me.x = random.random()", "random"),
     ] {
-        let program = format!("import random\ndef start(me):\n {line}");
+        let program = format!("import random, time\ndef start(me):\n {line}");
         assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
     }
     let commits = "def start(me): me.log, me.committed = ['x'], 1";
@@ -391,6 +393,15 @@ fn each_reduction_saves_states_and_changes_no_result() {
         report.exhaustive.unwrap().progress.states
     });
     assert!(states[1..].iter().all(|&count| count > states[0]), "{states:?}");
+}
+
+#[test]
+fn the_command_says_that_only_errors_were_judged_if_there_is_no_property() {
+    let program = "def start(me): me.log, me.committed = [me.id], 1";
+    let text = text_of(program, "n=2 f=0 faults=crash timing=sync problem=custom");
+    let answer = command::call(&["check", "--exhaustive", "--runs=2", &text], "");
+    let headline = answer.out.lines().next().unwrap();
+    assert!(headline.starts_with("No run") && headline.ends_with("no property."), "{answer:?}");
 }
 
 #[test]

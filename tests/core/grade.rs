@@ -210,6 +210,28 @@ fn an_error_in_a_property_earns_no_points_and_the_lecturer_is_told() {
     assert_eq!(marks("False, 'why'"), ["ERROR 0/3"; 3]);
 }
 
+/// A call of the invariant takes at least 5,000 steps. It is called after each change of `x`: once
+/// in a run for the first submission, and 100 times for the second. 100 runs may take 20 million.
+#[test]
+fn the_steps_of_properties_have_their_own_budget_whose_end_is_an_error() {
+    let invariant =
+        "def invariant_x(nodes):\n    return sum(i for i in range(5000)) > nodes[0].x\n";
+    let source = with_properties(invariant).replace("runs = 20", "runs = 100");
+    let programs = [
+        "def start(me): me.x = 0",
+        "def start(me): me.x = 0; me.wake_in(1)\n\
+        def wake(me, name):\n me.x += 1\n if me.x < 100: me.wake_in(1)",
+    ];
+    let graded = lines(&grade_by("own-budget", &source, &programs, "json"));
+    let quiet = &cases(&graded[0])[0];
+    assert!(
+        quiet["result"] == "passed" && quiet["steps"].as_u64().unwrap() < 100 * 5_000,
+        "{quiet}"
+    );
+    let Answer { out, err, .. } = grade_by("own-budget", &source, &programs[1..], "table");
+    assert!(out.contains("ERROR") && err.contains("The properties have used up"), "{out}{err}");
+}
+
 #[test]
 fn a_property_also_gets_a_node_that_crashes_at_the_start() {
     let source = with_properties("def invariant_x(nodes):\n    return nodes[2].id == 2\n");

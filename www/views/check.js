@@ -29,9 +29,12 @@ export const resultLine = (isGood, text) =>
 /** @param {CheckReport} report */
 function headline({ result, violation, runs, exhaustive }) {
   const property = violation && titleOfProperty(violation.property);
-  return exhaustive && result !== 'not_found'
-    ? t(`core-exhaustive.${result}`, { property, is_safety_only: `${exhaustive.is_safety_only}` })
-    : t(`core-check.${result}`, { property, runs });
+  if (!exhaustive || result === 'not_found') return t(`core-check.${result}`, { property, runs });
+  return t(`core-exhaustive.${result}`, {
+    property,
+    is_safety_only: `${exhaustive.is_safety_only}`,
+    is_errors_only: `${exhaustive.is_errors_only}`,
+  });
 }
 
 /** The line opens to say what was searched. @param {Check} check */

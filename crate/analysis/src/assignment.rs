@@ -7,6 +7,7 @@ mod table;
 pub use grader::{Grade, GradeResult, Grader};
 
 use crate::check::Checker;
+use bivouac_interpreter::Program;
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::model::with_first_line;
@@ -210,7 +211,7 @@ fn locate_in_properties(
     let lines = if common.is_empty() { 0 } else { common.split('\n').count() };
     let is_common = match error.allowed {
         Allowed::ProgramError { line, .. } => line as usize <= lines,
-        _ => common.contains(&error.got),
+        _ => Program::parse(common).is_ok_and(|common| common.defines(&error.got)),
     };
     if is_common {
         file.get("properties").refuse_code(error, 0)

@@ -91,6 +91,7 @@ pub struct Checker {
     scale: setup::Scale,
     vocabulary: vocabulary::Vocabulary,
     steps: Arc<AtomicU64>,
+    property_steps: Arc<AtomicU64>,
 }
 
 impl Checker {
@@ -102,6 +103,11 @@ impl Checker {
     /// The work of all its runs so far, in steps of a program.
     pub fn steps(&self) -> u64 {
         self.steps.load(Relaxed)
+    }
+
+    /// The steps of the properties in Python in all its runs so far. [`Self::steps`] has none of them.
+    pub fn property_steps(&self) -> u64 {
+        self.property_steps.load(Relaxed)
     }
 
     /// Searches so many runs, in one thread.
@@ -229,6 +235,7 @@ impl Checker {
         let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));
         let messages = u64::from(run.engine().trace().tally().sent);
         self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
+        self.property_steps.fetch_add(run.property_steps(), Relaxed);
         (run, violation)
     }
 

@@ -204,7 +204,7 @@ impl GradedCase<'_> {
 
     /// Whether a property has an error. The lecturer or the student may have caused it.
     fn has_error(&self) -> bool {
-        self.grade.result == GradeResult::PropertyError
+        matches!(self.grade.result, GradeResult::PropertyError | GradeResult::PropertiesTooSlow)
     }
 
     /// Its number and its name.

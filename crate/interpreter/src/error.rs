@@ -96,7 +96,7 @@ pub enum Problem {
     Lookalike {
         /// Its code point, such as `U+00A0`.
         code: String,
-        /// What it looks like: `space`, `quote` or `minus`.
+        /// What it looks like: `space`, `quote`, `minus`, or `invisible` if it has no width.
         like: String,
     },
     /// The line is indented differently from those above it.
@@ -352,6 +352,21 @@ pub enum Problem {
         /// Its name.
         name: String,
         /// What it returns.
+        found: String,
+    },
+    /// A property reads a field of a node that cannot be copied.
+    NotCopyable {
+        /// The field.
+        name: String,
+    },
+    /// A property reads a global variable or a class attribute that a handler has changed.
+    ChangedByHandler {
+        /// The variable, or the class and its attribute.
+        name: String,
+    },
+    /// A property compares objects by their identity, which a copy does not keep.
+    CopyIdentity {
+        /// Their type.
         found: String,
     },
     /// The scenario forbids something.

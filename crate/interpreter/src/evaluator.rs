@@ -8,6 +8,7 @@ mod classes;
 mod collections;
 mod compare;
 mod convert;
+mod copies;
 mod exceptions;
 mod expressions;
 mod format;
@@ -21,6 +22,7 @@ mod repr;
 mod strings;
 mod transfer;
 
+pub(crate) use copies::Copies;
 pub(crate) use repr::{float_repr, str_repr};
 
 use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statement, StatementKind};
@@ -45,6 +47,8 @@ pub(crate) struct Evaluator<'a> {
     pub(crate) output: String,
     pub(crate) me: Handle,
     pub(crate) host: &'a mut dyn Host,
+    /// What it has of the nodes, if it runs a property.
+    pub(crate) copies: Option<&'a mut Copies>,
     pub(crate) budget: &'a Budget,
     /// How many bytes of the heap the budget has counted.
     pub(crate) counted: u64,

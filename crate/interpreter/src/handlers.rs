@@ -43,7 +43,7 @@ impl Program {
         for definition in &program.definitions {
             let problem = match handler_of(definition) {
                 Some(handler) => program.check_signature(definition, handler),
-                None => program.check_name(definition, handlers, rare, text),
+                None => program.check_name(definition, handlers, rare),
             };
             if let Some(problem) = problem {
                 return Err(Error::new(definition.location, problem));
@@ -134,21 +134,15 @@ impl Program {
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
-    /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
-    /// in a comment counts, because readers take out lines to see what they are for.
+    /// A function that nobody calls is a mistake if it looks like a handler that is missing.
     fn check_name(
         &self,
         found: &Definition,
         handlers: &[Handler],
         rare: &[Handler],
-        text: &str,
     ) -> Option<Problem> {
         let (name, function) = (&found.name, &self.functions[found.function?]);
-        if !function.decorators.is_empty() {
-            return None;
-        }
-        let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
-        if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
+        if !function.decorators.is_empty() || self.used.contains(name) {
             return None;
         }
         let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));

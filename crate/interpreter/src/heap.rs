@@ -6,8 +6,10 @@
 mod dict;
 mod encoding;
 mod gauges;
+mod guard;
 
 pub(crate) use dict::{Dict, Key};
+pub(crate) use encoding::Encoder;
 pub use encoding::{Distinctions, Revealed};
 pub use gauges::Gauge;
 
@@ -172,22 +174,7 @@ pub(crate) struct Heap {
     pub(crate) revealed: Revealed,
     /// Whether closing one of the generators may run code.
     pub(crate) has_cleanup: bool,
-    /// The objects that must not change unnoticed, until one of them does.
-    guard: Option<Guard>,
-}
-
-/// The objects that a heap had at some moment.
-#[derive(Clone, Debug)]
-struct Guard {
-    count: usize,
-    /// The indices below `count` at which the heap had no object, in descending order.
-    free: Vec<u32>,
-}
-
-impl Guard {
-    fn covers(&self, index: usize) -> bool {
-        index < self.count && self.free.binary_search_by(|&it| index.cmp(&(it as usize))).is_err()
-    }
+    guard: guard::Guard,
 }
 
 /// How many bytes may be allocated before a collection.
@@ -240,18 +227,8 @@ impl Heap {
 
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
         assert!(!self.is_frozen(handle), "the library does not change");
-        self.guard.take_if(|guard| guard.covers(handle.index()));
+        self.guard.touch(handle);
         &mut self.objects[handle.index()]
-    }
-
-    /// Begins to notice changes of the objects that exist now.
-    pub(crate) fn guard(&mut self) {
-        self.guard = Some(Guard { count: self.objects.len(), free: self.free.clone() });
-    }
-
-    /// Ends that, and says whether none of them has changed.
-    pub(crate) fn end_guard(&mut self) -> bool {
-        self.guard.take().is_some()
     }
 
     /// Counts bytes that were added to an object.
@@ -301,6 +278,7 @@ impl Heap {
                 trace(object, &mut open);
             }
         }
+        self.guard.retain(&marked);
         self.objects.truncate(marked.iter().rposition(|&is| is).map_or(0, |last| last + 1));
         self.objects.shrink_to(2 * self.objects.len());
         self.free = Vec::new();

@@ -2,6 +2,8 @@
 
 use crate::data::{Arguments, Data};
 use crate::error::{Problem, unsupported};
+use crate::machine::FieldCopy;
+use std::rc::Rc;
 
 /// Provides the functions of `me`, such as `me.send(1, "a")`.
 pub trait Host {
@@ -40,6 +42,21 @@ pub trait Host {
     /// What is wrong with the value.
     fn set(&mut self, _field: &str, _value: &Data) -> Result<(), Problem> {
         Ok(())
+    }
+
+    /// The program has looked for a field that a record of the type `record` does not have.
+    fn misses_field(&mut self, _record: &str, _field: &str) {}
+
+    /// The program has seen all fields of a record of the type `record`, as `vars` and `str` do.
+    fn lists_fields(&mut self, _record: &str) {}
+
+    /// A field of the node with the id `node`, for a property. While the field is unchanged, the
+    /// host should give the same `Rc`.
+    ///
+    /// # Errors
+    /// The host cannot tell.
+    fn field(&mut self, _node: usize, _name: &str) -> Result<Rc<FieldCopy>, Problem> {
+        Err(unsupported("nodes"))
     }
 
     /// 64 random bits for the module `random`.

@@ -1,17 +1,24 @@
 //! What the calls of a program have changed, and on which earlier calls each one depends.
 //!
-//! A call uses a variable if the first line of a statement that it ran has that word. That is a guess: it serves to
-//! explain a run, never to judge one.
+//! A call uses a variable if a statement that it ran has an attribute or a key of that name. That is
+//! a guess: it serves to explain a run, never to judge one.
 
-use crate::words::{is_separator, target};
-use crate::{Budget, Data, Machine, shortened};
+use crate::syntax::Mentions;
+use crate::{Budget, Data, FieldCopy, Machine, Program, shortened};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most characters of a value.
 const VALUE_MAX: usize = 100;
 
-/// A variable, or a part of one such as `votes[2]`, with its values before and after a call.
-type Part<'a> = (String, Option<&'a Data>, &'a Data);
+/// A variable, or a part of one, with its values before and after a call.
+struct VariablePart<'a> {
+    /// Such as `votes[2]` or `state.term`.
+    path: String,
+    /// The attribute or the string that selects it within the variable.
+    key: Option<&'a str>,
+    old: Option<&'a Data>,
+    new: &'a Data,
+}
 
 /// What one call has done.
 #[derive(Clone, Debug, Default)]
@@ -29,8 +36,8 @@ pub struct Effects {
 /// The calls of several nodes, numbered from 0.
 #[derive(Debug, Default)]
 pub struct Journal {
-    /// The lines of the program, without their comments.
-    lines: Vec<String>,
+    /// What the program names in each line.
+    lines: BTreeMap<u32, Mentions>,
     calls: usize,
     /// The variables of each node. Once their copies have used up the budget, no more are made.
     variables: BTreeMap<u32, Vec<(String, Data)>>,
@@ -40,68 +47,95 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// An empty one for the program with this text.
-    pub fn new(program: &str) -> Self {
-        let code = |line: &str| line.split('#').take(1).collect();
-        Self { lines: program.lines().map(code).collect(), ..Self::default() }
+    /// An empty one for this program.
+    pub fn new(program: &Program) -> Self {
+        Self { lines: program.mentions(), ..Self::default() }
     }
 
-    /// Adds the last call of a node's machine, which has recorded its lines.
-    pub fn add(&mut self, node: u32, machine: &mut Machine, ignored: &[&str]) -> Effects {
-        let has_budget = self.budget.spend(0).is_ok();
-        let after = machine.snapshot(|name| has_budget && !ignored.contains(&name), &self.budget);
+    /// Adds the last call of a node's machine, which has recorded its lines. It leaves out the
+    /// variables for which `is_ignored` holds.
+    pub fn add(
+        &mut self,
+        node: u32,
+        machine: &mut Machine,
+        is_ignored: impl Fn(&str, &Data) -> bool,
+    ) -> Effects {
+        let mut after = self.copy_variables(machine);
+        after.retain(|(name, data)| !is_ignored(name, data));
         let before = self.variables.remove(&node).unwrap_or_default();
-        let (mut effects, mut written) = (Effects::default(), BTreeSet::new());
+        let mut effects = Effects::default();
+        let mut written = BTreeSet::new();
         for (name, new) in &after {
-            let old = before.iter().find(|it| it.0 == *name).map(|it| &it.1);
-            for part in parts(name, old, new).iter().filter(|it| it.1 != Some(it.2)) {
-                let last =
-                    part.0.rsplit(is_separator).find(|it| it.starts_with(char::is_alphabetic));
-                written.extend([name, last.unwrap_or(name)].map(String::from));
+            let old = before.iter().find(|(known, _)| known == name).map(|(_, old)| old);
+            for part in parts(name, old, new).iter().filter(|part| part.old != Some(part.new)) {
+                written.extend([name, part.key.unwrap_or(name)].map(String::from));
                 effects.changes.push(change(part));
             }
         }
-        for line in machine.lines.iter().flatten().collect::<BTreeSet<_>>() {
-            let Some(statement) = self.lines.get(*line as usize - 1) else { continue };
-            let writer = |word: &str| self.writers.get(&(node, word.into()));
-            let only_changes = !target(statement).is_empty();
-            let calls = if only_changes { &mut effects.sources } else { &mut effects.causes };
-            calls.extend(statement.split(is_separator).filter_map(writer));
-            let is_change = target(statement).split(is_separator).any(|it| written.contains(it));
-            effects.lines.extend(is_change.then_some(line));
+        for &line in machine.lines.iter().flatten().collect::<BTreeSet<_>>() {
+            let Some(Mentions { all, changed }) = self.lines.get(&line) else { continue };
+            let writer = |name: &String| self.writers.get(&(node, name.clone()));
+            let calls = if changed.is_empty() { &mut effects.causes } else { &mut effects.sources };
+            calls.extend(all.iter().filter_map(writer));
+            if !changed.is_disjoint(&written) {
+                effects.lines.insert(line);
+            }
         }
         self.writers.extend(written.into_iter().map(|name| ((node, name), self.calls)));
         self.variables.insert(node, after);
         self.calls += 1;
         effects
     }
+
+    /// The fields of a node, as far as they can be copied.
+    fn copy_variables(&self, machine: &mut Machine) -> Vec<(String, Data)> {
+        if self.budget.spend(0).is_err() {
+            return Vec::new();
+        }
+        let names: Vec<String> = machine.field_names().map(String::from).collect();
+        let variable = |name: String| match machine.copy_field(&name, &self.budget) {
+            FieldCopy::Value(data) => Some((name, data)),
+            FieldCopy::Absent | FieldCopy::Impossible => None,
+        };
+        names.into_iter().filter_map(variable).collect()
+    }
 }
 
 /// The entries of a dictionary that has lost none, the attributes of an object, or else the whole.
-fn parts<'a>(name: &str, old: Option<&'a Data>, new: &'a Data) -> Vec<Part<'a>> {
+fn parts<'a>(name: &str, old: Option<&'a Data>, new: &'a Data) -> Vec<VariablePart<'a>> {
     match (old, new) {
         (Some(Data::Dict(old)), Data::Dict(new))
             if old.len() <= new.len() && old.iter().zip(new).all(|(old, new)| old.0 == new.0) =>
         {
-            let old = old.iter().map(|it| Some(&it.1)).chain(std::iter::repeat(None));
-            new.iter().zip(old).map(|(it, old)| (format!("{name}[{}]", it.0), old, &it.1)).collect()
+            let entries = new.iter().enumerate().map(|(index, (key, new))| VariablePart {
+                path: format!("{name}[{key}]"),
+                key: if let Data::Text(text) = key { Some(text) } else { None },
+                old: old.get(index).map(|(_, old)| old),
+                new,
+            });
+            entries.collect()
         }
         (Some(Data::Instance(_, old)), Data::Instance(_, new)) if new.values.is_empty() => {
-            let old = |key: &String| old.named.iter().find(|it| it.0 == *key).map(|it| &it.1);
-            new.named.iter().map(|(key, new)| (format!("{name}.{key}"), old(key), new)).collect()
+            let attributes = new.named.iter().map(|(key, new)| VariablePart {
+                path: format!("{name}.{key}"),
+                key: Some(key),
+                old: old.named.iter().find(|(known, _)| known == key).map(|(_, old)| old),
+                new,
+            });
+            attributes.collect()
         }
-        _ => vec![(name.into(), old, new)],
+        _ => vec![VariablePart { path: name.into(), key: None, old, new }],
     }
 }
 
-fn change((name, old, new): &Part) -> String {
+fn change(part: &VariablePart) -> String {
     let text = |data: &Data| shortened(data.to_string(), VALUE_MAX);
-    let name = shortened(name.clone(), VALUE_MAX);
-    match (old, new) {
+    let path = shortened(part.path.clone(), VALUE_MAX);
+    match (part.old, part.new) {
         (Some(Data::List(old)), Data::List(new)) if !old.is_empty() && new.starts_with(old) => {
-            format!("{name} += {}", text(&Data::List(new[old.len()..].into())))
+            format!("{path} += {}", text(&Data::List(new[old.len()..].into())))
         }
-        (Some(old), _) => format!("{name} {} → {}", text(old), text(new)),
-        (None, _) => format!("{name} → {}", text(new)),
+        (Some(old), new) => format!("{path} {} → {}", text(old), text(new)),
+        (None, new) => format!("{path} → {}", text(new)),
     }
 }

@@ -80,6 +80,7 @@ fn unknown_character(found: char) -> Problem {
     let like = match found {
         '\u{2018}'..='\u{201f}' | '\u{b4}' => "quote",
         '\u{2010}'..='\u{2015}' | '\u{2212}' => "minus",
+        '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{2060}' | '\u{feff}' => "invisible",
         _ if found.is_whitespace() => "space",
         _ => return Problem::Unexpected { found: found.into() },
     };

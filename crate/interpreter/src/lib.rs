@@ -16,7 +16,6 @@
 
 mod ast;
 mod budget;
-mod coverage;
 mod data;
 mod error;
 mod evaluator;
@@ -29,10 +28,9 @@ mod library;
 mod literal;
 mod machine;
 mod parser;
-mod plain;
 mod resolver;
+mod syntax;
 mod value;
-mod words;
 
 pub use ast::Program;
 pub use budget::{Budget, MILLION_STEPS};
@@ -43,5 +41,4 @@ pub use heap::{Distinctions, Gauge, Revealed};
 pub use host::Host;
 pub use journal::{Effects, Journal};
 pub use lexer::source_text;
-pub use machine::{Argument, Machine, Shown};
-pub use words::{Reads, is_separator, words_reached};
+pub use machine::{Argument, FIELD_NAMES, FieldCopy, Machine, NODE, PropertyMachine, Shown};

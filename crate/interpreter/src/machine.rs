@@ -1,11 +1,18 @@
 //! One node's copy of a program.
 
+mod fields;
+mod plain;
+mod properties;
+
+pub use fields::{FIELD_NAMES, FieldCopy};
+pub use properties::PropertyMachine;
+
 use crate::ast::{Constant, Program};
 use crate::budget::Budget;
 use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, error, unsupported};
-use crate::evaluator::Evaluator;
-use crate::heap::{Distinctions, Gauge, Handle, Heap, Object, Revealed, same_name};
+use crate::evaluator::{Copies, Evaluator};
+use crate::heap::{Distinctions, Encoder, Gauge, Handle, Heap, Object, Revealed, same_name};
 use crate::host::Host;
 use crate::value::Value;
 use std::sync::Arc;
@@ -19,8 +26,8 @@ pub enum Argument<'a> {
     Data(Data),
     /// The type and the fields of a [`Data::Record`], which need not be copied for the call.
     Record(&'static str, Vec<(&'a str, &'a Data)>),
-    /// A list of the values that [`Machine::keep`] has put at these indices.
-    Kept(&'a [usize]),
+    /// A list of the nodes with these ids. Only a [`PropertyMachine`] can pass it.
+    Nodes(&'a [usize]),
 }
 
 /// A running program: its variables, and those of its node.
@@ -35,12 +42,14 @@ pub struct Machine {
     budget: Budget,
     /// How many bytes of the heap the budget has counted.
     counted: u64,
-    /// Arguments that serve several calls.
-    kept: Vec<Value>,
+    /// What it has of the nodes, if it belongs to a [`PropertyMachine`].
+    copies: Option<Box<Copies>>,
     /// The lines that ran in the last call, in order. They are recorded only if this is not `None`.
     pub lines: Option<Vec<u32>>,
 }
 
+/// The type of the record `me`, and of the nodes that a property gets.
+pub const NODE: &str = "node";
 /// The function with which a program says what readers see of its node.
 const SHOW: &str = "show";
 
@@ -50,7 +59,7 @@ pub type Shown = Vec<(String, Result<Data, String>)>;
 /// The most fields that are shown.
 const SHOWN_MAX: usize = 100;
 /// The most steps of one call. Copying a value is a step, too.
-const STEPS_MAX: u64 = 100_000;
+pub(crate) const STEPS_MAX: u64 = 100_000;
 /// The most bytes that a node may keep between two calls.
 const LIVE_BYTES_MAX: usize = 4_000_000;
 /// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
@@ -79,10 +88,18 @@ impl Machine {
         }
         let slots = vec![None; program.globals().len()];
         let globals = heap.add(Object::Frame(slots, None));
-        let me = heap.add(Object::Record("node", Vec::new()));
-        let (seed, kept, lines) = (None, Vec::new(), None);
-        let mut machine =
-            Self { program, heap, seed, globals, me, budget, counted: 0, kept, lines };
+        let me = heap.add(Object::Record(NODE, Vec::new()));
+        let mut machine = Self {
+            program,
+            heap,
+            seed: None,
+            globals,
+            me,
+            budget,
+            counted: 0,
+            copies: None,
+            lines: None,
+        };
 
         let program = machine.program.clone();
         let mut evaluator = machine.evaluator(&program, host);
@@ -107,7 +124,8 @@ impl Machine {
         let module = self.program.module;
         let constants =
             (0..self.program.constants.len()).map(move |index| Handle::new(module, index));
-        constants.chain([self.globals, self.me]).map(Value::Object).chain(self.kept.clone())
+        let copies: Vec<Value> = self.copies.iter().flat_map(|copies| copies.roots()).collect();
+        constants.chain([self.globals, self.me]).map(Value::Object).chain(copies)
     }
 
     fn evaluator<'a>(&'a mut self, program: &'a Program, host: &'a mut dyn Host) -> Evaluator<'a> {
@@ -121,6 +139,7 @@ impl Machine {
             output: String::new(),
             me: self.me,
             host,
+            copies: self.copies.as_deref_mut(),
             budget: &self.budget,
             counted: self.counted,
             steps: STEPS_MAX,
@@ -144,39 +163,11 @@ impl Machine {
         self.located(name, result)
     }
 
-    /// The same without a host. Also says whether the call was pure: it has changed neither its
-    /// arguments nor anything else that existed before it.
-    ///
-    /// # Errors
-    /// Those of [`Self::call`].
-    pub fn query(&mut self, name: &str, arguments: Vec<Argument>) -> Result<(Data, bool), Error> {
-        let seed = self.seed;
-        self.heap.guard();
-        let result = self.try_call(name, arguments, &mut ());
-        let is_pure = self.heap.end_guard() && self.seed == seed;
-        let result = result.and_then(|(data, steps)| self.count(steps).map(|()| (data, is_pure)));
-        self.located(name, result)
-    }
-
-    /// Copies a value into the memory, for [`Argument::Kept`] in calls of the function `name`.
-    ///
-    /// # Errors
-    /// Those of [`Self::call`].
-    pub fn keep(&mut self, name: &str, index: usize, data: &Data) -> Result<(), Error> {
-        let (program, mut no_host) = (self.program.clone(), ());
-        let mut evaluator = self.evaluator(&program, &mut no_host);
-        let (value, steps) = (evaluator.import_data(data), STEPS_MAX - evaluator.steps);
-        let result = value.and_then(|value| {
-            self.kept.resize(self.kept.len().max(index + 1), Value::None);
-            self.kept[index] = value;
-            self.count(steps)
-        });
-        self.located(name, result)
-    }
-
     /// An error without a location is at the start of the function.
     fn located<T>(&self, name: &str, result: Result<T>) -> Result<T, Error> {
-        result.or_else(|error| Err(error).at(self.location_of(name))).map_err(|error| *error)
+        result
+            .or_else(|error| Err(error).at(self.program.location_of(name)))
+            .map_err(|error| *error)
     }
 
     /// The result of a call, and its steps.
@@ -191,16 +182,13 @@ impl Machine {
         if let Some(lines) = &mut self.lines {
             lines.clear();
         }
-        let (me, kept) = (self.me, self.kept.clone());
+        let me = self.me;
         let mut evaluator = self.evaluator(&program, host);
         let arguments = arguments.into_iter().map(|argument| match argument {
             Argument::Me => Ok(Value::Object(me)),
             Argument::Data(data) => evaluator.import_data(&data),
             Argument::Record(kind, fields) => evaluator.import_record(kind, fields),
-            Argument::Kept(indices) => {
-                let list = Object::List(indices.iter().map(|&index| kept[index]).collect());
-                Ok(Value::Object(evaluator.heap.add(list)))
-            }
+            Argument::Nodes(ids) => Ok(evaluator.new_nodes(ids)),
         });
         let arguments: Result<_> = arguments.collect();
         let result =
@@ -263,7 +251,7 @@ impl Machine {
             fields.into_iter().map(|(name, value)| (name, data(value))).collect()
         });
         *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / BYTES_PER_STEP;
-        shown.at(self.location_of(SHOW)).map_err(|error| *error)
+        shown.at(self.program.location_of(SHOW)).map_err(|error| *error)
     }
 
     /// Removes unused values after a call, and counts its steps and what is left.
@@ -289,75 +277,29 @@ impl Machine {
         error(Location { line, column: 1 }, unsupported("GeneratorExit"))
     }
 
-    /// Where the body of a function begins.
-    pub fn location_of(&self, name: &str) -> Location {
-        let function = &self.program.functions[self.program.top_level(name).unwrap_or(0)];
-        function.body.first().map_or(Location::default(), |first| first.location)
-    }
-
     /// An independent copy. From its first call on, its memory counts until [`Self::release`].
     #[must_use]
     pub fn copy(&self, budget: Budget) -> Self {
-        let (program, heap) = (self.program.clone(), self.heap.clone());
-        Self { program, heap, budget, counted: 0, kept: self.kept.clone(), lines: None, ..*self }
-    }
-
-    /// Stops the program and frees its memory.
-    pub fn release(self) {
-        self.budget.free(self.counted);
-    }
-
-    /// The wanted fields of the node, as far as they can be copied. The copy takes steps of
-    /// `budget`, not of the machine's own, so it does not change how the program goes on.
-    pub fn snapshot(
-        &mut self,
-        is_wanted: impl Fn(&str) -> bool,
-        budget: &Budget,
-    ) -> Vec<(String, Data)> {
-        let Object::Record(_, fields) = self.heap.get(self.me) else { return Vec::new() };
-        let names = fields.iter().map(|(name, _)| &**name).filter(|name| is_wanted(name));
-        let names: Vec<String> = names.map(Into::into).collect();
-        let own = std::mem::replace(&mut self.budget, budget.clone());
-        let field = |name: String| self.field(&name).map(|data| (name, data));
-        let fields = names.into_iter().filter_map(field).collect();
-        self.budget = own;
-        fields
-    }
-
-    /// The string or number that a member of an enumeration equals, such as `Role.LEADER` of a
-    /// `StrEnum`. `None` if it equals none.
-    pub(crate) fn value_of_member(&mut self, name: &str) -> Option<Data> {
-        let (program, mut no_host) = (self.program.clone(), ());
-        let mut evaluator = self.evaluator(&program, &mut no_host);
-        let member = evaluator.import_data(&Data::Name(name.into())).ok()?;
-        let plain = Some(evaluator.plain(member)).filter(|&plain| plain != member)?;
-        evaluator.export(plain).ok()
-    }
-
-    /// A field of the node. The copy takes steps of the budget.
-    pub fn field(&mut self, name: &str) -> Option<Data> {
-        let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
-        let value = fields.iter().find(|(known, _)| same_name(known, name))?.1;
-        let program = self.program.clone();
-        let mut no_host = ();
-        let mut evaluator = self.evaluator(&program, &mut no_host);
-        let (data, steps) = (evaluator.export(value).ok(), STEPS_MAX - evaluator.steps);
-        // If they are used up, the next call fails.
-        let _ = self.budget.spend(steps);
-        data
-    }
-
-    /// Stops the program and frees its memory. Returns the value of one field, if it has one.
-    ///
-    /// # Errors
-    /// The value cannot be copied: it is too large, or contains a function.
-    pub fn into_field(mut self, name: &str) -> Result<Option<Data>, Error> {
-        self.budget.free(std::mem::take(&mut self.counted));
-        if !self.has_field(name) {
-            return Ok(None);
+        Self {
+            program: self.program.clone(),
+            heap: self.heap.clone(),
+            budget,
+            counted: 0,
+            copies: self.copies.clone(),
+            lines: None,
+            ..*self
         }
-        let problem = Problem::NotStorable { name: name.into() };
-        self.field(name).map(Some).ok_or(Error::new(Location { line: 1, column: 1 }, problem))
+    }
+
+    /// Its memory counts no longer. Its fields can still be copied, but it must not be called.
+    pub fn release(&mut self) {
+        self.budget.free(std::mem::take(&mut self.counted));
+    }
+
+    /// The value of a field of the node.
+    fn field(&self, name: &str) -> Option<Value> {
+        let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
+        fields.iter().find(|(known, _)| same_name(known, name)).map(|&(_, value)| value)
     }
 
     /// Sets a field of `me` to a number or a string.
@@ -388,7 +330,7 @@ impl Machine {
         out.push(self.seed.is_some().into());
         out.extend(self.seed.iter().flat_map(|seed| seed.to_le_bytes()));
         let roots = [self.globals, self.me].map(Value::Object);
-        self.heap.encode(roots, self.program.constants.len(), distinctions, out)
+        Encoder::new(&self.heap, self.program.constants.len(), distinctions).write(&roots, out)
     }
 
     /// Appends a gauge for each small part of the node's fields.
@@ -396,7 +338,7 @@ impl Machine {
         self.heap.gauges(Value::Object(self.me), (0, 0), out);
     }
 
-    /// What the program has seen so far without naming it.
+    /// The distinctions that the program has observed so far.
     pub fn revealed(&self) -> Revealed {
         self.heap.revealed
     }
@@ -414,13 +356,8 @@ impl Machine {
 
     /// From now on, its steps and its memory count in another budget.
     pub fn charge(&mut self, budget: Budget) {
-        (self.budget, self.counted) = (budget, 0);
-    }
-
-    /// Whether the node has a field.
-    pub fn has_field(&self, name: &str) -> bool {
-        let Object::Record(_, fields) = self.heap.get(self.me) else { return false };
-        fields.iter().any(|(known, _)| same_name(known, name))
+        self.budget = budget;
+        self.counted = 0;
     }
 
     /// Removes a field of the node.

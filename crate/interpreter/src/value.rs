@@ -66,7 +66,7 @@ builtins! {
     Constant { Ellipsis "Ellipsis", NotImplemented "NotImplemented", }
     Intrinsic {
         Annotated "_annotated", Attributes "_attributes", Bind "_bind", Clone "_clone",
-        Digest "_digest",
+        ChangedByHandler "_changed_by_handler", Digest "_digest",
         Identity "_identity", Libm "_libm", New "_new", Node "_node",
         Plain "_plain", Random "_random",
         Seed "_seed", Select "_select", Send "_send", Storage "_storage",

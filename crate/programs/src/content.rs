@@ -13,7 +13,7 @@ const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "S
 
 /// What a program has put into a message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Content {
+pub struct MessageContent {
     /// Its value. One that the table of values does not take is the field `value` instead.
     pub value: Data,
     /// Who signed the value.
@@ -22,12 +22,15 @@ pub struct Content {
     pub fields: Vec<(String, Data)>,
 }
 
-impl Content {
+impl MessageContent {
     /// The content of a message, if it is a program's.
     pub fn of(message: &dyn Any) -> Option<Self> {
         let message: &ProgramMessage = message.downcast_ref()?;
-        let (signers, fields) = (message.signers.to_vec(), message.fields.named.clone());
-        Some(Self { value: message.data(), signers, fields })
+        Some(Self {
+            value: message.data(),
+            signers: message.signers.to_vec(),
+            fields: message.fields.named.clone(),
+        })
     }
 
     /// The named fields of any message, without a copy.

@@ -1,6 +1,7 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
-use crate::node::{Fields, ProgramMessage, QUEUED_BYTES, place_value};
+use crate::details::Detail;
+use crate::node::{MessageFields, ProgramMessage, QUEUED_BYTES, place_value};
 use crate::run::Shared;
 use crate::signatures::{Signatures, Signers, signers_of};
 use crate::{ProgramConfig, SENDER};
@@ -35,6 +36,11 @@ const EVENT_BYTES: u64 = 64;
 const OWN_EVENT_STEPS: u64 = 100;
 /// It is a step to search this many events of the queue.
 const EVENTS_A_STEP: u64 = 32;
+/// It is a step to compare this many bytes of the name of a timer.
+const NAME_BYTES_A_STEP: u64 = 100;
+/// About how much memory a signer takes in a message, and in the table of signatures.
+const SIGNER_BYTES_SENT: u64 = 16;
+const SIGNER_BYTES_STORED: u64 = 4;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
 
@@ -76,12 +82,12 @@ pub(crate) struct Outbox {
     /// has no inputs, and a decision belongs to no round.
     pub(crate) generals: bool,
     pub(crate) signatures: Rc<RefCell<Signatures>>,
-    pub(crate) progress: Rc<RefCell<Progress>>,
+    pub(crate) progress: Rc<RefCell<RoundProgress>>,
 }
 
 /// How far the nodes of an instance are.
 #[derive(Debug)]
-pub(crate) struct Progress {
+pub(crate) struct RoundProgress {
     /// The honest nodes that still have to decide.
     pub(crate) undecided: Vec<NodeId>,
     /// The last round whose end a node was told.
@@ -97,7 +103,7 @@ impl Outbox {
         scenario: &Scenario,
         table: Rc<RefCell<ValueTable>>,
         signatures: &Rc<RefCell<Signatures>>,
-        progress: &Rc<RefCell<Progress>>,
+        progress: &Rc<RefCell<RoundProgress>>,
     ) -> Self {
         let config: &ProgramConfig = scenario.config();
         let generals = config.problem == ProblemKind::Generals;
@@ -197,7 +203,8 @@ impl Outbox {
         let Data::Record(_, fields) = data else { return Ok((data, Signers::default())) };
         let field = |name: &str| fields.iter().find(|(known, _)| known == name);
         let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
-        let (value, names) = (field("value"), field("signers"));
+        let value = field("value");
+        let names = field("signers");
         let index = self.table.borrow().find(value).unwrap_or(NOTHING);
         let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, index);
         let signers = signers_of(names).filter(genuine);
@@ -265,6 +272,7 @@ impl Host for NodeHost<'_> {
                 let round = arguments.take(method, "round")?;
                 arguments.end(method)?;
                 let round = whole("silent", &round, Round::MAX.into())?;
+                self.shared.borrow_mut().details.read(Detail::Silence);
                 return Ok(self.outbox.silent(round as Round));
             }
             "wake_in" => {
@@ -281,6 +289,14 @@ impl Host for NodeHost<'_> {
             _ => unreachable!("only the listed methods are called"),
         }
         Ok(Data::None)
+    }
+
+    fn misses_field(&mut self, record: &str, field: &str) {
+        self.shared.borrow_mut().details.read_field(record, field);
+    }
+
+    fn lists_fields(&mut self, record: &str) {
+        self.shared.borrow_mut().details.read_all(record);
     }
 
     fn random(&mut self) -> Result<u64, Problem> {
@@ -361,26 +377,24 @@ impl NodeHost<'_> {
             self.need_signatures("me.send(…, field=message)")?;
         }
         let budget = self.budget();
-        let fields = Fields::new(fields, receivers.len(), budget.clone())?;
+        let fields = MessageFields::new(fields, receivers.len(), budget.clone())?;
         budget.allocate(exact.as_deref().map_or(0, Data::bytes))?;
         for &to in receivers {
-            budget.allocate(16 * signers.len() as u64)?;
+            budget.allocate(SIGNER_BYTES_SENT * signers.len() as u64)?;
             if to == self.outbox.me {
                 budget.spend(OWN_EVENT_STEPS)?;
             } else {
                 budget.allocate(MESSAGE_BYTES)?;
             }
             let step = StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me };
-            let (fields, signers) = (fields.clone(), signers.clone());
-            let signatures = self.outbox.signatures.clone();
             let message = ProgramMessage {
                 step,
                 value,
                 exact: exact.clone(),
                 table: self.outbox.table.clone(),
-                fields,
-                signers,
-                signatures,
+                fields: fields.clone(),
+                signers: signers.clone(),
+                signatures: self.outbox.signatures.clone(),
                 forged: false,
                 forged_field: false,
             };
@@ -393,7 +407,7 @@ impl NodeHost<'_> {
         let (data, before) = self.outbox.signed(data)?;
         let value = self.outbox.value(&data)?;
         let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
-        self.budget().allocate(EVENT_BYTES + 4 * signers.len() as u64)?;
+        self.budget().allocate(EVENT_BYTES + SIGNER_BYTES_STORED * signers.len() as u64)?;
         let fields = [("value", data), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
@@ -442,7 +456,7 @@ impl NodeHost<'_> {
 
     /// The number of the timer with a name, if it was ever set.
     fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
-        self.budget().spend(OWN_EVENT_STEPS + name.bytes() / 100)?;
+        self.budget().spend(OWN_EVENT_STEPS + name.bytes() / NAME_BYTES_A_STEP)?;
         Ok(self.outbox.timer_numbers.get(&name.to_string()).copied())
     }
 

@@ -22,6 +22,8 @@
 //! ```
 
 mod content;
+mod copies;
+mod details;
 mod host;
 mod log;
 mod node;
@@ -37,12 +39,12 @@ mod supervisor;
 mod table;
 mod watch;
 
-pub use content::{Content, write_fields};
+pub use content::{MessageContent, write_fields};
 pub use output::{Output, Printed, ProgramPart};
 pub use params::{ProgramConfig, Stop};
 pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
-pub use table::Table;
-pub use watch::{Handler, History, ProgramCall, Variable, history, last_call};
+pub use table::InternTable;
+pub use watch::{CallHistory, HandlerCall, ProgramCall, Variable, history, last_call};
 
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;

@@ -1,6 +1,6 @@
 //! A replicated log: what its nodes have committed, and the client that requests commands.
 
-use bivouac_interpreter::{Arguments, Data, Machine};
+use bivouac_interpreter::{Arguments, Budget, Data, FieldCopy, Machine, Problem};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::engine::Engine;
@@ -14,32 +14,80 @@ const CLIENT_DRAWS: Purpose = Purpose(40);
 
 /// The commands of the client.
 const COMMANDS: [&str; 3] = ["x", "y", "z"];
+/// One run in so many has one command less.
+const RUNS_PER_SHORT_RUN: u64 = 8;
+/// While a command is open, one request in so many begins the next command.
+const REQUESTS_PER_NEW_COMMAND: u64 = 4;
+/// The longest pause between two requests is so many delays of a message, and this part of the time
+/// so far. So a long run has no more requests than it needs.
+const PAUSE_DELAYS: Tick = 8;
+const PAUSE_DIVISOR: Tick = 32;
 
-/// The committed entries of a node.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Committed {
-    /// `me.log[:me.committed]`.
-    pub(crate) entries: Vec<Data>,
-    /// Whether `me.log` is shorter than `me.committed`.
-    is_short: bool,
+/// The log of a node, as it was after its last handler.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NodeLog {
+    /// `me.log`. It is copied from the first commit on.
+    log: Option<FieldCopy>,
+    /// `me.committed`.
+    count: usize,
+    /// The most entries that the node has had committed since its last crash.
+    most: usize,
+    /// Whether [`LogHistory::update`] has not seen it yet.
+    is_new: bool,
 }
 
-impl Committed {
-    pub(crate) fn of(node: &mut Machine) -> Self {
-        if let Some(Data::Int(count @ 1..)) = node.field("committed")
-            && let Some(Data::List(mut entries) | Data::Tuple(mut entries)) = node.field("log")
-        {
-            let count = usize::try_from(count).unwrap_or(usize::MAX);
-            let is_short = entries.len() < count;
-            entries.truncate(count);
-            return Self { entries, is_short };
+impl NodeLog {
+    /// Reads the log of `node` with steps of `budget`. Says whether it has changed.
+    ///
+    /// # Errors
+    /// `me.log` cannot be copied, so it cannot be judged.
+    pub(crate) fn update(&mut self, node: &mut Machine, budget: &Budget) -> Result<bool, Problem> {
+        let count = match node.copy_field("committed", budget) {
+            FieldCopy::Value(Data::Int(count @ 1..)) => count.try_into().unwrap_or(usize::MAX),
+            _ => 0,
+        };
+        let mut has_changed = std::mem::replace(&mut self.count, count) != count;
+        let is_due = self.log.as_ref().map_or(count > 0, |old| !node.still_has("log", old, budget));
+        if is_due {
+            let log = Some(node.copy_field("log", budget));
+            has_changed |= log != self.log;
+            self.log = log;
         }
-        Self::default()
+        if self.log == Some(FieldCopy::Impossible) {
+            return Err(Problem::NotCopyable { name: "log".into() });
+        }
+        self.most = self.most.max(self.committed().len());
+        self.is_new |= has_changed;
+        Ok(has_changed)
+    }
+
+    /// A node may lose its log in a crash, and learn it again.
+    pub(crate) fn crash(&mut self) {
+        self.most = 0;
+    }
+
+    /// The entries of `me.log`, if that is a list or a tuple.
+    fn entries(&self) -> Option<&[Data]> {
+        match &self.log {
+            Some(FieldCopy::Value(Data::List(entries) | Data::Tuple(entries))) => Some(entries),
+            _ => None,
+        }
+    }
+
+    /// `me.log[:count]`.
+    fn first(&self, count: usize) -> &[Data] {
+        let entries = self.entries().unwrap_or_default();
+        &entries[..count.min(entries.len())]
+    }
+
+    /// `me.log[:me.committed]`.
+    pub(crate) fn committed(&self) -> &[Data] {
+        self.first(self.count)
     }
 
     pub(crate) fn has(&self, command: &str) -> bool {
         let is_it = |entry| matches!(command_of(entry), Data::Text(text) if text == command);
-        self.entries.iter().any(is_it)
+        self.committed().iter().any(is_it)
     }
 }
 
@@ -55,7 +103,7 @@ fn command_of(entry: &Data) -> &Data {
 
 /// All that honest nodes have ever committed.
 #[derive(Debug, Default)]
-pub(crate) struct History {
+pub(crate) struct LogHistory {
     /// Each entry, and who committed it first.
     entries: Vec<(NodeId, Data)>,
     /// How many entries each node had committed after its last handler.
@@ -66,21 +114,28 @@ pub(crate) struct History {
     pub(crate) unrequested: Option<Violation>,
 }
 
-impl History {
+impl LogHistory {
     /// A node has run a handler.
-    pub(crate) fn update(&mut self, node: NodeId, committed: &Committed, engine: &Engine) {
+    pub(crate) fn update(&mut self, node: NodeId, log: &mut NodeLog, engine: &Engine) {
+        if !std::mem::take(&mut log.is_new) {
+            return;
+        }
         let violation = |reason, nodes, entries: &[&Data]| {
             Violation::new(reason, nodes, entries.iter().map(ToString::to_string).collect())
         };
         self.lengths.resize(self.lengths.len().max(node as usize + 1), 0);
-        let length = committed.entries.len();
+        let length = log.committed().len();
         let before = std::mem::replace(&mut self.lengths[node as usize], length);
-        if committed.is_short && length < before {
-            let removed =
-                violation(ViolationReason::Removed, vec![node], &[&self.entries[length].1]);
-            self.conflict.get_or_insert(removed);
+        // `me.committed` may fall, but the entries that it has covered must stay in the log. After
+        // a crash that holds only for those that it still covers.
+        let kept = log.first(log.most);
+        let is_short = log.entries().is_some() && length < log.count.min(before);
+        if (kept.len() < log.most || is_short)
+            && let Some((_, entry)) = self.entries.get(kept.len())
+        {
+            self.conflict.get_or_insert(violation(ViolationReason::Removed, vec![node], &[entry]));
         }
-        for (index, entry) in committed.entries.iter().enumerate() {
+        for (index, entry) in kept.iter().enumerate() {
             match self.entries.get(index) {
                 Some((first, known)) if known != entry => {
                     let differs = || {
@@ -136,7 +191,7 @@ pub(crate) fn commands(scenario: &Scenario) -> Vec<&'static str> {
     let mut choice = Draws::new(scenario.seed, CLIENT_DRAWS, &[0]);
     let mut commands = COMMANDS.to_vec();
     commands.sort_by_cached_key(|_| choice.next_u64());
-    if below(8, choice.next_u64()) == 0 {
+    if below(RUNS_PER_SHORT_RUN, choice.next_u64()) == 0 {
         commands.pop();
     }
     commands
@@ -144,8 +199,14 @@ pub(crate) fn commands(scenario: &Scenario) -> Vec<&'static str> {
 
 impl Client {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        let (draws, commands) = (Draws::new(scenario.seed, CLIENT_DRAWS, &[]), commands(scenario));
-        Self { draws, n: scenario.n, interval: scenario.network.delay, commands, begun: 0, last: 0 }
+        Self {
+            draws: Draws::new(scenario.seed, CLIENT_DRAWS, &[]),
+            n: scenario.n,
+            interval: scenario.network.delay,
+            commands: commands(scenario),
+            begun: 0,
+            last: 0,
+        }
     }
 
     /// Its next request. `is_open` says whether a correct node has not committed a command.
@@ -158,13 +219,13 @@ impl Client {
         let mut open: Vec<&str> =
             commands[..*begun].iter().copied().filter(|it| is_open(it)).collect();
         let mut random = |limit: u64| below(limit, draws.next_u64());
-        if *begun < commands.len() && (open.is_empty() || random(4) == 0) {
+        if *begun < commands.len() && (open.is_empty() || random(REQUESTS_PER_NEW_COMMAND) == 0) {
             open = vec![commands[*begun]];
             *begun += 1;
         }
         let command = open.get(random(open.len() as u64) as usize)?;
         let now = now.max(*last);
-        *last = now + 1 + random(8 * *interval + now / 32);
+        *last = now + 1 + random(PAUSE_DELAYS * *interval + now / PAUSE_DIVISOR);
         let node = random((*n).into()) as NodeId;
         Some(ScheduleEntry::At(*last, Action::Request(node, format!("'{command}'"))))
     }

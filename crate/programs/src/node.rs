@@ -1,11 +1,13 @@
 //! A node that runs a program.
 
 use crate::content::read_fields;
-use crate::host::{NodeHost, OWN_FIELDS, Outbox, Progress, names_of};
-use crate::run::Shared;
+use crate::copies::SharedMachine;
+use crate::details::{Detail, MESSAGE};
+use crate::host::{NodeHost, OWN_FIELDS, Outbox, RoundProgress, names_of};
+use crate::run::{Shared, without_location};
 use crate::signatures::{Signatures, Signers, signers_of};
 use crate::{ProgramConfig, Stop};
-use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
+use bivouac_interpreter::{Argument, Arguments, Budget, Data, Error, FieldCopy, Machine, Problem};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::properties::{FaultStatus, Nodes};
 use bivouac_scenario::ValueTable;
@@ -22,19 +24,22 @@ const KIND_MAX: usize = 40;
 /// About how much memory an event takes while it waits in the queue.
 pub(crate) const QUEUED_BYTES: u64 = 96;
 
+/// The field of `me` that outlasts a crash.
+pub(crate) const DISK: &str = "disk";
+
 /// The timer that ends a round of fixed length, one tick before the observer looks.
 const END_OF_ROUND: Timer = Timer::MAX;
 
 /// The fields that a program gives to a message. All receivers of a broadcast share them. They
 /// count as memory of the run until the last one has read them.
 #[derive(Debug)]
-pub(crate) struct Fields {
+pub(crate) struct MessageFields {
     pub(crate) named: Vec<(String, Data)>,
     budget: Budget,
     bytes: u64,
 }
 
-impl Fields {
+impl MessageFields {
     pub(crate) fn new(
         mut named: Vec<(String, Data)>,
         receivers: usize,
@@ -47,7 +52,7 @@ impl Fields {
     }
 }
 
-impl Drop for Fields {
+impl Drop for MessageFields {
     fn drop(&mut self) {
         self.budget.free(self.bytes);
     }
@@ -62,7 +67,7 @@ pub(crate) struct ProgramMessage {
     /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
     pub(crate) exact: Option<Rc<Data>>,
     pub(crate) table: Rc<RefCell<ValueTable>>,
-    pub(crate) fields: Rc<Fields>,
+    pub(crate) fields: Rc<MessageFields>,
     pub(crate) signers: Signers,
     pub(crate) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
@@ -137,7 +142,7 @@ impl Message for ProgramMessage {
             }
             // Without memory for the lie, the run ends at its next step.
             message.fields =
-                Fields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
+                MessageFields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
         }
         message
     }
@@ -146,7 +151,8 @@ impl Message for ProgramMessage {
         let mut named = self.fields.named.clone();
         let mut given = read_fields(fields)?;
         let forges = self.forges(&given);
-        let (mut value, mut exact) = (self.value, self.exact.clone());
+        let mut value = self.value;
+        let mut exact = self.exact.clone();
         match take(&mut given, VALUE) {
             Some(mut data) if self.has_value_field() => {
                 value = self.table.borrow().within(&mut data);
@@ -162,9 +168,10 @@ impl Message for ProgramMessage {
             named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
         }
         let changed = named != self.fields.named || value != self.value;
-        self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        self.fields = MessageFields::new(named, 1, self.fields.budget.clone()).ok()?;
         self.forged_field |= forges;
-        (self.value, self.exact) = (value, exact);
+        self.value = value;
+        self.exact = exact;
         *self = self.with_value(value);
         Some(changed)
     }
@@ -192,7 +199,7 @@ impl Message for ProgramMessage {
 #[derive(Debug)]
 pub(crate) struct ProgramNode {
     /// Nothing before the start, after an error, and while it is crashed.
-    pub(crate) machine: Option<Machine>,
+    pub(crate) machine: Option<SharedMachine>,
     crashed: bool,
     has_started: bool,
     is_byzantine: bool,
@@ -213,11 +220,12 @@ pub(crate) struct ProgramNode {
 /// The nodes of a scenario, by id.
 pub(crate) fn nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
-    let (config, roles) = (scenario.config::<ProgramConfig>(), Nodes::<Value>::of(scenario).roles);
+    let config: &ProgramConfig = scenario.config();
+    let roles = Nodes::<Value>::of(scenario).roles;
     let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != super::SENDER;
-    let (undecided, goes_on) =
-        (scenario.correct_nodes().filter(decides).collect(), config.goes_on());
-    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0, goes_on }));
+    let undecided = scenario.correct_nodes().filter(decides).collect();
+    let goes_on = config.goes_on();
+    let progress = Rc::new(RefCell::new(RoundProgress { undecided, ended: 0, goes_on }));
     let node = |(id, neighbours): (NodeId, _)| ProgramNode {
         machine: None,
         crashed: false,
@@ -266,7 +274,7 @@ impl Node for ProgramNode {
 
     fn state(&self) -> Option<fields::Fields> {
         let machine = self.machine.as_ref().filter(|_| !self.shared.borrow().has_failed())?;
-        self.has_run.take().then(|| super::show::state(machine, &self.config))
+        self.has_run.take().then(|| super::show::state(&machine.borrow(), &self.config))
     }
 
     fn timer_name(&self, timer: Timer) -> Option<String> {
@@ -292,12 +300,19 @@ impl Node for ProgramNode {
         }
         self.crashed = true;
         self.outbox.crash(unfinished);
-        match self.machine.take().map(|machine| machine.into_field("disk")) {
-            Some(Ok(disk)) => self.disk = disk.or(Some(Data::None)),
-            Some(Err(error)) if !self.shared.borrow().has_failed() => {
-                self.shared.borrow_mut().fail(self.outbox.me, now, error);
+        let mut shared = self.shared.borrow_mut();
+        shared.crash(self.outbox.me);
+        let Some(machine) = self.machine.take() else { return true };
+        let mut machine = machine.borrow_mut();
+        machine.release();
+        match machine.copy_field(DISK, &shared.budget) {
+            FieldCopy::Value(disk) => self.disk = Some(disk),
+            FieldCopy::Absent => self.disk = Some(Data::None),
+            FieldCopy::Impossible if shared.has_failed() => {}
+            FieldCopy::Impossible => {
+                let problem = Problem::NotStorable { name: DISK.into() };
+                shared.fail(self.outbox.me, now, without_location(problem));
             }
-            _ => {}
         }
         true
     }
@@ -319,7 +334,8 @@ impl Node for ProgramNode {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
         let MessageKey::Step(step) = key else { return None };
-        let (mut named, table) = (read_fields(fields)?, self.outbox.table.clone());
+        let mut named = read_fields(fields)?;
+        let table = self.outbox.table.clone();
         let signers =
             take(&mut named, "signers").map_or(Some(Signers::default()), |it| signers_of(&it))?;
         let data = take(&mut named, VALUE);
@@ -330,7 +346,7 @@ impl Node for ProgramNode {
             Some(data) => place_value(data, !signers.is_empty(), &mut named, &table).ok()?,
             None => (value, None),
         };
-        let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
+        let fields = MessageFields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
         let signatures = self.outbox.signatures.clone();
         let message = ProgramMessage {
             step,
@@ -353,15 +369,16 @@ impl Node for ProgramNode {
         let mut outbox = self.outbox.clone();
         outbox.input = if outbox.generals && role != super::SENDER { NO_PROPOSAL } else { input };
         outbox.progress =
-            Rc::new(RefCell::new(Progress { undecided: Vec::new(), ended: 0, goes_on: true }));
+            Rc::new(RefCell::new(RoundProgress { undecided: Vec::new(), ended: 0, goes_on: true }));
         let budget = self.shared.borrow().budget.sibling();
+        let shared = Shared::new(self.config.clone(), outbox.table.clone(), budget);
         Some(Self {
             machine: None,
             role,
             disk: self.disk.clone(),
             config: self.config.clone(),
             has_run: Cell::new(false),
-            shared: Shared::with(self.config.clone(), outbox.table.clone(), budget),
+            shared: Rc::new(RefCell::new(shared)),
             outbox,
             ..*self
         })
@@ -401,8 +418,11 @@ impl Node for ProgramNode {
         let mut all = Vec::with_capacity(own.len() + fields.named.len());
         let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
         all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
+        for hidden in self.shared.borrow().details.hidden_fields(MESSAGE) {
+            all.retain(|&(name, _)| name != hidden);
+        }
         all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
-        self.call_within_round("receive", Argument::Record("message", all), cx);
+        self.call_within_round("receive", Argument::Record(MESSAGE, all), cx);
     }
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
@@ -426,8 +446,8 @@ impl Node for ProgramNode {
         self.outbox.ending = Some(self.outbox.round.max(round));
         self.outbox.round = self.outbox.round.max(round.saturating_add(1));
         let now = Data::from(u32::from(self.outbox.round));
-        if let Some(machine) = &mut self.machine {
-            machine.set_field("round", &now);
+        if let Some(machine) = &self.machine {
+            machine.borrow_mut().set_field("round", &now);
         }
         // No round follows the last one, so nothing may arrive any more.
         self.outbox.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
@@ -435,7 +455,8 @@ impl Node for ProgramNode {
             self.outbox.send(to, message, cx);
         }
         self.call("end_round", vec![Argument::Data(Data::from(u32::from(round)))], cx);
-        (self.outbox.ending, self.outbox.holds_back) = (None, false);
+        self.outbox.ending = None;
+        self.outbox.holds_back = false;
     }
 
     fn set_byzantine(&mut self, byzantine: bool) {
@@ -461,17 +482,13 @@ impl ProgramNode {
         }
         let recovers = self.disk.is_some() && self.config.program.defines("recover");
         let mut fields = self.first_fields();
-        // Readers see all fields, so only a program that uses the disk gets one.
-        if self.config.text.contains("disk") {
-            fields.push(("disk", self.disk.take().unwrap_or(Data::None)));
-        }
+        fields.push((DISK, self.disk.take().unwrap_or(Data::None)));
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
-            Ok(machine) => {
-                self.shared.borrow_mut().publish(self.outbox.me, self.machine.insert(machine));
-            }
+            Ok(machine) => self.machine = Some(Rc::new(RefCell::new(machine))),
             Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
         }
+        self.end_call(Ok(()), cx.now);
         self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
     }
 
@@ -482,8 +499,10 @@ impl ProgramNode {
         copy.outbox.table = Rc::new(RefCell::new(self.outbox.table.borrow().clone()));
         copy.outbox.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
         copy.start(&mut Context::new(Randomness::Seed(self.seed)));
-        if let Some(machine) = &mut copy.machine {
-            self.shared.borrow_mut().publish(self.outbox.me, machine);
+        if let Some(machine) = &copy.machine
+            && let Some(python) = &mut self.shared.borrow_mut().python
+        {
+            python.update(self.outbox.me as usize, machine);
         }
     }
 
@@ -506,7 +525,7 @@ impl ProgramNode {
         let known = |value| self.outbox.data(Value(value));
         let mut neighbours = neighbours.clone();
         neighbours.sort_unstable();
-        let fields = [
+        let mut fields = vec![
             ("id", Data::from(self.role)),
             ("n", Data::from(*n)),
             ("f", Data::from(self.config.f)),
@@ -516,9 +535,11 @@ impl ProgramNode {
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
             ("round", Data::from(u32::from(self.outbox.round))),
-            ("now", milliseconds(0)),
         ];
-        fields.into()
+        if self.shared.borrow().details.has(Detail::Clock) {
+            fields.push(("now", milliseconds(0)));
+        }
+        fields
     }
 
     /// Calls a function of the program, if it has it. After an error no node does anything.
@@ -526,10 +547,13 @@ impl ProgramNode {
         if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
             return;
         }
-        let Some(machine) = &mut self.machine else { return };
-        machine.set_field("now", &milliseconds(cx.now));
+        let Some(machine) = &self.machine else { return };
+        let mut machine = machine.borrow_mut();
+        if self.shared.borrow().details.has(Detail::Clock) {
+            machine.set_field("now", &milliseconds(cx.now));
+        }
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
-        let begun = self.shared.borrow().recorder.begin(name, &arguments);
+        let begun = self.shared.borrow().recorder.begin(self.outbox.me, cx.now, name, &arguments);
         let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
         machine.lines = wants_lines.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
@@ -540,16 +564,23 @@ impl ProgramNode {
         let mut shared = self.shared.borrow_mut();
         shared.last = Some(self.outbox.me);
         if let Some(handler) = begun {
-            shared.recorder.end((self.outbox.me, cx.now), handler, machine);
+            shared.recorder.end(handler, &mut machine);
         } else if watched {
-            let lines = machine.lines.take().unwrap_or_default();
-            shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
+            shared.recorder.saw(self.outbox.me, cx.now, &before, &mut machine);
         }
-        match result {
-            Ok(_) => shared.publish(self.outbox.me, machine),
+        drop((shared, machine));
+        self.end_call(result.map(drop), cx.now);
+    }
+
+    /// The program was loaded, or a handler has run, with this `result`.
+    fn end_call(&mut self, result: Result<(), Error>, now: Tick) {
+        let Some(machine) = &self.machine else { return };
+        let mut shared = self.shared.borrow_mut();
+        match result.and_then(|()| shared.publish(self.outbox.me, machine)) {
+            Ok(()) => {}
             // A Byzantine node may as well stop.
             Err(_) if self.is_byzantine => self.machine = None,
-            Err(error) => shared.fail(self.outbox.me, cx.now, error),
+            Err(error) => shared.fail(self.outbox.me, now, error),
         }
     }
 }

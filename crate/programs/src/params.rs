@@ -1,7 +1,7 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
-use crate::python::{GIVEN, Module, is_eventual};
-use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program, Reads};
+use crate::python::{GIVEN, PropertyModule, is_eventual};
+use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
@@ -10,7 +10,7 @@ use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, g
 use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, choice};
 use bivouac_sim::{NodeId, Round, Tick};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -52,7 +52,7 @@ pub struct ProgramConfig {
     /// What nodes have on their disks at the start, by id.
     pub(crate) disks: BTreeMap<NodeId, Data>,
     /// The properties in Python, if there are any.
-    pub(crate) properties: Option<Arc<Module>>,
+    pub(crate) properties: Option<Arc<PropertyModule>>,
     /// The most steps of a run, in millions.
     pub(crate) steps_max: u32,
     /// Which calls of the program are recorded. This does not change the run.
@@ -66,20 +66,21 @@ pub(crate) const FIRST: &str = include_str!("first.py");
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
-        let key =
-            |it: &Self| (it.f, it.rounds, it.problem, it.has_client, it.deadline, it.signatures);
-        (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
-            && (&self.properties, self.steps_max, self.stop)
-                == (&other.properties, other.steps_max, other.stop)
+        self.text == other.text
+            && self.f == other.f
+            && self.rounds == other.rounds
+            && self.problem == other.problem
+            && self.has_client == other.has_client
+            && self.deadline == other.deadline
+            && self.signatures == other.signatures
+            && self.stop == other.stop
+            && self.disks == other.disks
+            && self.properties == other.properties
+            && self.steps_max == other.steps_max
     }
 }
 
 impl ProgramConfig {
-    /// The fields of a node that the property in Python with this name may read; `None` for all.
-    pub fn fields_read_by(&self, property: &str) -> Option<BTreeSet<String>> {
-        self.properties.as_ref()?.words_of(property)
-    }
-
     /// Whether its nodes are told when a round ends.
     pub fn has_rounds(&self) -> bool {
         self.program.defines("end_round")
@@ -87,7 +88,7 @@ impl ProgramConfig {
 
     /// Whether it may ask which nodes were silent in a round.
     pub fn detects_silence(&self) -> bool {
-        Reads::of(&self.text).field_of_node("silent")
+        self.program.attributes().contains("silent")
     }
 
     /// Whether a function in Python must hold eventually.
@@ -154,13 +155,13 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         Stop::named(reader.word("stop"))
     };
     let (key, properties) = match reader.settings.string(GIVEN) {
-        Some(text) => (GIVEN, Module::given(&text)),
-        None => (KEY, Module::own(&text, &program)),
+        Some(text) => (GIVEN, PropertyModule::given(&text)),
+        None => (KEY, PropertyModule::own(&text, &program)),
     };
     let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
     let commits = || {
-        let reads = text.contains("committed").then(|| Reads::of(&text));
-        reads.is_some_and(|reads| reads.field("committed") && reads.field("log"))
+        let attributes = program.attributes();
+        attributes.contains("log") && attributes.contains("committed")
     };
     let switch = |key| reader.settings.word(key).map(|word| word == "on");
     Config::new(ProgramConfig {

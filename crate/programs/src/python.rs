@@ -2,19 +2,20 @@
 //! the scenario gives in their place. They run in a machine of their own, with a budget of its own,
 //! and get copies of the nodes. So they cannot change the run, and the program cannot reach them.
 //!
-//! Most properties are pure. As long as they are, a copy serves until its node changes.
+//! The reads of each call are recorded. Its result stands until one of them would give another value.
 
+use crate::copies::{FieldRead, NodeCopies, SharedMachine};
+use crate::details::{Details, MESSAGE};
 use crate::host::PROGRAM_DRAWS;
 use crate::params::KEY;
 use bivouac_interpreter::{
-    Argument, Budget, Data, Distinctions, Error, Host, Machine, Problem, Program, shortened,
-    words_reached,
+    Budget, Data, Error, FIELD_NAMES, FieldCopy, Host, Problem, Program, PropertyMachine, shortened,
 };
 use bivouac_protocol::monitor::Finding;
 use bivouac_protocol::violation::{NodeFields, Violation, ViolationReason};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -29,8 +30,6 @@ pub(crate) const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours",
 /// The most characters of a field or a result in a violation.
 const TEXT_MAX: usize = 120;
 
-pub(crate) type Fields = Vec<(String, Data)>;
-
 /// Whether the property with this name must hold only eventually.
 pub(crate) fn is_eventual(name: &str) -> bool {
     name.starts_with(WORDS[1])
@@ -38,34 +37,35 @@ pub(crate) fn is_eventual(name: &str) -> bool {
 
 /// A text in Python that has properties.
 #[derive(Debug)]
-pub(crate) struct Module {
+pub(crate) struct PropertyModule {
     /// [`GIVEN`], or that of the program.
     key: &'static str,
     text: String,
     program: Arc<Program>,
     pub(crate) names: Vec<String>,
-    /// They read only fields with these names. `None` if they may read any.
-    words: Option<BTreeSet<String>>,
 }
 
 /// The rest follows from the text.
-impl PartialEq for Module {
+impl PartialEq for PropertyModule {
     fn eq(&self, other: &Self) -> bool {
-        (self.key, &self.text) == (other.key, &other.text)
+        self.key == other.key && self.text == other.text
     }
 }
 
-/// The host of the properties. A program may draw numbers when it is loaded, so there are some.
-struct NoNode(u64);
+/// The host while properties are loaded. A program may draw numbers then, so there are some.
+#[derive(Default)]
+struct LoadingHost {
+    draws: u64,
+}
 
-impl Host for NoNode {
+impl Host for LoadingHost {
     fn random(&mut self) -> Result<u64, Problem> {
-        self.0 += 1;
-        Ok(bivouac_sim::rng::draw(0, PROGRAM_DRAWS, &[self.0]))
+        self.draws += 1;
+        Ok(bivouac_sim::rng::draw(0, PROGRAM_DRAWS, &[self.draws]))
     }
 }
 
-impl Module {
+impl PropertyModule {
     /// The program's own properties; `None` if it has none.
     pub(crate) fn own(text: &str, program: &Arc<Program>) -> Result<Option<Self>, InputError> {
         Self::new(KEY, text, program.clone())
@@ -77,15 +77,12 @@ impl Module {
         let program = Arc::new(Program::parse(text).map_err(refused)?);
         let module = Self::new(GIVEN, text, program.clone())?;
         // A property with any other name would let every program pass.
-        let words = || text.split(|it: char| !it.is_alphanumeric() && it != '_');
-        let is_unused = |name: &&str| {
-            module.iter().flat_map(|it| &it.names).all(|known| known != name)
-                && words().filter(|word| word == name).count() == 1
-        };
-        if let Some(name) = program.function_names().find(is_unused) {
+        let is_property = |name: &str| module.iter().flat_map(|it| &it.names).any(|it| it == name);
+        if let Some(name) = program.unused_functions().find(|name| !is_property(name)) {
             return Err(InputError::value(GIVEN, name, Allowed::Properties));
         }
-        Machine::new(program, &[], Budget::default(), &mut NoNode(0)).map_err(refused)?;
+        PropertyMachine::new(program, Budget::default(), &mut LoadingHost::default())
+            .map_err(refused)?;
         Ok(module)
     }
 
@@ -94,166 +91,289 @@ impl Module {
         text: &str,
         program: Arc<Program>,
     ) -> Result<Option<Self>, InputError> {
-        let names =
-            program.properties(&WORDS).map_err(|it| InputError::of_program(key, text, it))?;
-        let (words, text) = (words_reached(text, &WORDS), text.into());
-        Ok((!names.is_empty()).then_some(Self { key, text, program, names, words }))
-    }
-
-    /// The words that one of them can reach; `None` if it may read any field.
-    pub(crate) fn words_of(&self, name: &str) -> Option<BTreeSet<String>> {
-        words_reached(&self.text, &[name])
+        let refused = |error| InputError::of_program(key, text, error);
+        let names = program.properties(&WORDS).map_err(refused)?;
+        if names.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Self { key, text: text.into(), program, names }))
     }
 
     /// Whether the scenario gives them.
     pub(crate) fn is_given(&self) -> bool {
         self.key == GIVEN
     }
-
-    /// A copy of the fields of a node that they can read. Given properties do not know the classes
-    /// of the program, and must not be told a decision that the engine has not seen.
-    pub(crate) fn fields(&self, node: &mut Machine, budget: &Budget) -> Fields {
-        let is_read = |name: &str| {
-            self.words.as_ref().is_none_or(|words| words.contains(name))
-                && !(self.is_given() && OF_THE_ENGINE.contains(&name))
-        };
-        let fields = node.snapshot(is_read, budget);
-        if self.is_given() { node.without_classes(&fields) } else { fields }
-    }
 }
 
-/// What properties can know of a node.
+/// What the engine knows of a node that a property gets.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Node {
+pub(crate) struct NodeStatus {
     pub(crate) id: usize,
-    pub(crate) fields: Rc<Fields>,
     pub(crate) decision: Data,
     pub(crate) crashed: bool,
 }
 
-impl Node {
-    /// As a property gets it. A variable of the program hides a field of the engine.
-    fn data(&self) -> Data {
-        let mut fields = Fields::clone(&self.fields);
-        let of_the_engine = [self.decision.clone(), Data::Bool(self.crashed)];
-        for (name, data) in OF_THE_ENGINE.into_iter().zip(of_the_engine) {
-            if fields.iter().all(|(own, _)| own != name) {
-                fields.push((name.into(), data));
-            }
+impl NodeStatus {
+    /// The value of `name`, if it is one of [`OF_THE_ENGINE`].
+    fn field(&self, name: &str) -> Option<Data> {
+        match name {
+            "decision" => Some(self.decision.clone()),
+            "crashed" => Some(Data::Bool(self.crashed)),
+            _ => None,
         }
-        Data::Record("node", fields)
     }
+}
+
+/// The host during a call of a property.
+struct PropertyHost<'a> {
+    /// The nodes that the property gets, by ascending id.
+    nodes: &'a [NodeStatus],
+    copies: &'a mut NodeCopies,
+    details: &'a mut Details,
+    is_given: bool,
+    reads: Vec<FieldRead>,
+}
+
+impl PropertyHost<'_> {
+    /// A field that the program has.
+    fn own_field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
+        let read = self.copies.read(node, name);
+        let read = read.ok_or_else(|| Problem::NotCopyable { name: name.into() })?;
+        let copy = read.copy.clone();
+        self.reads.push(read);
+        Ok(copy)
+    }
+}
+
+impl Host for PropertyHost<'_> {
+    /// A variable of the program hides a field of the engine. That does not hold for given
+    /// properties, which must not be told a decision that the engine has not seen.
+    fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
+        let status = &self.nodes[self.nodes.partition_point(|other| other.id < node)];
+        if let Some(data) = status.field(name) {
+            let own = if self.is_given { None } else { Some(self.own_field(node, name)?) };
+            let own = own.filter(|own| **own != FieldCopy::Absent);
+            return Ok(own.unwrap_or_else(|| Rc::new(FieldCopy::Value(data))));
+        }
+        let copy = self.own_field(node, name)?;
+        if name == FIELD_NAMES
+            && let FieldCopy::Value(Data::List(own)) = &*copy
+        {
+            let names = own.iter().cloned().chain(OF_THE_ENGINE.map(Data::from));
+            return Ok(Rc::new(FieldCopy::Value(Data::List(names.collect()))));
+        }
+        Ok(copy)
+    }
+
+    fn misses_field(&mut self, record: &str, field: &str) {
+        if record == MESSAGE {
+            self.details.read_field(record, field);
+        }
+    }
+
+    fn lists_fields(&mut self, record: &str) {
+        if record == MESSAGE {
+            self.details.read_all(record);
+        }
+    }
+}
+
+/// A call of a property, with all on which its result depends.
+#[derive(Debug)]
+struct PropertyCall {
+    nodes: Vec<NodeStatus>,
+    reads: Vec<FieldRead>,
+    /// [`PropertyMachine::writes`] before the call.
+    writes: u64,
+    result: Result<bool, Error>,
 }
 
 /// The properties of one run. Their global variables last as long, so an invariant can keep a
 /// history.
 #[derive(Debug)]
-pub(crate) struct Properties {
-    module: Arc<Module>,
-    budget: Budget,
-    /// `None` before the first call, and after an error.
-    machine: Option<Machine>,
-    /// The nodes of which the machine keeps unchanged copies, by id.
-    kept: BTreeMap<usize, Node>,
+pub(crate) struct PythonProperties {
+    module: Arc<PropertyModule>,
+    machine: Result<PropertyMachine, Error>,
+    pub(crate) copies: NodeCopies,
+    /// The last call of each property, in the order of the module.
+    calls: Vec<Option<PropertyCall>>,
+    /// [`PropertyMachine::writes`] at the last [`Self::update`].
+    writes: u64,
     /// After it, none of them is called any more.
     pub(crate) error: Option<Violation>,
 }
 
-impl Properties {
-    pub(crate) fn new(module: Arc<Module>, budget: Budget) -> Self {
-        Self { module, budget, machine: None, kept: BTreeMap::new(), error: None }
+impl PythonProperties {
+    /// Loads the properties for a run of `n` nodes.
+    pub(crate) fn new(module: Arc<PropertyModule>, n: u32, budget: Budget) -> Self {
+        let program = module.program.clone();
+        Self {
+            machine: PropertyMachine::new(program, budget.clone(), &mut LoadingHost::default()),
+            copies: NodeCopies::new(n, module.is_given(), budget),
+            calls: module.names.iter().map(|_| None).collect(),
+            writes: 0,
+            error: None,
+            module,
+        }
     }
 
-    fn machine(&mut self) -> Result<Machine, Error> {
-        let program = self.module.program.clone();
-        let load = || Machine::new(program, &[], self.budget.clone(), &mut NoNode(0));
-        self.machine.take().map_or_else(load, Ok)
-    }
-
-    /// Calls a property with a list of nodes. Before the run is over, one that must hold eventually
-    /// leaves no trace: neither in the global variables, nor as an error.
-    pub(crate) fn call(&mut self, name: &str, nodes: &[Node], is_over: bool) -> Finding {
+    /// `machine` has started or run a handler of `node`. Says whether a property may have another
+    /// result now.
+    pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
         if self.error.is_some() {
+            return false;
+        }
+        let has_changed = self.copies.update(node, machine);
+        let Ok(own) = &mut self.machine else { return true };
+        // Given properties share no global variable with the program.
+        let has_withheld = !self.module.is_given() && own.follow(&mut machine.borrow_mut());
+        if has_withheld {
+            self.calls.fill_with(|| None);
+        }
+        // The global variables that a property has written are among what it reads next time.
+        let has_written = std::mem::replace(&mut self.writes, own.writes()) != own.writes();
+        has_changed || has_withheld || has_written || self.is_exhausted()
+    }
+
+    /// Whether their budget is used up. The next call then ends with that error.
+    fn is_exhausted(&self) -> bool {
+        self.copies.budget.spend(0).is_err()
+    }
+
+    /// Whether one of them has changed a global variable.
+    pub(crate) fn keeps_history(&self) -> bool {
+        self.machine.as_ref().is_ok_and(|machine| machine.writes() > 0)
+    }
+
+    /// From now on, their steps and their memory count in `budget`.
+    pub(crate) fn charge(&mut self, budget: Budget) {
+        if let Ok(machine) = &mut self.machine {
+            machine.charge(budget.clone());
+        }
+        self.copies.budget = budget;
+    }
+
+    /// The names of the fields that the property `name` has read in its last call.
+    pub(crate) fn fields_read_by(&self, name: &str) -> BTreeSet<String> {
+        let index = self.module.names.iter().position(|known| known == name);
+        let call = index.and_then(|index| self.calls[index].as_ref());
+        call.iter().flat_map(|call| &call.reads).map(|read| read.name().into()).collect()
+    }
+
+    /// Judges `nodes` by the property at `index` of the module. Before the run is over, one that must
+    /// hold eventually leaves no trace: neither in the global variables, nor as an error.
+    pub(crate) fn judge(
+        &mut self,
+        index: usize,
+        nodes: Vec<NodeStatus>,
+        is_over: bool,
+        details: &mut Details,
+    ) -> Finding {
+        if self.error.is_some() || !nodes.iter().all(|node| self.copies.has_started(node.id)) {
             return Finding::Open;
         }
-        let failure = match self.result(name, nodes) {
-            Ok(true) => return Finding::Held,
-            Ok(false) => None,
-            Err(error) => Some(error),
+        let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes));
+        let call = last.unwrap_or_else(|| self.call(index, nodes, details));
+        let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
+        let finding = match call.result {
+            Ok(true) => Finding::Held,
+            _ if may_wait => Finding::Open,
+            _ => self.failure(index, &call),
         };
-        if is_eventual(name) && !is_over && self.budget.spend(0).is_ok() {
-            return Finding::Open;
-        }
-        let is_error =
-            failure.as_ref().is_some_and(|it| !matches!(it.problem, Problem::Assertion { .. }));
-        let error =
-            failure.map(|it| InputError::of_program(self.module.key, &self.module.text, it));
-        let states = nodes.iter().map(Node::data).filter_map(state_of).collect();
-        let violation =
-            Violation { error, states, ..Violation::new(ViolationReason::False, vec![], vec![]) };
-        if !is_error {
+        self.calls[index] = Some(call);
+        finding
+    }
+
+    /// Whether a call with `nodes` would read what `last` has read.
+    fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus]) -> bool {
+        self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
+            && last.nodes == nodes
+            && last.reads.iter().all(|read| self.copies.is_current(read))
+            && !self.is_exhausted()
+    }
+
+    fn call(
+        &mut self,
+        index: usize,
+        nodes: Vec<NodeStatus>,
+        details: &mut Details,
+    ) -> PropertyCall {
+        let machine = match &mut self.machine {
+            Ok(machine) => machine,
+            Err(error) => {
+                let result = Err(error.clone());
+                return PropertyCall { nodes, reads: Vec::new(), writes: 0, result };
+            }
+        };
+        let name = &self.module.names[index];
+        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
+        let writes = machine.writes();
+        let mut host = PropertyHost {
+            nodes: &nodes,
+            copies: &mut self.copies,
+            details,
+            is_given: self.module.is_given(),
+            reads: Vec::new(),
+        };
+        let result = if is_eventual(name) {
+            machine.try_out(name, &ids, &mut host)
+        } else {
+            machine.call(name, &ids, &mut host)
+        };
+        let reads = host.reads;
+        let result = result.and_then(|data| {
+            if let Data::Bool(holds) = data {
+                return Ok(holds);
+            }
+            let found = shortened(data.to_string(), TEXT_MAX);
+            let problem = Problem::PropertyResult { name: name.clone(), found };
+            Err(Error::new(self.module.program.location_of(name), problem))
+        });
+        PropertyCall { nodes, reads, writes, result }
+    }
+
+    /// A call has returned `False` or failed an `assert`, which is a violation, or it has an error.
+    fn failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
+        let states = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
+        let PropertyModule { key, text, names, .. } = &*self.module;
+        let error = call.result.clone().err();
+        let is_violation =
+            error.as_ref().is_none_or(|error| matches!(error.problem, Problem::Assertion { .. }));
+        let violation = Violation {
+            error: error.map(|error| InputError::of_program(key, text, error)),
+            states,
+            ..Violation::new(ViolationReason::False, Vec::new(), Vec::new())
+        };
+        if is_violation {
             return violation.into();
         }
-        let (property, reason) = (name.to_owned().into(), ViolationReason::PropertyError);
-        self.error = Some(Violation { property, reason, ..violation });
+        self.error = Some(Violation {
+            property: names[index].clone().into(),
+            reason: ViolationReason::PropertyError,
+            ..violation
+        });
         Finding::Open
     }
 
-    fn result(&mut self, name: &str, nodes: &[Node]) -> Result<bool, Error> {
-        let machine = self.machine()?;
-        let machine = self.machine.insert(machine);
-        for node in nodes {
-            if self.kept.get(&node.id) != Some(node) {
-                machine.keep(name, node.id, &node.data())?;
-                self.kept.insert(node.id, node.clone());
+    /// The fields of a node that properties have read. `None` if there is nothing to say about it.
+    fn describe(&mut self, node: &NodeStatus) -> Option<NodeFields> {
+        let mut fields = self.copies.values(node.id);
+        fields.retain(|(name, _)| {
+            let is_hidden = self.module.is_given() && OF_THE_ENGINE.contains(&&**name);
+            !is_hidden && !CONSTANTS.contains(&&**name)
+        });
+        for name in OF_THE_ENGINE {
+            let is_set = |data: &Data| !matches!(data, Data::None | Data::Bool(false));
+            if let Some(data) = node.field(name).filter(is_set)
+                && fields.iter().all(|(own, _)| own != name)
+            {
+                fields.push((name.into(), data));
             }
         }
-        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
-        let arguments = vec![Argument::Kept(&ids)];
-        let result = if is_eventual(name) {
-            let mut copy = machine.duplicate();
-            let result = copy.query(name, arguments);
-            copy.release();
-            result.map(|(data, _)| (data, true))
-        } else {
-            machine.query(name, arguments)
-        };
-        if !matches!(result, Ok((_, true))) {
-            self.kept.clear();
+        if fields.is_empty() {
+            return None;
         }
-        match result?.0 {
-            Data::Bool(holds) => Ok(holds),
-            other => {
-                let (name, found) = (name.to_owned(), shortened(other.to_string(), TEXT_MAX));
-                Err(Error::new(machine.location_of(&name), Problem::PropertyResult { name, found }))
-            }
-        }
+        let text = |(name, data): &(String, Data)| shortened(format!("{name}={data}"), TEXT_MAX);
+        Some(NodeFields { node: node.id as NodeId, fields: fields.iter().map(text).collect() })
     }
-
-    /// Their global variables as bytes, for the exhaustive search; `None` if they cannot be written.
-    /// The next calls have a new budget.
-    pub(crate) fn globals(&mut self) -> Option<Vec<u8>> {
-        let (mut machine, mut bytes) = (self.machine().ok()?, Vec::new());
-        self.budget = Budget::default();
-        machine.charge(self.budget.clone());
-        let is_whole = machine.encode(Distinctions { identity: true, set_order: true }, &mut bytes);
-        self.machine = Some(machine);
-        is_whole.then_some(bytes)
-    }
-}
-
-/// `None` if there is nothing to say about the node.
-fn state_of(node: Data) -> Option<NodeFields> {
-    let Data::Record(_, fields) = node else { return None };
-    let Some((_, Data::Int(id))) = fields.iter().find(|(name, _)| name == "id") else {
-        return None;
-    };
-    let says_something = |(name, data): &&(String, Data)| {
-        let is_unset =
-            OF_THE_ENGINE.contains(&&**name) && matches!(data, Data::None | Data::Bool(false));
-        !is_unset && !CONSTANTS.contains(&&**name)
-    };
-    let texts = fields.iter().filter(says_something).map(|(name, data)| format!("{name}={data}"));
-    let texts: Vec<String> = texts.map(|text| shortened(text, TEXT_MAX)).collect();
-    (!texts.is_empty()).then_some(NodeFields { node: *id as NodeId, fields: texts })
 }

@@ -1,13 +1,15 @@
 //! A run of a program, and the lines that it prints.
 
-use crate::log::Committed;
+use crate::copies::SharedMachine;
+use crate::details::Details;
+use crate::log::NodeLog;
 use crate::node::{ProgramNode, nodes};
 use crate::output::{Output, Printed, ProgramPart};
 use crate::params::{KEY, ProgramConfig, Stop};
-use crate::properties::NodeState;
-use crate::supervisor::{Handle, Judge};
+use crate::python::PythonProperties;
+use crate::supervisor::{Judge, JudgeHandle};
 use crate::watch::Recorder;
-use bivouac_interpreter::{Budget, Error, Gauge, Machine, Problem};
+use bivouac_interpreter::{Budget, Error, Gauge, Location, MILLION_STEPS, Problem};
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::RunError;
@@ -43,14 +45,13 @@ pub(crate) struct Shared {
     pub(crate) recorder: Recorder,
     /// The node that has run the last handler, until its gauges are read.
     pub(crate) last: Option<NodeId>,
-    /// What properties read of each node; empty if they are not judged.
-    pub(crate) states: Vec<NodeState>,
-    /// Whether one of them has changed since the monitor saw them.
+    /// The log of each node; empty if logs are not judged.
+    pub(crate) logs: Vec<NodeLog>,
+    /// The properties in Python, if there are any.
+    pub(crate) python: Option<PythonProperties>,
+    /// Whether something that properties read has changed since the monitor saw it.
     pub(crate) has_changed: bool,
-    /// The budget of the properties in Python, and of the copies for them.
-    pub(crate) judging: Budget,
-    /// Whether those are still called.
-    pub(crate) copies_fields: bool,
+    pub(crate) details: Details,
 }
 
 impl Shared {
@@ -59,19 +60,25 @@ impl Shared {
         let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
         let config: &ProgramConfig = scenario.config();
         let budget = Budget::new(config.steps_max);
-        let shared = Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
-        shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
-        shared
+        let mut shared = Self::new(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
+        if config.has_log {
+            shared.logs = vec![NodeLog::default(); scenario.n as usize];
+        }
+        // A low limit for the program must not make its properties fail.
+        let of_properties = Budget::new(config.steps_max.max(MILLION_STEPS));
+        let load = |module| PythonProperties::new(module, scenario.n, of_properties);
+        shared.python = config.properties.clone().map(load);
+        Rc::new(RefCell::new(shared))
     }
 
-    pub(crate) fn with(
+    /// That of nodes which no property judges.
+    pub(crate) fn new(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
         budget: Budget,
-    ) -> Rc<RefCell<Self>> {
-        Rc::new(RefCell::new(Self {
+    ) -> Self {
+        Self {
             output: Output::default(),
-            judging: budget.sibling(),
             budget,
             timers_set: 0,
             uses_chance: false,
@@ -79,28 +86,35 @@ impl Shared {
             last: None,
             config,
             values,
-            states: Vec::new(),
+            logs: Vec::new(),
+            python: None,
             has_changed: false,
-            copies_fields: true,
-        }))
+            details: Details::default(),
+        }
     }
 
-    /// Copies what properties read of a node.
-    pub(crate) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
-        let Some(state) = self.states.get_mut(node as usize) else { return };
-        let module = self.config.properties.as_ref().filter(|_| self.copies_fields);
-        let new = NodeState {
-            committed: if self.config.has_log {
-                Committed::of(machine)
-            } else {
-                Committed::default()
-            },
-            fields: module.map(|module| Rc::new(module.fields(machine, &self.judging))),
-        };
-        // If the copies have used up the budget, the next call of a property says so.
-        self.has_changed |= module.is_some() && self.judging.spend(0).is_err();
-        if new != *state {
-            (*state, self.has_changed) = (new, true);
+    /// Shows the properties that `machine` has started or run a handler of `node`.
+    ///
+    /// # Errors
+    /// Its log cannot be copied.
+    pub(crate) fn publish(&mut self, node: NodeId, machine: &SharedMachine) -> Result<(), Error> {
+        if let Some(python) = &mut self.python {
+            self.has_changed |= python.update(node as usize, machine);
+        }
+        if let Some(log) = self.logs.get_mut(node as usize) {
+            let has_changed = log.update(&mut machine.borrow_mut(), &self.budget);
+            self.has_changed |= has_changed.map_err(without_location)?;
+        }
+        Ok(())
+    }
+
+    /// Tells the properties that `node` has crashed.
+    pub(crate) fn crash(&mut self, node: NodeId) {
+        if let Some(python) = &mut self.python {
+            python.copies.crash(node as usize);
+        }
+        if let Some(log) = self.logs.get_mut(node as usize) {
+            log.crash();
         }
     }
 
@@ -134,6 +148,11 @@ impl Shared {
     }
 }
 
+/// An error that belongs to no statement is shown at the start of the program.
+pub(crate) fn without_location(problem: Problem) -> Error {
+    Error::new(Location { line: 1, column: 1 }, problem)
+}
+
 /// A run of a program.
 pub(crate) struct ProgramRun {
     engine: Box<Engine>,
@@ -151,7 +170,7 @@ impl ProgramRun {
         let setup = Setup {
             observer: is_observed.then(|| scenario.observer(scenario.slot_ticks(), config.rounds)),
             rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
-            supervisor: Some(Box::new(Handle(judge.clone()))),
+            supervisor: Some(Box::new(JudgeHandle(judge.clone()))),
             ..scenario.setup(record)
         };
         let mut engine = Engine::new(setup, nodes(scenario, &shared));
@@ -183,9 +202,14 @@ impl ProtocolRun for ProgramRun {
         self.shared.borrow().budget.total_steps()
     }
 
+    fn property_steps(&self) -> u64 {
+        let python = &self.shared.borrow().python;
+        python.as_ref().map_or(0, |python| python.copies.budget.total_steps())
+    }
+
     fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
         let node = self.shared.borrow_mut().last.take()?;
-        self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.gauges(out);
+        self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.borrow().gauges(out);
         Some(node)
     }
 }

@@ -1,7 +1,7 @@
 //! Signatures. Nobody can sign in the name of an honest node, and everybody sees whether a
 //! signature is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
 
-use crate::node::{Fields, ProgramMessage, VALUE};
+use crate::node::{MessageFields, ProgramMessage, VALUE};
 use bivouac_interpreter::Data;
 use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::StepKey;
@@ -27,7 +27,7 @@ pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
 pub(crate) struct Signatures {
     made: BTreeSet<(Signers, Value)>,
     /// The messages so far, if the model has signatures. Each counts as signed by its sender.
-    sent: Vec<(StepKey, Value, Rc<Fields>)>,
+    sent: Vec<(StepKey, Value, Rc<MessageFields>)>,
     /// The nodes that sign whatever a liar needs.
     pub(crate) faulty: BTreeSet<NodeId>,
 }

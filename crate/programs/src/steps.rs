@@ -1,14 +1,16 @@
 //! Single steps of a program's nodes, for the exhaustive search. A step runs the same node and the
 //! same handlers as the engine does. States of nodes and messages are known by their numbers.
 
-use crate::node::{ProgramMessage, ProgramNode, nodes};
-use crate::properties::{self, NodeState};
-use crate::python::{self, Module, is_eventual};
+use crate::copies::{CopiedFields, SharedMachine};
+use crate::details::{Detail, Details};
+use crate::node::{DISK, ProgramMessage, ProgramNode, nodes};
+use crate::properties;
+use crate::python::{self, PropertyModule, is_eventual};
 use crate::run::Shared;
 use crate::supervisor::GRACE_ROUNDS;
-use crate::table::Table;
+use crate::table::InternTable;
 use crate::{ProgramConfig, write_fields};
-use bivouac_interpreter::{Budget, Data, Distinctions, Machine, Reads};
+use bivouac_interpreter::{Budget, Data, Distinctions, FIELD_NAMES, FieldCopy, NODE};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Monitor, PropertyKind, Verdict};
 use bivouac_protocol::properties::FaultStatus;
@@ -28,6 +30,14 @@ const TOSSES_MAX: u32 = 8;
 const SEEDS_MAX: u64 = 10_000;
 /// How many states are sampled to find the variable with the most values.
 const SAMPLE_MAX: usize = 2_000;
+/// About how much memory is taken by a summary, by a cached state beside its machine, and by the
+/// data for each byte of its key.
+const SUMMARY_BYTES: u64 = 80;
+const CACHED_BYTES: u64 = 1_000;
+const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
+/// The details that the search does not model, as a program writes them.
+const REFUSED: [(Detail, &str); 2] =
+    [(Detail::WholeNode, "vars(me), str(me)"), (Detail::Clock, "me.now")];
 
 /// The number of the state of a node. The first ones are the nodes before their start, by id.
 pub type Local = u32;
@@ -82,14 +92,31 @@ pub struct Letter {
 pub enum Refusal {
     /// The program uses this, which the search does not model.
     Uses(&'static str),
-    /// The program has seen a phase or the order of a set. The search must begin again, with
-    /// [`Steps::new`] told to keep them.
+    /// The program or a property has read something that the states leave out. The search must begin
+    /// again, with [`Steps::reads`].
     Inexact,
+}
+
+/// What a program and its properties are known to read. States differ only in that. The default is
+/// nothing, and a search adds to it until nothing else is read.
+#[derive(Clone, Debug, Default)]
+pub struct KnownReads {
+    details: BTreeSet<Detail>,
+    /// The fields of `me` that properties read.
+    fields: BTreeSet<Rc<str>>,
+}
+
+impl KnownReads {
+    /// All that keeps states apart without giving Byzantine nodes more lies.
+    pub fn assumed() -> Self {
+        let details = [Detail::Input, Detail::Value, Detail::Identity, Detail::SetOrder];
+        Self { details: details.into(), fields: BTreeSet::new() }
+    }
 }
 
 /// What properties see of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct View {
+pub struct NodeView {
     /// The number of its fields; 0 before its start.
     pub fields: u32,
     /// Its decision.
@@ -100,7 +127,7 @@ pub struct View {
 
 /// What the properties say about the nodes at one moment.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Judgement {
+pub struct Assessment {
     /// No safety property is violated.
     pub is_safe: bool,
     /// Termination is violated if nothing more happens.
@@ -111,13 +138,14 @@ pub struct Judgement {
 
 /// All of a node that can change.
 #[derive(Debug, Default)]
-struct State {
-    machine: Option<Machine>,
-    rest: Rest,
+struct LocalState {
+    machine: Option<SharedMachine>,
+    rest: EngineState,
 }
 
+/// What the engine keeps for a node.
 #[derive(Clone, Debug, Default)]
-struct Rest {
+struct EngineState {
     round: Round,
     decided: Option<Value>,
     /// Empty unless the program can read phases.
@@ -135,24 +163,21 @@ struct Rest {
 /// What is kept of every state. Its machine can be computed again from the step that first led to
 /// it.
 #[derive(Clone, Copy, Debug)]
-struct Summary {
+struct LocalSummary {
     node: NodeId,
-    origin: Option<(Local, Trigger, u32)>,
+    origin: Option<FirstStep>,
     fields: u32,
     timers: u32,
     has_own: bool,
 }
 
-/// Which parts of the engine's state the program can see.
-#[derive(Debug)]
-#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
-struct Visible {
-    distinctions: Distinctions,
-    phases: bool,
-    silence: bool,
-    stamps: bool,
-    has_properties: bool,
-    dead_fields: Vec<&'static str>,
+/// The step that first led to a state.
+#[derive(Clone, Copy, Debug)]
+struct FirstStep {
+    from: Local,
+    trigger: Trigger,
+    /// The seed of its coins.
+    seed: u32,
 }
 
 /// The nodes of a scenario, and all states and messages that they have had so far.
@@ -163,33 +188,33 @@ pub struct Steps {
     /// Each takes on a state for one step.
     nodes: Vec<ProgramNode>,
     context: Context<ProgramMessage>,
-    visible: Visible,
-    keys: Table<u8>,
+    /// For how many names the views have the fields.
+    field_count: usize,
+    keys: InternTable<u8>,
     key: Vec<u8>,
-    summaries: Vec<Summary>,
-    timers: Table<Timer>,
+    summaries: Vec<LocalSummary>,
+    timers: InternTable<Timer>,
     /// The latest states, in order and with their sizes.
-    cache: FxHashMap<Local, State>,
+    cache: FxHashMap<Local, LocalState>,
     cached: VecDeque<(Local, u64)>,
     /// How many bytes they take, and how many they may take.
-    cache_bytes: (u64, u64),
+    cache_bytes: u64,
+    cache_bytes_max: u64,
     /// The result of the last step, if that state was known. Most steps change nothing.
-    spare: Option<(Local, State)>,
-    letter_keys: Table<u8>,
+    spare: Option<(Local, LocalState)>,
+    letter_keys: InternTable<u8>,
     letters: Vec<(Letter, Option<ProgramMessage>)>,
-    field_keys: Table<u8>,
-    fields: Vec<NodeState>,
+    field_keys: InternTable<u8>,
+    /// What properties read of a node, by number; `None` before its start.
+    fields: Vec<Option<CopiedFields>>,
     /// Whether each line has run.
     lines: Vec<bool>,
     /// The messages that nodes have sent, also to themselves.
     pub sent: BTreeSet<u32>,
     /// Whether a node has tossed a coin.
     pub has_tossed: bool,
-    /// What is shown to the properties, and the global variables of those in Python at first.
-    moment: properties::State,
-    globals: Option<Vec<u8>>,
-    /// Whether those have changed them. The search keeps no history, so it does not apply then.
-    pub keeps_history: bool,
+    /// What is shown to the properties.
+    moment: properties::RunState,
 }
 
 /// Appends bytes that differ for different data.
@@ -217,52 +242,58 @@ fn encode_fields(fields: &[(String, Data)], out: &mut Vec<u8>) {
     out.push(0xff);
 }
 
+fn encode_copies(fields: &CopiedFields, out: &mut Vec<u8>) {
+    for copy in fields.values() {
+        match &**copy {
+            FieldCopy::Value(data) => encode(data, out),
+            FieldCopy::Absent => out.push(0xfe),
+            FieldCopy::Impossible => out.push(0xfd),
+        }
+    }
+    out.push(0xff);
+}
+
 impl Steps {
-    /// The nodes of a program's scenario. If `is_exact`, states also differ
-    /// in what the program does not seem to read. `cache_bytes` are for copies of nodes.
+    /// The nodes of a program's scenario, with states that have what is in `reads`. Copies of nodes
+    /// may take `cache_bytes_max`.
     ///
     /// # Errors
-    /// The name of something that the program uses and the search does not model.
+    /// The name of something that the scenario has and the search does not model.
     pub fn new(
         scenario: &Scenario,
-        is_exact: bool,
-        cache_bytes: u64,
+        reads: KnownReads,
+        cache_bytes_max: u64,
     ) -> Result<Self, &'static str> {
         let config: &ProgramConfig = scenario.config();
-        let reads = Reads::of(&config.text);
-        let refused = reads.clock().or(reads.reflection());
-        if let Some(name) = refused.or(config
-            .properties
-            .as_deref()
-            .is_some_and(Module::is_given)
-            .then_some(python::GIVEN))
-        {
-            return Err(name);
+        if config.properties.as_deref().is_some_and(PropertyModule::is_given) {
+            return Err(python::GIVEN);
         }
+        let field_count = reads.fields.len();
         let shared = Shared::of_run(scenario);
         shared.borrow_mut().recorder.wants_lines = true;
-        let moment = properties::State::new(scenario, &shared);
-        let globals = moment.python.as_ref().and_then(|it| it.borrow_mut().globals());
-        let (mut timers, mut keys, mut field_keys) = <(Table<_>, Table<_>, Table<_>)>::default();
+        shared.borrow_mut().details = Details::only(reads.details);
+        if let Some(python) = &mut shared.borrow_mut().python {
+            python.copies.names = reads.fields;
+        }
+        let mut timers = InternTable::default();
+        let mut keys = InternTable::default();
+        let mut field_keys = InternTable::default();
         field_keys.number(&[]);
         let unborn = |node: NodeId| {
             keys.number(&node.to_le_bytes());
-            Summary { node, origin: None, fields: 0, timers: timers.number(&[]), has_own: false }
+            LocalSummary {
+                node,
+                origin: None,
+                fields: 0,
+                timers: timers.number(&[]),
+                has_own: false,
+            }
         };
         Ok(Self {
             summaries: (0..scenario.n).map(unborn).collect(),
-            visible: Visible {
-                distinctions: Distinctions {
-                    identity: is_exact || reads.identity(),
-                    set_order: is_exact,
-                },
-                phases: is_exact || reads.field("phase"),
-                silence: reads.field("silent"),
-                stamps: ["round", "phase"].iter().any(|name| reads.field_of_message(name)),
-                has_properties: config.properties.is_some(),
-                dead_fields: if is_exact { Vec::new() } else { reads.dead_fields() },
-            },
+            field_count,
             nodes: nodes(scenario, &shared),
+            moment: properties::RunState::new(scenario, &shared),
             scenario: scenario.clone(),
             shared,
             context: Context::new(Randomness::Seed(0)),
@@ -271,24 +302,60 @@ impl Steps {
             timers,
             cache: FxHashMap::default(),
             cached: VecDeque::new(),
-            cache_bytes: (0, cache_bytes),
+            cache_bytes: 0,
+            cache_bytes_max,
             spare: None,
-            letter_keys: Table::default(),
+            letter_keys: InternTable::default(),
             letters: Vec::new(),
             field_keys,
-            fields: vec![NodeState::default()],
+            fields: vec![None],
             lines: vec![false; config.text.lines().count() + 2],
             sent: BTreeSet::new(),
             has_tossed: false,
-            moment,
-            globals,
-            keeps_history: false,
         })
+    }
+
+    /// All that the program and its properties have read so far.
+    pub fn reads(&self) -> KnownReads {
+        let shared = self.shared.borrow();
+        let fields = shared.python.as_ref().map(|python| python.copies.names.clone());
+        KnownReads { details: shared.details.wanted(), fields: fields.unwrap_or_default() }
+    }
+
+    /// Checks the steps and the assessments so far. None of them counts after an error.
+    ///
+    /// # Errors
+    /// Code has read what the states leave out, or a property keeps a history, which they lack.
+    pub fn check_reads(&self) -> Result<(), Refusal> {
+        let Shared { python, details, .. } = &mut *self.shared.borrow_mut();
+        let mut has_new_fields = false;
+        if let Some(python) = python {
+            if python.keeps_history() {
+                return Err(Refusal::Uses("global"));
+            }
+            has_new_fields = python.copies.names.len() > self.field_count;
+            for name in python.copies.names.iter().filter(|_| has_new_fields) {
+                match &**name {
+                    FIELD_NAMES => details.read_all(NODE),
+                    name => details.read_field(NODE, name),
+                }
+            }
+        }
+        match REFUSED.iter().find(|(detail, _)| details.missed.contains(detail)) {
+            Some((_, name)) => Err(Refusal::Uses(name)),
+            None if has_new_fields || !details.missed.is_empty() => Err(Refusal::Inexact),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether the states have a detail.
+    fn has(&self, detail: Detail) -> bool {
+        self.shared.borrow().details.has(detail)
     }
 
     /// Whether the program has properties of its own.
     pub fn has_properties(&self) -> bool {
-        self.visible.has_properties
+        self.shared.borrow().python.is_some()
     }
 
     /// Whether the program has a handler for timers.
@@ -302,14 +369,14 @@ impl Steps {
         if config.has_rounds() { config.rounds } else { 0 }
     }
 
-    /// Whether the program seems to read the round or the phase of a message.
+    /// Whether the program reads the round or the phase of a message.
     pub fn reads_stamps(&self) -> bool {
-        self.visible.stamps || self.visible.silence
+        [Detail::Round, Detail::Phase, Detail::Silence].into_iter().any(|it| self.has(it))
     }
 
     /// Whether the phases of messages are kept.
     pub fn reads_phases(&self) -> bool {
-        self.visible.phases
+        self.has(Detail::Phase)
     }
 
     /// The nodes to which a node can send.
@@ -330,7 +397,8 @@ impl Steps {
     /// About how much memory it takes.
     pub fn bytes(&self) -> u64 {
         let data = self.letter_keys.bytes() + self.field_keys.bytes();
-        self.keys.bytes() + 80 * self.summaries.len() as u64 + 16 * data + self.cache_bytes.0
+        let summaries = SUMMARY_BYTES * self.summaries.len() as u64;
+        self.keys.bytes() + summaries + DATA_BYTES_PER_KEY_BYTE * data + self.cache_bytes
     }
 
     /// The timers that are set in a state, ascending.
@@ -387,9 +455,12 @@ impl Steps {
         trigger: Trigger,
     ) -> Result<Vec<(Local, Vec<Act>)>, Refusal> {
         // Seeds are tried until the falls of the coins that they give have probability 1.
-        let (mut outcomes, mut falls, mut weight) = (Vec::new(), Vec::new(), 0);
+        let mut outcomes = Vec::new();
+        let mut falls = Vec::new();
+        let mut weight = 0;
         for seed in 0..SEEDS_MAX as u32 {
-            let (mut state, mut acts) = (self.state(local)?, Vec::new());
+            let mut state = self.state(local)?;
+            let mut acts = Vec::new();
             let (fall, fields) = self.run(local, &mut state, trigger, seed, &mut acts)?;
             if falls.contains(&fall) {
                 continue;
@@ -397,7 +468,7 @@ impl Steps {
             let after = if acts.last() == Some(&Act::Fail) {
                 local
             } else {
-                self.intern(state, fields, (local, trigger, seed))?
+                self.intern(state, fields, FirstStep { from: local, trigger, seed })?
             };
             outcomes.push((after, acts));
             weight += 1 << (TOSSES_MAX - fall.ilog2());
@@ -410,23 +481,27 @@ impl Steps {
     }
 
     /// A copy of a state.
-    fn state(&mut self, local: Local) -> Result<State, Refusal> {
+    fn state(&mut self, local: Local) -> Result<LocalState, Refusal> {
         if let Some((_, state)) = self.spare.take_if(|(spare, _)| *spare == local) {
             return Ok(state);
         }
-        let (mut known, mut way) = (local, Vec::new());
+        let mut known = local;
+        let mut way = Vec::new();
         let mut state = loop {
             if let Some(state) = self.cache.get(&known) {
                 break state.copy();
             }
             let Some(origin) = self.summaries[known as usize].origin else {
-                break State { machine: None, rest: Rest { round: 1, ..Rest::default() } };
+                break LocalState {
+                    machine: None,
+                    rest: EngineState { round: 1, ..EngineState::default() },
+                };
             };
             way.push(origin);
-            known = origin.0;
+            known = origin.from;
         };
-        for &(before, trigger, seed) in way.iter().rev() {
-            self.run(before, &mut state, trigger, seed, &mut Vec::new())?;
+        for &FirstStep { from, trigger, seed } in way.iter().rev() {
+            self.run(from, &mut state, trigger, seed, &mut Vec::new())?;
         }
         if !way.is_empty() {
             self.keep(local, state.copy());
@@ -434,27 +509,32 @@ impl Steps {
         Ok(state)
     }
 
-    fn keep(&mut self, local: Local, state: State) {
-        let bytes = 1_000 + state.machine.as_ref().map_or(0, Machine::bytes);
+    fn keep(&mut self, local: Local, state: LocalState) {
+        let bytes = CACHED_BYTES + state.machine.as_ref().map_or(0, |it| it.borrow().bytes());
         self.cache.insert(local, state);
         self.cached.push_back((local, bytes));
-        self.cache_bytes.0 += bytes;
-        while self.cache_bytes.0 > self.cache_bytes.1
+        self.cache_bytes += bytes;
+        while self.cache_bytes > self.cache_bytes_max
             && let Some((oldest, bytes)) = self.cached.pop_front()
         {
             self.cache.remove(&oldest);
-            self.cache_bytes.0 -= bytes;
+            self.cache_bytes -= bytes;
         }
     }
 
     fn intern(
         &mut self,
-        mut state: State,
+        state: LocalState,
         fields: u32,
-        origin: (Local, Trigger, u32),
+        origin: FirstStep,
     ) -> Result<Local, Refusal> {
-        let (node, key) = (self.summaries[origin.0 as usize].node, &mut self.key);
-        let Rest { round, decided, sent, heard, timers, own, waiting } = &state.rest;
+        let node = self.summaries[origin.from as usize].node;
+        let distinctions = Distinctions {
+            identity: self.has(Detail::Identity),
+            set_order: self.has(Detail::SetOrder),
+        };
+        let key = &mut self.key;
+        let EngineState { round, decided, sent, heard, timers, own, waiting } = &state.rest;
         let timers = self.timers.number(timers);
         key.clear();
         key.extend([node as u8, decided.unwrap_or(NO_PROPOSAL).0]);
@@ -467,9 +547,9 @@ impl Steps {
             encode(&message.data(), key);
             encode_fields(&message.fields.named, key);
         }
-        let (has_own, machine) = (!own.is_empty(), state.machine.as_mut());
-        let machine = machine.expect("a node that has not failed has a machine");
-        if !machine.encode(self.visible.distinctions, key) {
+        let has_own = !own.is_empty();
+        let machine = state.machine.as_ref().expect("a node that has not failed has a machine");
+        if !machine.borrow().encode(distinctions, key) {
             return Err(Refusal::Uses("iter"));
         }
         let (local, is_new) = self.keys.insert(key);
@@ -477,9 +557,10 @@ impl Steps {
             self.spare = Some((local, state));
             return Ok(local);
         }
-        self.summaries.push(Summary { node, origin: Some(origin), fields, timers, has_own });
+        self.summaries.push(LocalSummary { node, origin: Some(origin), fields, timers, has_own });
         // A node fails when it crashes with a disk that cannot be copied.
-        if machine.has_field("disk") && machine.field("disk").is_none() {
+        let disk = machine.borrow_mut().copy_field(DISK, &self.shared.borrow().budget);
+        if disk == FieldCopy::Impossible {
             return Err(Refusal::Uses("me.disk"));
         }
         self.keep(local, state);
@@ -491,25 +572,27 @@ impl Steps {
     fn run(
         &mut self,
         local: Local,
-        state: &mut State,
+        state: &mut LocalState,
         trigger: Trigger,
         seed: u32,
         acts: &mut Vec<Act>,
     ) -> Result<(u32, u32), Refusal> {
-        let Summary { node: id, mut fields, .. } = self.summaries[local as usize];
+        let LocalSummary { node: id, mut fields, .. } = self.summaries[local as usize];
         let budget = Budget::default();
-        if let Some(machine) = &mut state.machine {
-            machine.charge(budget.clone());
+        if let Some(machine) = &state.machine {
+            machine.borrow_mut().charge(budget.clone());
         }
-        self.shared.borrow_mut().judging = Budget::default();
+        self.renew_budget_of_properties();
         self.shared.borrow_mut().budget = budget;
         self.context.set(0, Randomness::Seed(seed.into()));
         self.exchange(id, state);
-        (self.nodes[id as usize].outbox.tosses, self.nodes[id as usize].outbox.draws) = ((0, 0), 0);
-        let (rest, mut fall) = (&mut state.rest, 1);
+        self.nodes[id as usize].outbox.tosses = (0, 0);
+        self.nodes[id as usize].outbox.draws = 0;
+        let rest = &mut state.rest;
+        let mut fall = 1;
         let mut own_left = match trigger {
             Trigger::Own => rest.own.len(),
-            Trigger::Start(_) | Trigger::EndRound(_) if self.visible.has_properties => 0,
+            Trigger::Start(_) | Trigger::EndRound(_) if self.has_properties() => 0,
             _ => HANDLERS_MAX,
         };
         let mut next = Some(trigger).filter(|&it| it != Trigger::Own);
@@ -520,7 +603,7 @@ impl Steps {
             let before = acts.len();
             self.call(id, trigger, &mut rest.timers)?;
             self.read_effects(id, rest, &mut fall, acts)?;
-            self.check_revealed(id)?;
+            self.end_handler(id)?;
             let is_endless = rest.own.len() > HANDLERS_MAX;
             if self.shared.borrow_mut().take_error().is_some() || is_endless {
                 acts.push(Act::Fail);
@@ -533,21 +616,28 @@ impl Steps {
             }
         }
         let is_split = matches!(trigger, Trigger::Start(_) | Trigger::EndRound(_) | Trigger::Own);
-        if !(rest.own.is_empty() || (is_split && self.visible.has_properties)) {
+        if !(rest.own.is_empty() || (is_split && self.has_properties())) {
             acts.push(Act::Fail);
         }
         self.exchange(id, state);
-        if !self.visible.phases {
+        if !self.reads_phases() {
             state.rest.sent = Default::default();
         }
-        if !self.visible.silence {
+        if !self.has(Detail::Silence) {
             state.rest.heard.clear();
         }
         Ok((fall, fields))
     }
 
+    /// The limits of a run do not apply to a search, so each step and each assessment has a budget.
+    fn renew_budget_of_properties(&self) {
+        if let Some(python) = &mut self.shared.borrow_mut().python {
+            python.charge(Budget::default());
+        }
+    }
+
     /// Swaps a state with that of the node that takes the steps.
-    fn exchange(&mut self, id: NodeId, State { machine, rest }: &mut State) {
+    fn exchange(&mut self, id: NodeId, LocalState { machine, rest }: &mut LocalState) {
         let node = &mut self.nodes[id as usize];
         std::mem::swap(&mut node.machine, machine);
         std::mem::swap(&mut node.outbox.round, &mut rest.round);
@@ -564,7 +654,8 @@ impl Steps {
         trigger: Trigger,
         timers: &mut Vec<Timer>,
     ) -> Result<(), Refusal> {
-        let (node, cx) = (&mut self.nodes[id as usize], &mut self.context);
+        let node = &mut self.nodes[id as usize];
+        let cx = &mut self.context;
         match trigger {
             Trigger::Start(input) => {
                 if node.outbox.input != NO_PROPOSAL {
@@ -572,9 +663,6 @@ impl Steps {
                 }
                 node.disk = self.shared.borrow().config.disks.get(&id).cloned();
                 node.start(cx);
-                if let Some(machine) = &mut node.machine {
-                    self.visible.dead_fields.iter().for_each(|name| machine.remove_field(name));
-                }
             }
             Trigger::Receive(number) => {
                 let (letter, message) = &mut self.letters[number as usize];
@@ -596,7 +684,7 @@ impl Steps {
     fn read_effects(
         &mut self,
         id: NodeId,
-        rest: &mut Rest,
+        rest: &mut EngineState,
         fall: &mut u32,
         acts: &mut Vec<Act>,
     ) -> Result<(), Refusal> {
@@ -624,7 +712,8 @@ impl Steps {
                     return Err(Refusal::Uses("me.toss"));
                 }
                 Effect::Toss(side, _) => {
-                    (*fall, self.has_tossed) = (2 * *fall + u32::from(side.0), true);
+                    *fall = 2 * *fall + u32::from(side.0);
+                    self.has_tossed = true;
                 }
                 _ => {}
             }
@@ -635,10 +724,12 @@ impl Steps {
 
     fn take_message(&mut self, slot: u32) -> u32 {
         let mut message = self.context.take(slot).expect("a message stays until it is read");
-        if !self.visible.phases {
+        if !self.reads_phases() {
             message.step.phase = 1;
         }
-        let (step, value, fields) = (message.step, message.data(), message.fields.clone());
+        let step = message.step;
+        let value = message.data();
+        let fields = message.fields.clone();
         let (value, fields) = match fields.named.split_last() {
             Some(((name, value), others)) if name == "value" => (value, others),
             _ => (&value, &fields.named[..]),
@@ -654,60 +745,70 @@ impl Steps {
         number
     }
 
-    /// Notes the lines of the last handler, and refuses what it has seen of the hidden state.
-    fn check_revealed(&mut self, id: NodeId) -> Result<(), Refusal> {
-        let node = &mut self.nodes[id as usize];
-        let Some(machine) = &mut node.machine else { return Ok(()) };
-        for line in machine.lines.take().unwrap_or_default() {
-            if let Some(has_run) = self.lines.get_mut(line as usize) {
-                *has_run = true;
-            }
-        }
-        let (revealed, is_exact) = (machine.revealed(), self.visible.distinctions.set_order);
+    /// Notes the lines of the last handler, checks what it has read, and removes the fields of `me`
+    /// that the states leave out.
+    fn end_handler(&mut self, id: NodeId) -> Result<(), Refusal> {
+        let node = &self.nodes[id as usize];
         if node.outbox.draws > 0 {
-            Err(Refusal::Uses("random"))
-        } else if revealed.node {
-            Err(Refusal::Uses("str(me)"))
-        } else if (revealed.record || revealed.set_order) && !is_exact {
-            Err(Refusal::Inexact)
-        } else {
-            Ok(())
+            return Err(Refusal::Uses("random"));
         }
+        if let Some(machine) = &node.machine {
+            let mut machine = machine.borrow_mut();
+            for line in machine.lines.take().unwrap_or_default() {
+                if let Some(has_run) = self.lines.get_mut(line as usize) {
+                    *has_run = true;
+                }
+            }
+            let details = &mut self.shared.borrow_mut().details;
+            if machine.revealed().identity {
+                details.read(Detail::Identity);
+            }
+            if machine.revealed().set_order {
+                details.read(Detail::SetOrder);
+            }
+            details.hidden_fields(NODE).for_each(|name| machine.remove_field(name));
+        }
+        self.check_reads()
     }
 
     /// The number of what properties read of a node now.
     fn published(&mut self, id: NodeId) -> Result<u32, Refusal> {
-        let mut shared = self.shared.borrow_mut();
-        if let Some(machine) = &mut self.nodes[id as usize].machine {
-            shared.publish(id, machine);
-        }
-        let state = &shared.states[id as usize];
-        if !state.committed.entries.is_empty() {
+        let Shared { logs, python, .. } = &mut *self.shared.borrow_mut();
+        if logs.iter().any(|log| !log.committed().is_empty()) {
             return Err(Refusal::Uses("me.committed"));
         }
-        let Some(fields) = &state.fields else { return Ok(0) };
+        let Some(python) = python else { return Ok(0) };
+        // The copies may be those of another state, if the program has no handler for this step.
+        if let Some(machine) = &self.nodes[id as usize].machine {
+            python.update(id as usize, machine);
+        }
+        let Some(fields) = python.copies.complete(id as usize) else { return Ok(0) };
         self.key.clear();
-        encode_fields(fields, &mut self.key);
+        encode_copies(fields, &mut self.key);
         let (number, is_new) = self.field_keys.insert(&self.key);
         if is_new {
-            self.fields.push(state.clone());
+            self.fields.push(Some(fields.clone()));
         }
         Ok(number)
     }
 
     /// Applies the properties of the run to nodes with these inputs and views. `is_disturbed` says
-    /// whether the network may have failed.
+    /// whether the network may have failed. The result counts only if [`Self::check_reads`] passes.
     pub fn judge(
         &mut self,
         inputs: &[Value],
         byzantine: &[NodeId],
         is_disturbed: bool,
-        views: &[View],
-    ) -> Judgement {
+        views: &[NodeView],
+    ) -> Assessment {
+        self.renew_budget_of_properties();
         let moment = &mut self.moment;
         for (id, view) in views.iter().enumerate() {
-            self.shared.borrow_mut().states[id].clone_from(&self.fields[view.fields as usize]);
-            (moment.decisions.values[id], moment.crashed[id]) = (view.decision, view.crashed);
+            if let Some(python) = &mut self.shared.borrow_mut().python {
+                python.copies.restore(id, self.fields[view.fields as usize].clone());
+            }
+            moment.decisions.values[id] = view.decision;
+            moment.crashed[id] = view.crashed;
             moment.decisions.roles[id] = match view.crashed {
                 _ if byzantine.contains(&(id as NodeId)) => FaultStatus::Byzantine,
                 true => FaultStatus::Crashed,
@@ -720,16 +821,12 @@ impl Steps {
         // Each state is judged as if the run ended there.
         let mut monitor = Monitor::new(properties::properties(&self.scenario));
         monitor.observe(0, moment, Some(RunEnd::Rest));
-        let mut failed = None;
-        if let Some(python) = &mut moment.python {
-            failed = python.get_mut().error.take().map(|error| is_eventual(&error.property));
-            self.keeps_history |= failed.is_none()
-                && python.get_mut().globals().is_none_or(|now| Some(now) != self.globals);
-        }
+        let error = self.shared.borrow_mut().python.as_mut().and_then(|it| it.error.take());
+        let failed = error.map(|error| is_eventual(&error.property));
         let is_violated = |kind| monitor.verdicts(kind).any(|it| it == Verdict::Violated);
         let may_end = !self.scenario.config::<ProgramConfig>().has_eventually();
         let is_done = may_end && monitor.verdicts(PropertyKind::Eventually).eq([Verdict::Held]);
-        Judgement {
+        Assessment {
             is_safe: !is_violated(PropertyKind::Always) && failed != Some(false),
             is_waiting: is_violated(PropertyKind::Eventually) || failed == Some(true),
             rounds_left: is_done.then_some(GRACE_ROUNDS),
@@ -745,11 +842,11 @@ impl Steps {
     }
 
     /// The field of `me` that has the most values in the latest states.
-    pub fn largest_variable(&mut self) -> Option<String> {
+    pub fn largest_variable(&self) -> Option<String> {
         let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for (local, _) in self.cached.iter().rev().take(SAMPLE_MAX) {
-            let machine = self.cache.get_mut(local).and_then(|state| state.machine.as_mut());
-            for (name, value) in machine.map(Machine::fields).unwrap_or_default() {
+            let machine = self.cache.get(local).and_then(|state| state.machine.as_ref());
+            for (name, value) in machine.map(|it| it.borrow_mut().fields()).unwrap_or_default() {
                 values.entry(name).or_default().insert(value);
             }
         }
@@ -758,9 +855,13 @@ impl Steps {
     }
 }
 
-impl State {
+impl LocalState {
     fn copy(&self) -> Self {
-        Self { machine: self.machine.as_ref().map(Machine::duplicate), rest: self.rest.clone() }
+        let machine = self.machine.as_ref().map(|machine| machine.borrow().duplicate());
+        Self {
+            machine: machine.map(|machine| Rc::new(RefCell::new(machine))),
+            rest: self.rest.clone(),
+        }
     }
 }
 

@@ -5,7 +5,7 @@
 
 use crate::log::Client;
 use crate::params::{ProgramConfig, Stop};
-use crate::properties::{State, properties};
+use crate::properties::{RunState, properties};
 use crate::run::Shared;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Monitor, PropertyKind, Verdict};
@@ -19,22 +19,26 @@ use std::rc::Rc;
 
 /// The time that a program has if nothing else is known, in delays of a message.
 pub const USUAL_DELAYS: Tick = 2_000;
-/// The same in its longest timers.
+/// The time that a program has if nothing else is known, in its longest timers.
 const USUAL_TIMERS: Tick = 100;
 /// With a deadline, a run goes on for so many rounds after termination.
 pub const GRACE_ROUNDS: Round = 2;
+/// A run without rounds goes on for this part of its deadline.
+const GRACE_DIVISOR: Tick = 100;
+/// A time limit begins after so many times the stabilisation time (GST).
+const STABILISATION_FACTOR: Tick = 4;
 
-/// The same in ticks.
+/// For how many ticks a run with this deadline goes on after termination.
 pub fn grace(deadline: Tick) -> Tick {
-    deadline.div_ceil(100)
+    deadline.div_ceil(GRACE_DIVISOR)
 }
 
 /// The monitor of a run, with the state that it has seen last.
 #[derive(Debug)]
 pub(crate) struct Judge {
     config: Rc<ProgramConfig>,
-    monitor: Monitor<State>,
-    state: State,
+    monitor: Monitor<RunState>,
+    state: RunState,
     /// The roles before the start.
     first_roles: Vec<FaultStatus>,
     client: Option<Client>,
@@ -50,11 +54,11 @@ pub(crate) struct Judge {
     has_begun: bool,
 }
 
-/// The engine's handle on it.
+/// The engine's handle on a [`Judge`].
 #[derive(Debug)]
-pub(crate) struct Handle(pub(crate) Rc<RefCell<Judge>>);
+pub(crate) struct JudgeHandle(pub(crate) Rc<RefCell<Judge>>);
 
-impl Supervisor for Handle {
+impl Supervisor for JudgeHandle {
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         let mut judge = self.0.borrow_mut();
         judge.state.shared.borrow_mut().recorder.close(engine.trace());
@@ -73,7 +77,8 @@ impl Supervisor for Handle {
 
 impl Judge {
     pub(crate) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Self {
-        let (config, state) = (shared.borrow().config.clone(), State::new(scenario, shared));
+        let config = shared.borrow().config.clone();
+        let state = RunState::new(scenario, shared);
         let has_timers = config.program.defines("wake") && !config.has_rounds();
         Self {
             monitor: Monitor::new(properties(scenario)),
@@ -115,21 +120,22 @@ impl Judge {
         for id in ids {
             has_changed |= self.update_node(engine, id);
         }
-        let State { log, shared, decisions, crashed, .. } = &mut self.state;
+        let RunState { log, shared, decisions, crashed, .. } = &mut self.state;
         // It is unknown whether a node committed before it crashed in this handler.
         if let Some(id) = node.filter(|_| self.config.has_log).map(|node| node as usize)
             && decisions.roles[id] != FaultStatus::Byzantine
             && !crashed[id]
         {
-            log.update(id as NodeId, &shared.borrow().states[id].committed, engine);
+            log.update(id as NodeId, &mut shared.borrow_mut().logs[id], engine);
         }
         has_changed
     }
 
     fn update_node(&mut self, engine: &Engine, node: NodeId) -> bool {
-        let (State { decisions, crashed, .. }, id) = (&mut self.state, node as usize);
-        let (faults, before) =
-            (engine.faults(), (decisions.roles[id], decisions.values[id], crashed[id]));
+        let RunState { decisions, crashed, .. } = &mut self.state;
+        let id = node as usize;
+        let faults = engine.faults();
+        let before = (decisions.roles[id], decisions.values[id], crashed[id]);
         crashed[id] = faults.crashed(node);
         decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
         decisions.roles[id] = match self.first_roles[id] {
@@ -155,7 +161,6 @@ impl Judge {
         {
             error.tick = engine.now();
             self.monitor.judgement.error = Some(error);
-            self.state.shared.borrow_mut().copies_fields = false;
             // The properties before the failed one are not known any more, either.
             self.monitor.observe(engine.now(), &self.state, end);
         }
@@ -176,8 +181,8 @@ impl Judge {
         // A faulty sender may begin its broadcast at any time.
         let is_free =
             self.config.problem == ProblemKind::ReliableBroadcast && self.state.has_faulty_sender();
-        4 * engine.faults().stable().max(self.first_decision.filter(|_| is_free).unwrap_or(0))
-            + ticks
+        let begin = self.first_decision.filter(|_| is_free).unwrap_or(0);
+        STABILISATION_FACTOR * engine.faults().stable().max(begin) + ticks
     }
 
     fn set_end(&mut self, engine: &mut Engine) {
@@ -223,7 +228,8 @@ impl Judge {
 
     /// `None` if a mere limit has stopped the run.
     fn end(&self, engine: &Engine) -> Option<RunEnd> {
-        let (faults, chance) = (engine.faults(), self.state.shared.borrow().uses_chance);
+        let faults = engine.faults();
+        let chance = self.state.shared.borrow().uses_chance;
         let last_round = RunEnd::Rounds { rounds: self.config.rounds, chance };
         if let Some(seen) = engine.observation() {
             let is_last = seen.rounds >= self.config.rounds;

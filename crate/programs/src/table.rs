@@ -5,9 +5,12 @@ use rustc_hash::FxBuildHasher;
 use std::hash::{BuildHasher, Hash};
 use std::ops::Index;
 
-/// Different sequences, by number.
+/// About how much memory a sequence takes beside its items.
+const SEQUENCE_BYTES: u64 = 36;
+
+/// Interns sequences: equal ones get the same number.
 #[derive(Debug)]
-pub struct Table<T> {
+pub struct InternTable<T> {
     items: Vec<T>,
     /// Where each sequence begins, and where the last one ends.
     starts: Vec<usize>,
@@ -15,13 +18,13 @@ pub struct Table<T> {
     numbers: HashTable<(u32, u32)>,
 }
 
-impl<T> Default for Table<T> {
+impl<T> Default for InternTable<T> {
     fn default() -> Self {
         Self { items: Vec::new(), starts: vec![0], numbers: HashTable::new() }
     }
 }
 
-impl<T> Index<u32> for Table<T> {
+impl<T> Index<u32> for InternTable<T> {
     type Output = [T];
 
     fn index(&self, number: u32) -> &[T] {
@@ -29,7 +32,7 @@ impl<T> Index<u32> for Table<T> {
     }
 }
 
-impl<T: Copy + Eq + Hash> Table<T> {
+impl<T: Copy + Eq + Hash> InternTable<T> {
     /// The number of a sequence, and whether it is new.
     pub fn insert(&mut self, sequence: &[T]) -> (u32, bool) {
         let hash = FxBuildHasher.hash_one(sequence) as u32;
@@ -57,6 +60,6 @@ impl<T: Copy + Eq + Hash> Table<T> {
 
     /// About how much memory it may have reserved. The number is the same on every machine.
     pub fn bytes(&self) -> u64 {
-        2 * (self.items.len() * size_of::<T>()) as u64 + 36 * self.starts.len() as u64
+        2 * (self.items.len() * size_of::<T>()) as u64 + SEQUENCE_BYTES * self.starts.len() as u64
     }
 }

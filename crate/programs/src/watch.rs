@@ -1,15 +1,16 @@
 //! What the calls of a program did. The run is repeated to find out.
 
 use crate::ProgramConfig;
-use crate::node::ProgramNode;
+use crate::node::{DISK, ProgramNode};
 use crate::python::CONSTANTS;
+use crate::run::Shared;
 use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine};
 use bivouac_protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::cell::Ref;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What a node's program did in its last calls up to a moment: those of one tick.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -40,10 +41,12 @@ pub struct Variable {
 
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
+/// How many events a run takes before it is asked for its time again.
+const EVENTS_A_SLICE: u32 = 64;
 
 /// A call of a function such as `receive`.
 #[derive(Clone, Debug, Default)]
-pub struct Handler {
+pub struct HandlerCall {
     /// The node.
     pub node: NodeId,
     /// When it ran.
@@ -63,7 +66,7 @@ pub struct Handler {
 pub(crate) enum Watched {
     /// The last one up to a tick, of one node or of any.
     Last(Tick, Option<NodeId>),
-    /// Each one, as a [`Handler`].
+    /// Each one, as a [`HandlerCall`].
     All,
 }
 
@@ -74,16 +77,17 @@ pub(crate) struct Recorder {
     /// Whether each call leaves its lines in its machine.
     pub(crate) wants_lines: bool,
     call: Option<ProgramCall>,
-    handlers: Vec<Handler>,
+    handlers: Vec<HandlerCall>,
     journal: Journal,
 }
 
-type Fields = Vec<(String, String)>;
-
 impl Recorder {
     pub(crate) fn new(config: &ProgramConfig) -> Self {
-        let text = if let Some(Watched::All) = config.watched { &config.text } else { "" };
-        Self { watched: config.watched, journal: Journal::new(text), ..Self::default() }
+        let journal = match config.watched {
+            Some(Watched::All) => Journal::new(&config.program),
+            _ => Journal::default(),
+        };
+        Self { watched: config.watched, journal, ..Self::default() }
     }
 
     pub(crate) fn watches(&self, node: NodeId, now: Tick) -> bool {
@@ -92,26 +96,36 @@ impl Recorder {
     }
 
     /// The record of a handler that is about to run, if all are recorded.
-    pub(crate) fn begin(&self, function: &str, arguments: &[Argument]) -> Option<Handler> {
+    pub(crate) fn begin(
+        &self,
+        node: NodeId,
+        tick: Tick,
+        function: &str,
+        arguments: &[Argument],
+    ) -> Option<HandlerCall> {
         let Some(Watched::All) = self.watched else { return None };
         let argument = match arguments.first() {
             Some(Argument::Data(data)) => Some(data.clone()),
             Some(Argument::Record(_, fields)) => Some(fields[0].1.clone()),
             _ => None,
         };
-        Some(Handler { function: function.into(), argument, ..Handler::default() })
+        Some(HandlerCall {
+            node,
+            tick,
+            function: function.into(),
+            argument,
+            ..HandlerCall::default()
+        })
     }
 
     /// The handler has run.
-    pub(crate) fn end(
-        &mut self,
-        (node, tick): (NodeId, Tick),
-        handler: Handler,
-        machine: &mut Machine,
-    ) {
-        let ignored = [&CONSTANTS[..], &["now", "round"]].concat();
-        let effects = self.journal.add(node, machine, &ignored);
-        self.handlers.push(Handler { node, tick, effects, ..handler });
+    pub(crate) fn end(&mut self, handler: HandlerCall, machine: &mut Machine) {
+        let is_ignored = |name: &str, data: &Data| {
+            let is_unused_disk = name == DISK && *data == Data::None;
+            is_unused_disk || CONSTANTS.contains(&name) || ["now", "round"].contains(&name)
+        };
+        let effects = self.journal.add(handler.node, machine, is_ignored);
+        self.handlers.push(HandlerCall { effects, ..handler });
     }
 
     /// The engine has done what the last handler asked for.
@@ -121,17 +135,19 @@ impl Recorder {
         }
     }
 
-    /// Records a call. Consecutive calls of one node at the same tick are merged.
+    /// Records the call that `machine` has just run; `before` has its fields before that.
+    /// Consecutive calls of one node at the same tick are merged.
     pub(crate) fn saw(
         &mut self,
-        (node, tick): (NodeId, Tick),
-        lines: Vec<u32>,
-        (before, after): (Fields, Fields),
+        node: NodeId,
+        tick: Tick,
+        before: &[(String, String)],
+        machine: &mut Machine,
     ) {
-        let earlier = self.call.take().filter(|call| (call.node, call.tick) == (node, tick));
+        let earlier = self.call.take().filter(|call| call.node == node && call.tick == tick);
         let (mut all_lines, variables_before) =
             earlier.map_or_else(Default::default, |call| (call.lines, call.variables));
-        all_lines.extend(lines);
+        all_lines.extend(machine.lines.take().unwrap_or_default());
         all_lines.truncate(LINES_MAX);
         let variable = |(name, value): (String, String)| Variable {
             changed: !before.iter().any(|old| old.0 == name && old.1 == value)
@@ -139,7 +155,9 @@ impl Recorder {
             name,
             value,
         };
-        let variables = after.into_iter().map(variable).collect();
+        let mut variables: Vec<Variable> = machine.fields().into_iter().map(variable).collect();
+        // Most programs never use the disk.
+        variables.retain(|it| it.name != DISK || it.value != "None" || it.changed);
         self.call = Some(ProgramCall { node, tick, lines: all_lines, variables });
     }
 }
@@ -152,27 +170,39 @@ fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dy
     Some(scenario.protocol.start(&scenario, record))
 }
 
-/// The recorder of a run.
-fn recorder(run: &dyn ProtocolRun) -> Ref<'_, Recorder> {
-    let node = &run.engine().nodes::<ProgramNode>()[0];
-    Ref::map(node.shared.borrow(), |shared| &shared.recorder)
+/// What the nodes of a run share.
+fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
+    run.engine().nodes::<ProgramNode>()[0].shared.borrow()
 }
 
 /// The last call of a node's program up to `tick`, merged with its earlier calls at that tick. If
 /// no node is given, all nodes count. `None` if there was no call, or the run has no program.
 pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
     let mut run = begin(scenario, Watched::Last(tick, node), Record::Sums)?;
-    while run.engine().now() <= tick && !run.advance(64) {}
-    recorder(&*run).call.clone()
+    while run.engine().now() <= tick && !run.advance(EVENTS_A_SLICE) {}
+    shared(&*run).recorder.call.clone()
 }
 
-/// The handlers of a run, and the index of the last one that has changed each variable of a node.
-pub type History = (Vec<Handler>, BTreeMap<(NodeId, String), usize>);
+/// The handlers of a run, and what a property has read of their work.
+#[derive(Clone, Debug)]
+pub struct CallHistory {
+    /// The handlers, in the order in which they ran.
+    pub handlers: Vec<HandlerCall>,
+    /// For each node and variable, the index of the last handler that has changed it.
+    pub writers: BTreeMap<(NodeId, String), usize>,
+    /// The fields that the property has read in its last call, if it is written in Python.
+    pub read: BTreeSet<String>,
+}
 
-/// That of a run up to its first error or violation of safety. `None` if it has no program.
-pub fn history(scenario: &Scenario) -> Option<History> {
+/// The history of a run up to its first error or violation of safety, with the reads of the property
+/// named `property`. `None` if the run has no program.
+pub fn history(scenario: &Scenario, property: &str) -> Option<CallHistory> {
     let mut run = begin(scenario, Watched::All, Record::Events)?;
     while !run.has_failed() && !run.advance(1) {}
-    let recorder = recorder(&*run);
-    Some((recorder.handlers.clone(), recorder.journal.writers.clone()))
+    let Shared { recorder, python, .. } = &*shared(&*run);
+    Some(CallHistory {
+        handlers: recorder.handlers.clone(),
+        writers: recorder.journal.writers.clone(),
+        read: python.as_ref().map(|python| python.fields_read_by(property)).unwrap_or_default(),
+    })
 }

@@ -179,6 +179,10 @@ pub trait ProtocolRun: TracedRun {
     fn steps(&self) -> u64 {
         0
     }
+    /// How many steps its properties in Python have taken, with the copies for them.
+    fn property_steps(&self) -> u64 {
+        0
+    }
     /// Appends the gauges of the node whose program has run last, and names it. `None` if no program
     /// has run since the last call.
     fn gauges(&self, _out: &mut Vec<Gauge>) -> Option<NodeId> {

@@ -6,10 +6,11 @@
 use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
+use bivouac_interpreter::Problem;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
-    ATTACK, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings, Source,
-    TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
+    ATTACK, Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings,
+    Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
 };
 use bivouac_sim::adversary::{Adversary, Behaviour};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
@@ -108,6 +109,18 @@ impl Reading {
     fn error_count(&self) -> usize {
         self.errors.len() + self.notices.iter().filter(|notice| **notice == Notice::Cut).count()
     }
+
+    /// Whether the only error is an invisible character in a program. That is a mistake of the
+    /// program, and no damage to a link.
+    fn has_only_invisible_character(&self) -> bool {
+        let is_invisible = |error: &InputError| match &error.allowed {
+            Allowed::ProgramError { problem: Problem::Lookalike { like, .. }, .. } => {
+                like == "invisible"
+            }
+            _ => false,
+        };
+        self.error_count() == 1 && self.errors.iter().any(is_invisible)
+    }
 }
 
 impl Scenario {
@@ -116,7 +129,8 @@ impl Scenario {
     pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
         let text = text.trim_ascii();
         let reading = Self::read_as_it_is(registry, text, source);
-        if reading.error_count() == 0 || text.len() > TEXT_MAX {
+        let is_undamaged = reading.error_count() == 0 || reading.has_only_invisible_character();
+        if is_undamaged || text.len() > TEXT_MAX {
             return reading;
         }
         let Some(repaired) = repaired(text) else { return reading };

@@ -138,6 +138,7 @@ core-allowed =
     .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
     .lookalike = SyntaxError: Das Zeichen { $code } ist { $like ->
             [space] ein besonderes Leerzeichen. Schreibe ein gewöhnliches Leerzeichen
+            [invisible] unsichtbar. Lösche es
             [quote] ein typografisches Anführungszeichen. Schreibe ' oder "
            *[minus] ein Gedankenstrich. Schreibe das Minuszeichen -
         }
@@ -234,6 +235,14 @@ core-allowed =
     .property_parameters = Eine Eigenschaft hat einen Parameter. Schreibe „def { $name }(nodes):“
     .similar_property = Niemand prüft „{ $name }“. Vielleicht meinst du „{ $nearest }“
     .property_result = „{ $name }“ muss True oder False zurückgeben, gibt aber { $found } zurück
+    .not_copyable = Eine Eigenschaft liest „me.{ $name }“, das sich nicht kopieren lässt: Es ist zu
+        groß oder enthält sich selbst, eine Funktion, einen Iterator oder eine Klasse, die nicht auf
+        der obersten Ebene definiert ist
+    .changed_by_handler = Eine Eigenschaft kann „{ $name }“ nicht lesen, weil die Knoten eigene Werte
+        dafür haben. Speichere es in einem Feld von me
+    .copy_identity = Eine Eigenschaft bekommt Kopien und kann deshalb nicht erkennen, ob zwei Werte vom
+        Typ { $found } dasselbe Objekt sind. Vergleiche ihre Felder, oder nimm einen String, ein Enum
+        oder eine Dataclass
     .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
         Funktion oder sich selbst
     .no_timer_handler = „wake_in“ braucht eine Funktion „wake(me, name)“, und das Programm hat keine
@@ -241,7 +250,8 @@ core-allowed =
         Knoten nie auf, Nachrichten zu senden oder Timer zu stellen
     .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
         Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
-    .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }
+    .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }. Schreibe
+        me.send(to, value), oder me.broadcast(value), um an alle zu senden
     .not_signed = die Knoten { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
         erfinden oder ändern
     .value_type = Ein Knoten kann { $found } nicht halten, entscheiden oder signieren. Ein solcher
@@ -532,10 +542,14 @@ core-check =
         terminieren.
 
 core-exhaustive =
-    .holds = { $is_safety_only ->
-            [true] Die Sicherheit gilt
-           *[false] Gilt
-        } in jedem Lauf innerhalb der folgenden Schranken.
+    .holds = { $is_errors_only ->
+            [true] Kein Lauf innerhalb der folgenden Schranken hat einen Fehler. Sonst wurde nichts
+                geprüft, weil es keine Eigenschaft gibt.
+           *[false] { $is_safety_only ->
+                    [true] Die Sicherheit gilt
+                   *[false] Gilt
+                } in jedem Lauf innerhalb der folgenden Schranken.
+        }
     .not_found = Keine Verletzung gefunden, aber nicht jeder Lauf wurde probiert. Das ist kein Beweis.
     .violated = Verletzt: { $property }.
     .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler.
@@ -586,6 +600,9 @@ core-grade =
         Programm liegen. Die Lehrperson sollte sich diesen Testfall ansehen.
     .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls verbraucht.
         Läufe: { $runs }.
+    .properties_too_slow = Die Eigenschaften haben ihre { $budget } Millionen Schritte verbraucht.
+        Läufe: { $runs }. Das kann an den Eigenschaften oder am Programm liegen, deshalb sollte die
+        Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
 
 core-property =

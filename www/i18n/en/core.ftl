@@ -129,6 +129,7 @@ core-allowed =
     .tab = TabError: the indentation mixes tabs and spaces. Use only one of them
     .lookalike = SyntaxError: the character { $code } is { $like ->
             [space] a special space. Write an ordinary space
+            [invisible] invisible. Delete it
             [quote] a curly quote. Write ' or "
            *[minus] a dash. Write the minus sign -
         }
@@ -216,6 +217,12 @@ core-allowed =
     .property_parameters = a property has one parameter. Write “def { $name }(nodes):”
     .similar_property = nobody judges “{ $name }”. Perhaps you mean “{ $nearest }”
     .property_result = “{ $name }” must return True or False, but returns { $found }
+    .not_copyable = a property reads “me.{ $name }”, which cannot be copied: it is too large, or
+        contains itself, a function, an iterator or a class that is not defined at the top level
+    .changed_by_handler = a property cannot read “{ $name }”, because nodes have their own values of
+        it. Keep it in a field of me
+    .copy_identity = a property gets copies, so it cannot tell whether two values of the type
+        { $found } are the same object. Compare their fields, or use a string, an Enum or a dataclass
     .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
         itself
     .no_timer_handler = “wake_in” needs a function “wake(me, name)”, and the program has none
@@ -223,7 +230,8 @@ core-allowed =
         sending messages or setting timers
     .run_memory = the run needs more than { $megabytes } MB for messages, variables and output.
         Perhaps the nodes never stop sending, or there are too many nodes
-    .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }
+    .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }. Write
+        me.send(to, value), or me.broadcast(value) to send to all
     .not_signed = the nodes { $signers } have not signed { $value }. Nobody can invent or change a
         signature
     .value_type = a node cannot hold, decide or sign { $found }. Such a value has at most { $most }
@@ -499,10 +507,14 @@ core-check =
 
 # The result of an exhaustive search.
 core-exhaustive =
-    .holds = { $is_safety_only ->
-            [true] Safety holds
-           *[false] Holds
-        } in every run within the bounds below.
+    .holds = { $is_errors_only ->
+            [true] No run within the bounds below has an error. Nothing else was judged, because
+                there is no property.
+           *[false] { $is_safety_only ->
+                    [true] Safety holds
+                   *[false] Holds
+                } in every run within the bounds below.
+        }
     .not_found = No violation was found, but not every run was tried. That is no proof.
     .violated = Violated: { $property }.
     .property_error = The property “{ $property }” has an error.
@@ -547,6 +559,9 @@ core-grade =
     .property_error = The property “{ $property }” has an error. The property or the program may
         have caused it, so the lecturer should look at this case.
     .too_slow = The program has used up the { $budget } million steps of this case. Runs: { $runs }.
+    .properties_too_slow = The properties have used up their { $budget } million steps. Runs:
+        { $runs }. The properties or the program may have caused it, so the lecturer should look at
+        this case.
     .refused = The program could not be checked.
 
 # The titles of the built-in properties. One in Python has the name of its function.

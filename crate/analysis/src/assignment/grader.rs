@@ -21,8 +21,10 @@ pub enum GradeResult {
     Violated,
     /// A property has an error in a run. Either side may have caused it.
     PropertyError,
-    /// The runs have used up the budget.
+    /// The program has used up the budget.
     TooSlow,
+    /// The properties have used up their own budget, which is as large. Either side may have caused it.
+    PropertiesTooSlow,
     /// The program cannot be read, or uses what the model forbids.
     Refused,
 }
@@ -37,7 +39,7 @@ pub struct Grade {
     pub points: u32,
     /// How many runs were tried.
     pub runs: u32,
-    /// How many steps they took.
+    /// How many steps the program took in them.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub steps: u64,
     /// The result of the checker with its counterexample, if a run has failed.
@@ -53,7 +55,9 @@ pub struct Grader {
     case: AssignmentCase,
     checker: Result<Checker, Vec<InputError>>,
     runs: u32,
+    /// The steps of the program and of the properties in these runs.
     steps: u64,
+    property_steps: u64,
     shrinker: Option<Shrinker>,
 }
 
@@ -77,7 +81,7 @@ impl Grader {
         } else {
             Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
         };
-        Self { case: case.clone(), checker, runs: 0, steps: 0, shrinker: None }
+        Self { case: case.clone(), checker, runs: 0, steps: 0, property_steps: 0, shrinker: None }
     }
 
     /// How many runs it has tried.
@@ -99,14 +103,17 @@ impl Grader {
         let budget = self.budget();
         if let Some(shrinker) = &mut self.shrinker {
             // A counterexample that is too slow to shrink stays longer.
-            return checker.steps() > self.steps + budget / 2 || shrinker.advance(checker, 1);
+            let steps = checker.steps() - self.steps;
+            let property_steps = checker.property_steps() - self.property_steps;
+            return steps.max(property_steps) > budget / 2 || shrinker.advance(checker, 1);
         }
-        if self.runs == self.case.runs || self.steps > budget {
+        if self.runs == self.case.runs || self.steps.max(self.property_steps) > budget {
             return true;
         }
         let (case, violation) = checker.case(&Origin::fresh(self.runs));
         self.runs += 1;
         self.steps = checker.steps();
+        self.property_steps = checker.property_steps();
         if violation.is_some() {
             let shrinker = Shrinker::new(checker, case);
             self.shrinker = Some(shrinker.expect("a run follows from its schedule"));
@@ -130,8 +137,11 @@ impl Grader {
                 }
                 Err(errors) => tried(errors),
             },
-            _ if self.runs < self.case.runs => {
+            _ if self.runs < self.case.runs && self.steps > self.budget() => {
                 Grade { result: GradeResult::TooSlow, ..tried(vec![]) }
+            }
+            _ if self.runs < self.case.runs => {
+                Grade { result: GradeResult::PropertiesTooSlow, ..tried(vec![]) }
             }
             _ => Grade { result: GradeResult::Passed, points: self.case.points, ..tried(vec![]) },
         }

@@ -4,6 +4,10 @@
 //! It has three layers, each with its own tables: the [`transitions`] of single nodes, the [`sets`]
 //! of states that a node may be in, and the states of the [`system`]. It allows at least the runs
 //! of the engine. So a violation counts only if a [`replay`] in the engine confirms it.
+//!
+//! States leave out what neither the program nor a property has read so far, such as the phase of a
+//! message. Code cannot look for that unnoticed, and then the search begins again with it. So in a
+//! search that finishes, no step and no verdict depends on what was left out.
 
 mod alphabet;
 mod replay;
@@ -14,7 +18,7 @@ mod transitions;
 use super::{CheckReport, CheckResult, Checker, Shrinker};
 use alphabet::{Alphabet, LIES_MAX};
 use bivouac_programs::GRACE_ROUNDS;
-use bivouac_programs::steps::{Refusal, Steps};
+use bivouac_programs::steps::{KnownReads, Refusal, Steps};
 use bivouac_protocol::monitor::PropertyKind;
 use bivouac_scenario::InputError;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
@@ -114,7 +118,7 @@ enum Halt {
     Pause,
     /// The search must begin again with a bound on repeats.
     Grows,
-    /// It must begin again, and keep what the program does not seem to read.
+    /// It must begin again, with states that have what the program was seen to read.
     Inexact,
     End(Reason),
 }
@@ -161,6 +165,8 @@ pub struct ExhaustiveReport {
     pub variable: Option<String>,
     /// Whether there is a property of termination, and it was not judged.
     pub is_safety_only: bool,
+    /// Whether there is no property, so that only errors were judged.
+    pub is_errors_only: bool,
     /// The names of the properties that were judged, and `error`.
     pub properties: Vec<String>,
     /// The values of which the inputs were chosen, as Python writes them.
@@ -234,7 +240,7 @@ impl Exhaustive {
         search
     }
 
-    /// Begins from nothing, but keeps a counterexample.
+    /// Begins from nothing, but keeps a counterexample and what the program is known to read.
     fn begin(&mut self) -> Result<(), Reason> {
         let (base, model) = (&self.checker.base, self.checker.model());
         let refused = [
@@ -252,7 +258,12 @@ impl Exhaustive {
             return Err(Reason::TooLarge);
         }
         let cache = CACHE_BYTES.min(u64::from(self.options.megabytes) * 1_000_000 / 4);
-        let steps = Steps::new(base, !self.options.merges_unread, cache);
+        let reads = match &self.transitions {
+            Some(earlier) => earlier.steps.reads(),
+            None if self.options.merges_unread => KnownReads::default(),
+            None => KnownReads::assumed(),
+        };
+        let steps = Steps::new(base, reads, cache);
         let steps = steps.map_err(|name| Reason::Uses { name })?;
         self.transitions = Some(Transitions::new(steps, model.asynchronous));
         self.passes = self.all_faults().into_iter().map(|faults| (faults, None)).collect();
@@ -328,7 +339,7 @@ impl Exhaustive {
                 Ok(()) | Err(Halt::Pause) => continue,
                 Err(Halt::End(reason)) => Err(reason),
                 Err(Halt::Inexact) => {
-                    self.options.merges_unread = false;
+                    self.states = 0;
                     self.begin()
                 }
                 Err(Halt::Grows) => {
@@ -368,9 +379,7 @@ impl Exhaustive {
         transitions.work = 0;
         system.judges_termination &= self.found.is_none() && self.unconfirmed[1] < UNCONFIRMED_MAX;
         let path = system.search(transitions);
-        if transitions.steps.keeps_history {
-            return Err(Reason::Uses { name: "global" }.into());
-        }
+        transitions.steps.check_reads()?;
         if let Some(path) = path? {
             let byzantine = &system.faults.byzantine;
             let found = replay::confirm(
@@ -472,7 +481,7 @@ impl Exhaustive {
         let mut report = self.checker.report(runs, None)?;
         if let Some(reason) = self.reason {
             let is_large = matches!(reason, Reason::Memory { .. } | Reason::Grows);
-            let transitions = self.transitions.as_mut().filter(|_| is_large);
+            let transitions = self.transitions.as_ref().filter(|_| is_large);
             own.variable = transitions.and_then(|it| it.steps.largest_variable());
             own.sentences.extend(own.variable.as_ref().map(|_| "variable"));
             own.reason = Some(if is_large && self.has_grown { Reason::Grows } else { reason });
@@ -491,6 +500,7 @@ impl Exhaustive {
     fn describe(&self, transitions: &Transitions, own: &mut ExhaustiveReport) {
         let (steps, model) = (&transitions.steps, self.checker.model());
         let properties = self.checker.base.properties();
+        own.is_errors_only = properties.is_empty();
         let has_goal = properties.iter().any(|it| it.kind == PropertyKind::Eventually);
         let obstacles = [
             (model.lossy, "unjudged_lossy"),

@@ -6,8 +6,8 @@
 
 use super::swarm::Random;
 use super::{Case, Checker};
-use bivouac_interpreter::{Data, is_separator};
-use bivouac_programs::{Content, write_fields};
+use bivouac_interpreter::Data;
+use bivouac_programs::{MessageContent, write_fields};
 use bivouac_protocol::Family;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
@@ -78,7 +78,7 @@ pub(super) struct Liars {
     proposals: bool,
     /// How late a message is at most.
     latest: Tick,
-    seen: Vec<Content>,
+    seen: Vec<MessageContent>,
 }
 
 impl Liars {
@@ -150,7 +150,7 @@ impl Liars {
             return vec![on(MessageFault::Drop)];
         }
         let mut entries = Vec::new();
-        if let Some(truth) = Content::of(message.message) {
+        if let Some(truth) = MessageContent::of(message.message) {
             if !self.seen.is_empty() && self.random.chance(self.strengths.replay) {
                 let other = self.random.one_of(&self.seen);
                 entries = self.inject(message, other, 0);
@@ -177,7 +177,8 @@ impl Liars {
             return Vec::new();
         }
         let delay = delay + self.lateness();
-        Content::of(message.message).map_or_else(Vec::new, |it| self.inject(message, it, delay))
+        MessageContent::of(message.message)
+            .map_or_else(Vec::new, |it| self.inject(message, it, delay))
     }
 
     fn remember(&mut self, message: &Outgoing) {
@@ -185,7 +186,7 @@ impl Liars {
             if self.seen.len() == SEEN_MAX {
                 self.seen.swap_remove(self.random.index(SEEN_MAX));
             }
-            self.seen.extend(Content::of(message.message));
+            self.seen.extend(MessageContent::of(message.message));
         }
     }
 
@@ -203,16 +204,21 @@ impl Liars {
         if self.random.chance(self.strengths.repeat) { self.n as usize } else { 1 }
     }
 
-    fn alter(&mut self, truth: &Content) -> Option<MessageFault> {
-        let Content { value, mut fields, .. } = self.distort(truth.clone());
+    fn alter(&mut self, truth: &MessageContent) -> Option<MessageFault> {
+        let MessageContent { value, mut fields, .. } = self.distort(truth.clone());
         fields.retain(|field| !truth.fields.contains(field));
         let value = (value != truth.value).then(|| self.name(value, &mut fields)).flatten();
         let fields = payload(fields)?;
         (value.is_some() || !fields.is_empty()).then_some(MessageFault::Alter(value, fields))
     }
 
-    fn inject(&mut self, beside: &Outgoing, content: Content, delay: Tick) -> Vec<ScheduleEntry> {
-        let Content { value, mut signers, mut fields } = self.distort(content);
+    fn inject(
+        &mut self,
+        beside: &Outgoing,
+        content: MessageContent,
+        delay: Tick,
+    ) -> Vec<ScheduleEntry> {
+        let MessageContent { value, mut signers, mut fields } = self.distort(content);
         // A liar can sign as often as it likes.
         if !signers.is_empty() && self.random.chance(self.strengths.repeat) {
             signers.extend(vec![beside.id.from; 1 + self.random.index(self.nodes.len())]);
@@ -270,20 +276,20 @@ impl Liars {
     }
 
     /// A random earlier message of the same kind.
-    fn alike(&mut self, content: &Content) -> Option<Content> {
-        let is_alike = |other: &&Content| {
+    fn alike(&mut self, content: &MessageContent) -> Option<MessageContent> {
+        let is_alike = |other: &&MessageContent| {
             let same_tag = |one, two| one == two || !(self.is_tag(one) || self.is_tag(two));
             let mut pairs = content.fields.iter().zip(&other.fields);
             content.fields.len() == other.fields.len()
                 && same_tag(&content.value, &other.value)
                 && pairs.all(|(one, two)| one.0 == two.0 && same_tag(&one.1, &two.1))
         };
-        let all: Vec<&Content> = self.seen.iter().filter(is_alike).collect();
+        let all: Vec<&MessageContent> = self.seen.iter().filter(is_alike).collect();
         all.get(self.random.index(all.len())).map(|&content| content.clone())
     }
 
     /// Perhaps changes the value, and perhaps some fields.
-    fn distort(&mut self, mut content: Content) -> Content {
+    fn distort(&mut self, mut content: MessageContent) -> MessageContent {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
         if self.random.chance(self.strengths.stale)
             && let Some(earlier) = self.alike(&content)
@@ -484,4 +490,9 @@ fn names_kind(name: &str) -> bool {
 /// Fields as an entry writes them; `None` if they are too long.
 fn payload(fields: Vec<(String, Data)>) -> Option<String> {
     Some(write_fields(fields)).filter(|text| text.len() <= PAYLOAD_MAX)
+}
+
+/// Whether `letter` stands between the words of a string.
+fn is_separator(letter: char) -> bool {
+    !letter.is_alphanumeric() && letter != '_'
 }

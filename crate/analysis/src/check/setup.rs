@@ -1,5 +1,6 @@
 //! Reads what is to be checked, and measures how long the algorithm takes.
 
+use super::vocabulary::Vocabulary;
 use super::{Case, Checker, swarm};
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
@@ -163,11 +164,18 @@ impl Checker {
         if let Some(error) = refusal(&base, Record::Everything) {
             return Err(vec![error]);
         }
-        let (scale, vocabulary, steps) = Default::default();
         let Some(model) = Model::of(&base.settings).map(Arc::new) else {
             return refuse(&base.settings, "faults", Allowed::Model);
         };
-        let mut checker = Self { base, model, strategies, scale, vocabulary, steps };
+        let mut checker = Self {
+            base,
+            model,
+            strategies,
+            scale: Scale::default(),
+            vocabulary: Vocabulary::default(),
+            steps: Arc::default(),
+            property_steps: Arc::default(),
+        };
         let first = checker.sample(0, None);
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);

@@ -4,7 +4,7 @@
 use super::lies::Liars;
 use super::{Case, Checker, Origin};
 use bivouac_interpreter::Data;
-use bivouac_programs::Content;
+use bivouac_programs::MessageContent;
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::SourceFactory;
 use bivouac_scenario::model::{FaultKind, Model, ProblemKind};
@@ -222,7 +222,7 @@ fn class_of(message: &Outgoing) -> u64 {
         Data::Tuple(_) | Data::Instance(..) => text(hash, &data.to_string()),
         _ => hash,
     };
-    Content::fields_of(message.message).iter().fold(start, field).bits()
+    MessageContent::fields_of(message.message).iter().fold(start, field).bits()
 }
 
 impl Swarm {

@@ -2,7 +2,7 @@
 //! send what honest nodes would send only with other inputs.
 
 use bivouac_interpreter::Data;
-use bivouac_programs::Content;
+use bivouac_programs::MessageContent;
 use bivouac_protocol::scenario::SourceFactory;
 use bivouac_sim::engine::{FaultSource, Outgoing};
 use bivouac_sim::schedule::ScheduleEntry;
@@ -16,7 +16,7 @@ const NO_PANIC: &str = "no code panics while it holds the lock";
 /// causes no fault.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Vocabulary {
-    known: Arc<Mutex<Vec<Content>>>,
+    known: Arc<Mutex<Vec<MessageContent>>>,
     /// How many of them this copy has added.
     added: usize,
 }
@@ -28,7 +28,7 @@ impl Vocabulary {
         SourceFactory(Arc::new(move || Box::new(shared.clone())))
     }
 
-    pub(super) fn messages(&self) -> Vec<Content> {
+    pub(super) fn messages(&self) -> Vec<MessageContent> {
         self.known.lock().expect(NO_PANIC).clone()
     }
 }
@@ -39,7 +39,7 @@ impl FaultSource for Vocabulary {
         let is_signed = |data: &Data| data.any(&|part| matches!(part, Data::Record(..)));
         // The signatures of one run are forgeries in another.
         if self.added < NEW_MAX
-            && let Some(content) = Content::of(message.message)
+            && let Some(content) = MessageContent::of(message.message)
             && content.signers.is_empty()
             && !content.fields.iter().any(|(_, data)| is_signed(data))
             && !known.contains(&content)

@@ -33,7 +33,7 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
     for submission in submissions {
         let cell = |it: &GradedCase| match it.grade.result {
             GradeResult::Passed => "ok".into(),
-            GradeResult::PropertyError => "ERROR".into(),
+            _ if it.has_error() => "ERROR".into(),
             _ => "FAIL".into(),
         };
         let points = format!("{}/{}", submission.points(), submission.max_points());

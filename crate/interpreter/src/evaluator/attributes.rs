@@ -140,6 +140,10 @@ impl Evaluator<'_> {
         let (receiver, inherited) = match self.object(of) {
             Some(Object::Class(_)) => (of, self.lookup(of, name)),
             _ if let Some(value) = self.own_attribute(of, name) => return Ok(Some(value)),
+            Some(Object::Record(..)) => match self.missing_field(of, name)? {
+                Some(value) => return Ok(Some(value)),
+                None => (of, None),
+            },
             Some(Object::Module(module)) => {
                 return Ok(Some(module.value(module.export(name, Module::MAIN)?)));
             }
@@ -275,7 +279,7 @@ impl Evaluator<'_> {
     /// `del of.name`.
     pub(super) fn del_attribute(&mut self, of: Value, name: &str) -> Result<()> {
         let handle = self.check_writable(of, name)?;
-        if self.own_attribute(of, name).is_none() {
+        if self.own_attribute(of, name).is_none() && self.missing_field(of, name)?.is_none() {
             return self.attribute_error(of, name);
         }
         self.attributes_mut(handle).retain(|(known, _)| **known != *name);

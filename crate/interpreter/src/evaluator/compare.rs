@@ -51,14 +51,18 @@ impl Evaluator<'_> {
             _ => false,
         };
         if single(left) || single(right) || !(plain(left) && plain(right)) {
-            return Ok(left == right);
+            // The library only uses `is` where a copy gives the right result.
+            let is_program = self.module == self.program.module;
+            return if is_program { self.is_same_object(left, right) } else { Ok(left == right) };
         }
         // A string or tuple may serve as a marker, as in `vote is ABSTAIN`.
         if let (Value::Object(one), Value::Object(other)) = (left, right)
             && (one == other || !self.equal(left, right)?)
         {
+            self.heap.revealed.identity |= one == other;
             return Ok(one == other);
         }
+        self.heap.revealed.identity = true;
         Err(Problem::Identity.into())
     }
 
@@ -72,7 +76,7 @@ impl Evaluator<'_> {
         }
         let (left, right) = (self.plain(left), self.plain(right));
         if self.has_instance(left, right) {
-            Ok(left == right)
+            self.is_same_object(left, right)
         } else {
             self.nested(|inner| inner.equal(left, right))
         }
@@ -154,6 +158,7 @@ impl Evaluator<'_> {
             (Object::BoundMethod(one, first), Object::BoundMethod(other, second)) => {
                 Ok((one, first) == (other, second))
             }
+            (Object::Record(..), Object::Record(..)) => self.is_same_object(left, right),
             (Object::Range(_), Object::Range(_)) => {
                 let same = |index| self.item(one, index) == self.item(other, index);
                 Ok(self.length(left) == self.length(right) && same(0) && same(1))

@@ -137,7 +137,10 @@ impl Evaluator<'_> {
                 }))
             }
             Some(other) => self.type_error("__hash__", other),
-            None if self.plain(value) == value => Ok(Key::Object(handle)),
+            None if self.plain(value) == value => {
+                self.check_identity(value)?;
+                Ok(Key::Object(handle))
+            }
             None => self.key(self.plain(value)),
         }
     }
@@ -182,6 +185,7 @@ impl Evaluator<'_> {
             }
             Object::Instance(_) => self.instance_key(handle),
             Object::Function(..) | Object::Record(..) | Object::Class(_) | Object::Iterator(_) => {
+                self.check_identity(value)?;
                 Ok(Key::Object(handle))
             }
             Object::Range(_)

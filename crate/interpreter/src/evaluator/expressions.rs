@@ -4,7 +4,7 @@ use super::Evaluator;
 use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
 };
-use crate::error::{At, Problem, Result, raise};
+use crate::error::{At, Problem, Result};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
 use crate::library::Module;
 use crate::value::Value;
@@ -51,9 +51,7 @@ impl Evaluator<'_> {
         };
         match self.heap.get(frame) {
             Object::Frame(slots, _) if let Some(value) = slots[slot] => Ok(value),
-            _ if frame == self.globals => {
-                raise("NameError", &format!("name '{name}' is not defined"))
-            }
+            _ if frame == self.globals => self.missing_global(name),
             _ => Err(Problem::NoValue { name: name.to_string() }.into()),
         }
     }

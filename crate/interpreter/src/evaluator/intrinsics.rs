@@ -2,7 +2,7 @@
 //! a program, so they are checked.
 
 use super::Evaluator;
-use crate::error::{Result, unsupported};
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
 use sha2::{Digest, Sha256, Sha512};
@@ -11,9 +11,15 @@ impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         match (function, args) {
             (Builtin::Annotated, &[function]) => self.annotated_class(function),
-            (Builtin::Attributes, &[of]) => self.new_namespace(self.own_attributes(of).to_vec()),
+            (Builtin::Attributes, &[of]) => {
+                self.complete_fields(of)?;
+                self.new_namespace(self.own_attributes(of).to_vec())
+            }
             (Builtin::Bind, &[function, receiver]) => {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
+            }
+            (Builtin::ChangedByHandler, &[name]) => {
+                Err(Problem::ChangedByHandler { name: self.str(name)? }.into())
             }
             (Builtin::Clone, &[value]) => self.shallow_copy(value),
             (Builtin::Digest, &[name, text]) => {
@@ -101,7 +107,7 @@ impl Evaluator<'_> {
     }
 
     /// The handle of a value that can change.
-    fn mutable_handle(&self, value: Value) -> Option<Handle> {
+    pub(super) fn mutable_handle(&self, value: Value) -> Option<Handle> {
         let mutable = matches!(
             self.object(value)?,
             Object::List(_)
@@ -115,6 +121,7 @@ impl Evaluator<'_> {
 
     fn shallow_copy(&mut self, value: Value) -> Result<Value> {
         let Some(handle) = self.mutable_handle(value) else { return Ok(value) };
+        self.complete_fields(value)?;
         self.spend(self.length(value).unwrap_or(0) as usize + self.own_attributes(value).len())?;
         let mut copy = self.heap.get(handle).clone();
         if let Object::Instance(Instance { plain: Some(plain), .. }) = &mut copy {

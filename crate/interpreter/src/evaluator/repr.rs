@@ -127,9 +127,8 @@ impl Evaluator<'_> {
                 }
             }
             Some(Object::Instance(_)) if out.is_preview => return self.write_state(value, out),
-            Some(&Object::Record(kind, _)) if !out.is_preview => {
-                self.heap.revealed.node |= kind == "node";
-                self.heap.revealed.record = true;
+            Some(Object::Record(..)) if !out.is_preview => {
+                self.complete_fields(value)?;
                 return self.write_state(value, out);
             }
             Some(Object::Instance(instance)) if let Some(plain) = instance.plain => {

@@ -1,7 +1,7 @@
 //! Writes the objects of a heap as bytes that do not depend on where they are. A model checker
 //! compares states by these bytes.
 
-use super::{Attributes, Heap, Iter, Object, trace};
+use super::{Attributes, Handle, Heap, Iter, Object, trace};
 use crate::value::Value;
 
 /// Tuples are written as often as they occur, so their bytes may grow exponentially.
@@ -16,13 +16,11 @@ pub struct Distinctions {
     pub set_order: bool,
 }
 
-/// What a program has seen without naming it.
+/// Which of the [`Distinctions`] a program has observed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Revealed {
-    /// All fields of `me`, by making a string of it.
-    pub node: bool,
-    /// The same for another record.
-    pub record: bool,
+    /// Whether equal strings or tuples are the same object, by comparing them with `is`.
+    pub identity: bool,
     /// The order of insertion of a set, by adding an element that cannot be sorted.
     pub set_order: bool,
 }
@@ -52,17 +50,44 @@ fn names(attributes: &Attributes, out: &mut Vec<u8>) {
     out.push(b';');
 }
 
-impl Heap {
-    /// Appends all that can be reached from `roots`. The first `constants` objects are the same in
-    /// every heap of the program. Says whether it could be written.
-    pub(crate) fn encode(
-        &self,
-        roots: [Value; 2],
-        constants: usize,
-        distinctions: Distinctions,
-        out: &mut Vec<u8>,
-    ) -> bool {
-        let (mut numbers, mut count) = (vec![0_u32; self.objects.len()], 0);
+/// Writes values of one heap.
+pub(crate) struct Encoder<'a> {
+    heap: &'a Heap,
+    /// So many objects come first, and are the same in every heap of the program.
+    constants: usize,
+    distinctions: Distinctions,
+    /// The number of each object that is not written again, from 1 on, by index; 0 for the others.
+    numbers: Vec<u32>,
+    /// The indices of the objects that have a number, in the order of these numbers.
+    numbered: Vec<usize>,
+}
+
+impl<'a> Encoder<'a> {
+    pub(crate) fn new(heap: &'a Heap, constants: usize, distinctions: Distinctions) -> Self {
+        let numbers = vec![0; heap.objects.len()];
+        let numbered = Vec::with_capacity(heap.objects.len());
+        Self { heap, constants, distinctions, numbers, numbered }
+    }
+
+    /// From now on, `object` is written as a number, without its content.
+    pub(crate) fn skip(&mut self, object: Handle) {
+        self.numbered.push(object.index());
+        self.numbers[object.index()] = self.numbered.len() as u32;
+    }
+
+    /// Appends all that can be reached from `roots`, whatever earlier calls have written. Says
+    /// whether it could be written.
+    pub(crate) fn write(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
+        let skipped = self.numbered.len();
+        let is_whole = self.write_reachable(roots, out);
+        for index in self.numbered.drain(skipped..) {
+            self.numbers[index] = 0;
+        }
+        is_whole
+    }
+
+    fn write_reachable(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
+        let distinctions = self.distinctions;
         let mut open = Vec::with_capacity(64);
         open.extend(roots);
         while let Some(value) = open.pop() {
@@ -73,19 +98,18 @@ impl Heap {
                     continue;
                 }
             };
-            let object = self.get(handle);
+            let object = self.heap.get(handle);
             let has_identity = distinctions.identity
                 || !matches!(object, Object::Str(_) | Object::Big(_) | Object::Tuple(_));
             if has_identity {
-                if self.is_frozen(handle) || handle.index() < constants {
+                if self.heap.is_frozen(handle) || handle.index() < self.constants {
                     tagged(b'!', handle.0 as usize, out);
                     continue;
-                } else if let seen @ 1.. = numbers[handle.index()] {
+                } else if let seen @ 1.. = self.numbers[handle.index()] {
                     tagged(b'@', seen as usize, out);
                     continue;
                 }
-                count += 1;
-                numbers[handle.index()] = count;
+                self.skip(handle);
             }
             if !encode_object(object, distinctions, &mut open, out) || out.len() > BYTES_MAX {
                 return false;

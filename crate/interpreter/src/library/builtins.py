@@ -946,6 +946,17 @@ class _ItemsView(_SetView):
             return False
 
 
+# What a property finds in place of a class attribute that a handler has changed.
+class _Withheld:
+    def __init__(self, name):
+        self.name = name
+
+    def __get__(self, *args):
+        _changed_by_handler(self.name)
+
+    __call__ = __get__
+
+
 # A method of `__dict__` that reads the attributes as they are now.
 def _current(read):
     def method(self, *args):

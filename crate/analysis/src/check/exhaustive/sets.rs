@@ -7,7 +7,7 @@
 
 use super::transitions::{Label, SILENT, Transitions};
 use super::{Halt, SLICE};
-use bivouac_programs::Table;
+use bivouac_programs::InternTable;
 use bivouac_programs::steps::{Local, Trigger};
 use rustc_hash::FxHashMap;
 use std::ops::Range;
@@ -64,15 +64,15 @@ type Unfinished = ((Set, Inbox, bool), Vec<Configuration>, usize);
 pub(super) struct Sets {
     /// If not, each step counts as visible, and each set has one member.
     merges: bool,
-    choices: Table<u32>,
-    inboxes: Table<Item>,
-    configurations: Table<u32>,
+    choices: InternTable<u32>,
+    inboxes: InternTable<Item>,
+    configurations: InternTable<u32>,
     /// For each configuration: where its edges are, and the last closure that has visited it.
     nodes: Vec<(Option<Range<u32>>, u32)>,
     edges: Vec<Edge>,
     closures: u32,
     unfinished: Option<Unfinished>,
-    members: Table<Configuration>,
+    members: InternTable<Configuration>,
     unions: FxHashMap<(Inbox, Inbox), Inbox>,
     delivered: FxHashMap<(Set, Inbox, bool), Set>,
     quiet: FxHashMap<Set, Set>,

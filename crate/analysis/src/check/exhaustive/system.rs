@@ -7,8 +7,8 @@ use super::alphabet::Alphabet;
 use super::sets::{EMPTY, Inbox, Move, Set, Sets, Times};
 use super::transitions::{Label, Transitions};
 use super::{Halt, Options, Reason, SLICE};
-use bivouac_programs::Table;
-use bivouac_programs::steps::{Act, Judgement, Trigger, View};
+use bivouac_programs::InternTable;
+use bivouac_programs::steps::{Act, Assessment, NodeView, Trigger};
 use bivouac_scenario::model::Model;
 use bivouac_sim::{NodeId, Round, Value};
 use rustc_hash::FxHashMap;
@@ -103,15 +103,15 @@ pub(super) struct System {
     inputs: Vec<Vec<Value>>,
     /// For each of them, the first inputs that allow the same decisions.
     classes: Vec<u32>,
-    states: Table<u32>,
+    states: InternTable<u32>,
     /// The state from which each was first reached. A first state is its own.
     parents: Vec<u32>,
     /// The state that is being expanded, and how many of its steps are done.
     next: (u32, usize),
-    views: Table<View>,
+    views: InternTable<NodeView>,
     /// An observation is the number of its inputs and that of its views.
-    observations: Table<u32>,
-    judgements: Vec<Judgement>,
+    observations: InternTable<u32>,
+    judgements: Vec<Assessment>,
     mail: FxHashMap<(Label, Option<usize>), Mail>,
     lies: FxHashMap<(NodeId, Round), Inbox>,
     /// The changes so far, while a path is repeated.
@@ -156,11 +156,11 @@ impl System {
             rounds,
             inputs,
             classes: Vec::new(),
-            states: Table::default(),
+            states: InternTable::default(),
             parents: Vec::new(),
             next: (0, 0),
-            views: Table::default(),
-            observations: Table::default(),
+            views: InternTable::default(),
+            observations: InternTable::default(),
             judgements: Vec::new(),
             mail: FxHashMap::default(),
             lies: FxHashMap::default(),
@@ -173,7 +173,7 @@ impl System {
         }
         for index in 0..system.inputs.len() as u32 {
             first.observation =
-                system.observe(transitions, index, &vec![View::default(); system.n]);
+                system.observe(transitions, index, &vec![NodeView::default(); system.n]);
             system.add(&first, index);
         }
         system
@@ -184,7 +184,8 @@ impl System {
         let (values, mut firsts) = (transitions.steps.values().len() as u8, BTreeMap::new());
         let class = |(index, inputs): (u32, &Vec<Value>)| {
             let allows = |value| {
-                let views = vec![View { decision: Some(Value(value)), ..View::default() }; self.n];
+                let views =
+                    vec![NodeView { decision: Some(Value(value)), ..NodeView::default() }; self.n];
                 transitions.steps.judge(inputs, &self.faults.byzantine, false, &views).is_safe
             };
             if !self.options.merges_inputs {
@@ -238,7 +239,7 @@ impl System {
         }
     }
 
-    fn observe(&mut self, transitions: &mut Transitions, inputs: u32, views: &[View]) -> u32 {
+    fn observe(&mut self, transitions: &mut Transitions, inputs: u32, views: &[NodeView]) -> u32 {
         let (number, is_new) = self.observations.insert(&[inputs, self.views.number(views)]);
         if is_new {
             let Faults { byzantine, is_lossy, .. } = &self.faults;
@@ -255,7 +256,7 @@ impl System {
         self.observations[state.observation][0]
     }
 
-    fn views_of(&self, state: &State) -> &[View] {
+    fn views_of(&self, state: &State) -> &[NodeView] {
         &self.views[self.observations[state.observation][1]]
     }
 
@@ -403,7 +404,7 @@ impl System {
                 (state.round, state.turn) = (state.round + 1, Some(0));
             }
             Step::Crash(node) => {
-                let mut view = View { crashed: true, ..self.views_of(&state)[node as usize] };
+                let mut view = NodeView { crashed: true, ..self.views_of(&state)[node as usize] };
                 if state.turn.is_some() {
                     let input = self.inputs[self.inputs_of(&state) as usize][node as usize];
                     view.fields = transitions.fields_at_start(node, input)?;
@@ -487,15 +488,15 @@ impl System {
         transitions: &mut Transitions,
         state: &mut State,
         node: NodeId,
-        view: View,
+        view: NodeView,
     ) -> bool {
         if self.views_of(state)[node as usize] != view {
-            let mut views = [View::default(); NODES_MAX];
+            let mut views = [NodeView::default(); NODES_MAX];
             views[..self.n].copy_from_slice(self.views_of(state));
             views[node as usize] = view;
             state.observation = self.observe(transitions, self.inputs_of(state), &views[..self.n]);
         }
-        let Judgement { is_safe, rounds_left, .. } = self.judgements[state.observation as usize];
+        let Assessment { is_safe, rounds_left, .. } = self.judgements[state.observation as usize];
         if let (None, Some(left)) = (state.last_round, rounds_left) {
             state.last_round = Some(transitions.steps.rounds().min(state.round + left));
         }

@@ -1,7 +1,7 @@
 //! The steps of single nodes, each computed once. Only here does the program run.
 
 use super::{Halt, Reason};
-use bivouac_programs::Table;
+use bivouac_programs::InternTable;
 use bivouac_programs::steps::{Act, Local, Steps, Trigger};
 use bivouac_sim::{NodeId, Value};
 use rustc_hash::FxHashMap;
@@ -24,7 +24,7 @@ pub(super) struct Transitions {
     /// Where the outcomes of each step are.
     known: FxHashMap<(Local, Trigger), Range<u32>>,
     outcomes: Vec<(Local, Label)>,
-    pub(super) labels: Table<Act>,
+    pub(super) labels: InternTable<Act>,
     /// Timers fire in any order only if timing is asynchronous.
     allows_timers: bool,
     /// How much has been done since the last pause.
@@ -38,7 +38,7 @@ pub(super) fn is_seen(act: &Act) -> bool {
 
 impl Transitions {
     pub(super) fn new(steps: Steps, allows_timers: bool) -> Self {
-        let mut labels = Table::default();
+        let mut labels = InternTable::default();
         labels.number(&[]);
         let (known, outcomes) = Default::default();
         Self { steps, known, outcomes, labels, allows_timers, work: 0 }

@@ -2,7 +2,7 @@
 //! the one that sent its message, and on those that last changed the variables that it uses.
 
 use bivouac_interpreter::Data;
-use bivouac_programs::{Handler, ProgramConfig, history};
+use bivouac_programs::{CallHistory, HandlerCall, history};
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::NodeId;
@@ -23,7 +23,7 @@ const TRIGGERS: [EventKind; 4] =
 /// A handler, together with those for its messages to itself.
 #[derive(Debug, Default)]
 pub(super) struct Step {
-    pub(super) handler: Handler,
+    pub(super) handler: HandlerCall,
     /// The event that has started it, and that of its decision.
     pub(super) trigger: Option<usize>,
     pub(super) decision: Option<usize>,
@@ -36,7 +36,7 @@ pub(super) struct Step {
 impl Step {
     /// Whether it only passes something on, as a heartbeat does, or sets the first values.
     pub(super) fn is_idle(&self) -> bool {
-        let Handler { effects, function, .. } = &self.handler;
+        let HandlerCall { effects, function, .. } = &self.handler;
         (effects.changes.is_empty() || function == "start")
             && self.decision.or(self.trigger).is_none()
     }
@@ -44,13 +44,11 @@ impl Step {
 
 /// The steps of a run in their order, with their distances. There are none without a program.
 pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
-    let Some((handlers, writers)) = history(run.scenario()) else { return Vec::new() };
+    let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
+    let CallHistory { handlers, writers, read } = history;
     let (mut steps, indices) = linked(run, handlers);
-    let read = run.scenario().config::<ProgramConfig>().fields_read_by(&violation.property);
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
-        ViolationReason::False | ViolationReason::PropertyError => {
-            read.as_ref().is_none_or(|it| it.contains(name))
-        }
+        ViolationReason::False | ViolationReason::PropertyError => read.contains(name),
         // It is enough to explain why the first one waits.
         ViolationReason::Undecided | ViolationReason::Uncommitted => {
             violation.nodes.first() == Some(node)
@@ -82,7 +80,7 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
 }
 
 /// The steps with their causes, and the index of each handler's step.
-fn linked(run: &Run, handlers: Vec<Handler>) -> (Vec<Step>, Vec<usize>) {
+fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
     let (events, mut steps, mut indices) = (run.trace().events(), Vec::<Step>::new(), Vec::new());
     let (mut senders, mut start) = (BTreeMap::new(), 0);
     for handler in handlers {

@@ -1,11 +1,23 @@
 //! Values of a program as built-in values only.
 
-use crate::{Data, Machine};
+use super::Machine;
+use crate::Data;
 
 impl Machine {
-    /// Copies of fields that a program without the classes of this one can read.
-    pub fn without_classes(&mut self, fields: &[(String, Data)]) -> Vec<(String, Data)> {
-        fields.iter().map(|(name, data)| (name.clone(), plain(data, false, self))).collect()
+    /// A copy of a value of this machine, as a program without its classes can read it.
+    pub fn without_classes(&mut self, data: &Data) -> Data {
+        plain(data, false, self)
+    }
+
+    /// The string or number that a member of an enumeration equals, such as `Role.LEADER` of a
+    /// `StrEnum`. `None` if it equals none.
+    fn value_of_member(&mut self, name: &str) -> Option<Data> {
+        let program = self.program.clone();
+        let mut no_host = ();
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let member = evaluator.import_data(&Data::Name(name.into())).ok()?;
+        let plain = Some(evaluator.plain(member)).filter(|&plain| plain != member)?;
+        evaluator.export(plain).ok()
     }
 }
 
@@ -17,7 +29,8 @@ fn plain(data: &Data, is_key: bool, node: &mut Machine) -> Data {
         if is_key {
             Data::Tuple(fields.iter().map(|(_, data)| plain(data, true, node)).collect())
         } else {
-            Data::Record(kind, node.without_classes(fields))
+            let field = |(name, data): &(String, Data)| (name.clone(), plain(data, false, node));
+            Data::Record(kind, fields.iter().map(field).collect())
         }
     };
     match data {

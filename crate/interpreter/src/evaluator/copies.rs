@@ -1,0 +1,183 @@
+//! Reads of what a machine does not have: a field that a record lacks, or a global variable without
+//! a value. The host learns of them. So it observes what code reads by leaving it out, and a read
+//! that succeeds costs nothing.
+//!
+//! A property gets its nodes as empty records, and each field is copied in when it is first read.
+
+use super::Evaluator;
+use crate::Data;
+use crate::error::{Problem, Result, raise, unsupported};
+use crate::heap::{Handle, Object};
+use crate::machine::{FIELD_NAMES, FieldCopy, NODE, STEPS_MAX};
+use crate::value::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// What the machine of the properties has of the nodes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Copies {
+    /// The records of the running call, each with the id of its node.
+    pub(crate) records: BTreeMap<Handle, usize>,
+    /// The fields in the heap, by the id of the node and by name. One serves as long as the host
+    /// gives the same copy.
+    pub(crate) imported: BTreeMap<usize, BTreeMap<String, (Rc<FieldCopy>, Value)>>,
+    /// The global variables that have no value because a handler has changed them.
+    pub(crate) withheld: BTreeSet<String>,
+}
+
+impl Copies {
+    /// The values that a collection must keep.
+    pub(crate) fn roots(&self) -> impl Iterator<Item = Value> {
+        self.imported.values().flat_map(BTreeMap::values).map(|&(_, value)| value)
+    }
+}
+
+impl Evaluator<'_> {
+    /// A list of empty records for the nodes with these ids.
+    pub(crate) fn new_nodes(&mut self, ids: &[usize]) -> Value {
+        let mut records = BTreeMap::new();
+        let mut list = Vec::with_capacity(ids.len());
+        for &id in ids {
+            let record = self.heap.add(Object::Record(NODE, Vec::new()));
+            records.insert(record, id);
+            list.push(Value::Object(record));
+        }
+        self.copies.as_mut().expect("only a property gets nodes").records = records;
+        self.add(Object::List(list))
+    }
+
+    /// The handle and the type of a record.
+    fn record(&self, value: Value) -> Option<(Handle, &'static str)> {
+        let handle = value.as_handle()?;
+        let Object::Record(kind, _) = self.heap.get(handle) else { return None };
+        Some((handle, kind))
+    }
+
+    fn node_of(&self, record: Handle) -> Option<usize> {
+        self.copies.as_ref()?.records.get(&record).copied()
+    }
+
+    /// `of` has no attribute `name`. Returns the field, if `of` stands for a node that has it.
+    pub(super) fn missing_field(&mut self, of: Value, name: &str) -> Result<Option<Value>> {
+        let Some((record, kind)) = self.record(of) else { return Ok(None) };
+        if let Some(node) = self.node_of(record) {
+            return self.copy_field(record, node, name);
+        }
+        // The module `time` reads `me.now`, which the machine of the properties does not have.
+        if record == self.me && self.copies.is_some() {
+            return Err(unsupported("time").into());
+        }
+        self.host.misses_field(kind, name);
+        Ok(None)
+    }
+
+    /// The code is about to see all attributes of `of` without naming them.
+    pub(crate) fn complete_fields(&mut self, of: Value) -> Result<()> {
+        let Some((record, kind)) = self.record(of) else { return Ok(()) };
+        let Some(node) = self.node_of(record) else {
+            self.host.lists_fields(kind);
+            return Ok(());
+        };
+        let copy = self.host.field(node, FIELD_NAMES)?;
+        let FieldCopy::Value(Data::List(names)) = &*copy else { unreachable!("names are a list") };
+        let names: Vec<String> = names.iter().map(Data::to_text).collect();
+        self.spend(names.len())?;
+        for name in &names {
+            if !self.own_attributes(of).iter().any(|(known, _)| **known == **name) {
+                self.copy_field(record, node, name)?;
+            }
+        }
+        // The order must not depend on which fields the property has read before.
+        if let Object::Record(_, fields) = self.heap.get_mut(record) {
+            fields.sort_by_cached_key(|(known, _)| names.iter().position(|name| **known == **name));
+        }
+        Ok(())
+    }
+
+    /// Gives `record` the field `name` of the node with the id `node`, if that has it.
+    fn copy_field(&mut self, record: Handle, node: usize, name: &str) -> Result<Option<Value>> {
+        let copy = self.host.field(node, name)?;
+        let data = match &*copy {
+            FieldCopy::Absent => return Ok(None),
+            FieldCopy::Impossible => return Err(Problem::NotCopyable { name: name.into() }.into()),
+            FieldCopy::Value(data) => data,
+        };
+        // Without `self.copies`, the import may build a set of instances that have no `__hash__`.
+        let copies = self.copies.take().expect("only a property gets nodes");
+        let imported = copies.imported.entry(node).or_default();
+        let value = match imported.get(name) {
+            Some((known, value)) if Rc::ptr_eq(known, &copy) => Ok(*value),
+            _ => self.import_copy(data).inspect(|&value| {
+                imported.insert(name.into(), (copy.clone(), value));
+            }),
+        };
+        self.copies = Some(copies);
+        let value = value?;
+        self.set_field(record, name, value);
+        Ok(Some(value))
+    }
+
+    /// The import has the steps of a call for itself. It is guarded, because later calls reuse it.
+    fn import_copy(&mut self, data: &Data) -> Result<Value> {
+        let steps_left = std::mem::replace(&mut self.steps, STEPS_MAX);
+        let value = self.import_data(data);
+        let steps = STEPS_MAX - std::mem::replace(&mut self.steps, steps_left);
+        self.budget.spend(steps)?;
+        let value = value?;
+        self.heap.extend_guard(value);
+        Ok(value)
+    }
+
+    /// The error for the global variable `name`, which has no value.
+    #[cold]
+    pub(super) fn missing_global<T>(&self, name: &str) -> Result<T> {
+        if self.copies.as_ref().is_some_and(|copies| copies.withheld.contains(name)) {
+            return Err(Problem::ChangedByHandler { name: name.into() }.into());
+        }
+        raise("NameError", &format!("name '{name}' is not defined"))
+    }
+
+    /// Makes it an error to read `attribute` of `class`, which is the global variable `name`.
+    pub(crate) fn withhold_attribute(
+        &mut self,
+        class: Handle,
+        name: &str,
+        attribute: &str,
+    ) -> Result<()> {
+        let full_name = self.new_str(format!("{name}.{attribute}"))?;
+        let descriptor = self.call_library("_Withheld", &[full_name])?;
+        self.set_field(class, attribute, descriptor);
+        Ok(())
+    }
+
+    /// Whether a property is running, and `value` is of a kind that loses its identity in a copy.
+    fn may_be_copy(&self, value: Value) -> bool {
+        self.copies.is_some()
+            && self.mutable_handle(value).is_some()
+            && self.member_name(value).is_none()
+            && self.record(value).is_none_or(|(_, kind)| kind != NODE)
+    }
+
+    /// Whether two values are one object. In a property, two objects with the same content may be
+    /// copies of one, so the answer is unknown.
+    pub(super) fn is_same_object(&mut self, left: Value, right: Value) -> Result<bool> {
+        if left == right || !self.may_be_copy(left) || !self.may_be_copy(right) {
+            return Ok(left == right);
+        }
+        let one = self.export(left);
+        let one = self.suppress("TypeError", one)?;
+        let other = self.export(right);
+        if one.is_some() && one == self.suppress("TypeError", other)? {
+            return Err(Problem::CopyIdentity { found: self.class_name(left) }.into());
+        }
+        Ok(false)
+    }
+
+    /// Checks that the identity of `value` can serve as a key.
+    pub(super) fn check_identity(&self, value: Value) -> Result<()> {
+        if self.may_be_copy(value) {
+            return Err(Problem::CopyIdentity { found: self.class_name(value) }.into());
+        }
+        Ok(())
+    }
+}

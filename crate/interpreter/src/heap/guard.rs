@@ -1,0 +1,66 @@
+//! A write barrier: it notices when one of some chosen objects may have changed.
+
+use super::{Handle, Heap, trace};
+use crate::value::Value;
+
+/// The chosen objects of a heap.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Guard {
+    /// Whether each object is one of them, by index.
+    covers: Vec<bool>,
+    /// Whether the guard was set, and none of them was borrowed for a change since then.
+    is_intact: bool,
+}
+
+impl Guard {
+    #[inline]
+    fn covers(&self, handle: Handle) -> bool {
+        self.covers.get(handle.index()) == Some(&true)
+    }
+
+    /// The object `handle` is borrowed for a change.
+    #[inline]
+    pub(super) fn touch(&mut self, handle: Handle) {
+        if self.covers(handle) {
+            self.is_intact = false;
+        }
+    }
+
+    /// Forgets the objects that a collection removes, because new ones will take their indices.
+    pub(super) fn retain(&mut self, is_live: &[bool]) {
+        for (covers, is_live) in self.covers.iter_mut().zip(is_live) {
+            *covers &= is_live;
+        }
+    }
+}
+
+impl Heap {
+    /// Guards the objects that can be reached from `root`, and no others.
+    pub(crate) fn set_guard(&mut self, root: Handle) {
+        self.guard.covers.clear();
+        self.guard.is_intact = true;
+        self.extend_guard(Value::Object(root));
+    }
+
+    /// Also guards the objects that can be reached from `root`.
+    pub(crate) fn extend_guard(&mut self, root: Value) {
+        self.guard.covers.resize(self.objects.len(), false);
+        let mut open = vec![root];
+        while let Some(value) = open.pop() {
+            let Some(handle) = value.as_handle() else { continue };
+            if !self.is_frozen(handle) && !self.guard.covers(handle) {
+                self.guard.covers[handle.index()] = true;
+                trace(&self.objects[handle.index()], &mut open);
+            }
+        }
+    }
+
+    pub(crate) fn is_guarded(&self, handle: Handle) -> bool {
+        self.guard.covers(handle)
+    }
+
+    /// Whether a guard is set, and its objects are surely unchanged.
+    pub(crate) fn is_intact(&self) -> bool {
+        self.guard.is_intact
+    }
+}

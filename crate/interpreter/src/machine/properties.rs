@@ -1,0 +1,209 @@
+//! The machine in which properties run. It has loaded its program as the nodes have, but runs no
+//! handler. So its global variables and class attributes are those of a node only until a handler
+//! changes them. From then on it is an error to read them.
+
+use super::{Argument, BYTES_PER_STEP, Machine};
+use crate::error::{Error, Result};
+use crate::evaluator::Copies;
+use crate::heap::{Distinctions, Encoder, Handle, Object};
+use crate::value::Value;
+use crate::{Budget, Data, Host, Program};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// A global variable, or an attribute of the class that it holds.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    slot: usize,
+    attribute: Option<String>,
+}
+
+/// The encoding of each place that has a value; `None` if that cannot be encoded.
+#[derive(Debug, Default)]
+struct GlobalState(BTreeMap<Place, Option<Vec<u8>>>);
+
+impl GlobalState {
+    /// The places that may differ between the two.
+    fn differences<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Place> {
+        let changed = self
+            .0
+            .iter()
+            .filter(|&(place, bytes)| bytes.is_none() || other.0.get(place) != Some(bytes));
+        let added = other.0.keys().filter(|place| !self.0.contains_key(place));
+        changed.map(|(place, _)| place).chain(added)
+    }
+}
+
+/// A loaded program whose functions are called with copies of nodes.
+#[derive(Debug)]
+pub struct PropertyMachine {
+    machine: Machine,
+    /// Its global state when it was loaded, and now.
+    loaded: GlobalState,
+    current: GlobalState,
+    /// The places in which a node has differed from `loaded`.
+    changed: BTreeSet<Place>,
+    /// How many calls have changed its global state, as an invariant does that keeps a history.
+    writes: u64,
+}
+
+impl PropertyMachine {
+    /// Loads a program.
+    ///
+    /// # Errors
+    /// Those of [`Machine::new`].
+    pub fn new(program: Arc<Program>, budget: Budget, host: &mut dyn Host) -> Result<Self, Error> {
+        let mut machine = Machine::new(program, &[], budget.clone(), host)?;
+        machine.copies = Some(Box::default());
+        let loaded = machine.guard_globals(&budget);
+        let current = GlobalState(loaded.0.clone());
+        Ok(Self { machine, loaded, current, changed: BTreeSet::new(), writes: 0 })
+    }
+
+    /// The number of calls that have changed a global variable or a class attribute.
+    pub fn writes(&self) -> u64 {
+        self.writes
+    }
+
+    /// From now on, its steps and its memory count in another budget.
+    pub fn charge(&mut self, budget: Budget) {
+        self.machine.charge(budget);
+    }
+
+    /// Looks for changes that the handlers of `node` have made outside `me`. The node must run the
+    /// same program. Says whether that has made another place unreadable.
+    pub fn follow(&mut self, node: &mut Machine) -> bool {
+        if node.heap.is_intact() {
+            return false;
+        }
+        let known = self.changed.len();
+        let state = node.guard_globals(&self.machine.budget);
+        self.changed.extend(self.loaded.differences(&state).cloned());
+        let has_grown = self.changed.len() > known;
+        if has_grown {
+            self.reset();
+        }
+        has_grown
+    }
+
+    /// Calls the function `name` with a list of the nodes with these ids. `host` has their fields.
+    /// What the function changes in these copies is lost after the call.
+    ///
+    /// # Errors
+    /// What is wrong, and where.
+    pub fn call(&mut self, name: &str, ids: &[usize], host: &mut dyn Host) -> Result<Data, Error> {
+        let seed = self.machine.seed;
+        let result = self.machine.call(name, vec![Argument::Nodes(ids)], host);
+        if self.machine.heap.is_intact() && self.machine.seed == seed {
+            return result;
+        }
+        let completed = self.complete_stored_nodes(host);
+        let before = self.reset();
+        let has_written = before.differences(&self.current).next().is_some();
+        self.writes += u64::from(has_written || self.machine.seed != seed);
+        self.machine.located(name, completed)?;
+        result
+    }
+
+    /// Like [`Self::call`], but all that the function changes is lost.
+    ///
+    /// # Errors
+    /// What is wrong, and where.
+    pub fn try_out(&self, name: &str, ids: &[usize], host: &mut dyn Host) -> Result<Data, Error> {
+        let mut copy = self.machine.duplicate();
+        let result = copy.call(name, vec![Argument::Nodes(ids)], host);
+        copy.release();
+        result
+    }
+
+    /// A node that a property has stored for a later call must stay as it is now. So all its fields
+    /// count as read.
+    fn complete_stored_nodes(&mut self, host: &mut dyn Host) -> Result<()> {
+        let machine = &mut self.machine;
+        machine.heap.set_guard(machine.globals);
+        let mut stored: Vec<Handle> = machine.copies().records.keys().copied().collect();
+        stored.retain(|&record| machine.heap.is_guarded(record));
+        let program = machine.program.clone();
+        let mut evaluator = machine.evaluator(&program, host);
+        stored.into_iter().try_for_each(|record| evaluator.complete_fields(Value::Object(record)))
+    }
+
+    /// Drops the copies of fields, which a call may have changed, and makes the changed places
+    /// unreadable. Returns the previous value of `self.current`.
+    fn reset(&mut self) -> GlobalState {
+        self.machine.copies().imported.clear();
+        for place in &self.changed {
+            self.machine.withhold(place);
+        }
+        let budget = self.machine.budget.clone();
+        std::mem::replace(&mut self.current, self.machine.guard_globals(&budget))
+    }
+}
+
+impl Machine {
+    fn copies(&mut self) -> &mut Copies {
+        self.copies.as_mut().expect("it is the machine of the properties")
+    }
+
+    /// The global variables that have a value, each with its slot.
+    fn global_values(&self) -> impl Iterator<Item = (usize, Value)> {
+        let Object::Frame(slots, _) = self.heap.get(self.globals) else {
+            unreachable!("variables are in frames")
+        };
+        let named = slots.iter().take(self.program.globals().len());
+        named.enumerate().filter_map(|(slot, value)| Some((slot, (*value)?)))
+    }
+
+    /// The handle of `value`, if it is a class of the program.
+    fn own_class(&self, value: Value) -> Option<Handle> {
+        let handle = value.as_handle().filter(|&handle| !self.heap.is_frozen(handle))?;
+        matches!(self.heap.get(handle), Object::Class(_)).then_some(handle)
+    }
+
+    /// Encodes the global state, and guards it against changes. The steps count in `budget`.
+    fn guard_globals(&mut self, budget: &Budget) -> GlobalState {
+        self.heap.set_guard(self.globals);
+        let _ = budget.spend(self.heap.bytes() / BYTES_PER_STEP);
+        let constants = self.program.constants.len();
+        let mut encoder = Encoder::new(&self.heap, constants, Distinctions::default());
+        // A function leads to all global variables, and an instance to its class. They have their
+        // own places, so a change in one must not show in all others.
+        encoder.skip(self.globals);
+        let mut places = Vec::new();
+        for (slot, value) in self.global_values() {
+            places.push((Place { slot, attribute: None }, value));
+            if let Some(handle) = self.own_class(value)
+                && let Object::Class(class) = self.heap.get(handle)
+            {
+                encoder.skip(handle);
+                for (name, value) in &class.attributes {
+                    places.push((Place { slot, attribute: Some(name.to_string()) }, *value));
+                }
+            }
+        }
+        // With one buffer, the encoder's limit is one for all places.
+        let mut bytes = Vec::new();
+        let encoded = places.into_iter().map(|(place, value)| {
+            let start = bytes.len();
+            let is_whole = encoder.write(&[value], &mut bytes);
+            (place, is_whole.then(|| bytes[start..].to_vec()))
+        });
+        GlobalState(encoded.collect())
+    }
+
+    /// Makes it an error to read `place`.
+    fn withhold(&mut self, place: &Place) {
+        let program = self.program.clone();
+        let name = program.globals()[place.slot].to_string();
+        let Some(attribute) = &place.attribute else {
+            if let Object::Frame(slots, _) = self.heap.get_mut(self.globals) {
+                slots[place.slot] = None;
+            }
+            self.copies().withheld.insert(name);
+            return;
+        };
+        let Some(class) = self.global(&name).ok().and_then(|it| self.own_class(it)) else { return };
+        // It fails only if the budget is used up, and then so does the next call.
+        let _ = self.evaluator(&program, &mut ()).withhold_attribute(class, &name, attribute);
+    }
+}

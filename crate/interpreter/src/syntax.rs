@@ -1,0 +1,203 @@
+//! What the syntax tree says about a program without running it: its lines, and the attributes that
+//! its statements name. Comments, docstrings and the names of variables play no part.
+
+use crate::ast::{
+    Block, Constant, Expression, ExpressionKind, Function, Program, Statement, StatementKind,
+};
+use crate::error::Location;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The methods that change a collection.
+const MUTATORS: [&str; 8] =
+    ["add", "append", "discard", "extend", "pop", "remove", "setdefault", "update"];
+
+/// The attributes and the constant keys that the statements of one line name.
+#[derive(Debug, Default)]
+pub(crate) struct Mentions {
+    pub(crate) all: BTreeSet<String>,
+    /// Those in the target of an assignment or a `del`, or in the receiver of one of [`MUTATORS`].
+    pub(crate) changed: BTreeSet<String>,
+}
+
+impl Program {
+    /// The lines on which a statement begins, in the functions whose names are wanted.
+    pub fn lines_of_functions(&self, is_wanted: impl Fn(&str) -> bool) -> BTreeSet<u32> {
+        let functions = self.functions[1..].iter().filter(|function| {
+            let is_class = function.variables.first().is_some_and(|name| **name == *"__class__");
+            !is_class && is_wanted(&function.name)
+        });
+        functions.flat_map(statements).map(|statement| statement.location.line).collect()
+    }
+
+    /// Where the body of the function `name` begins.
+    pub fn location_of(&self, name: &str) -> Location {
+        let function = &self.functions[self.top_level(name).unwrap_or(0)];
+        function.body.first().map_or(Location::default(), |first| first.location)
+    }
+
+    /// The functions without indentation whose names no expression has.
+    pub fn unused_functions(&self) -> impl Iterator<Item = &str> {
+        self.function_names().filter(|&name| !self.used.iter().any(|used| **used == *name))
+    }
+
+    /// The names of the attributes that it reads or assigns, whatever their owner is.
+    pub fn attributes(&self) -> BTreeSet<String> {
+        let mut names = BTreeSet::new();
+        let all = self.functions.iter().flat_map(statements);
+        for expression in all.flat_map(|statement| expressions(&statement.kind)) {
+            visit(expression, &mut |part| {
+                if let ExpressionKind::Attribute(_, name) = &part.kind {
+                    names.insert(name.to_string());
+                }
+            });
+        }
+        names
+    }
+
+    /// The mentions of each line on which a statement begins. An `elif` may not have been tested
+    /// when its statement has run, so it is left out.
+    pub(crate) fn mentions(&self) -> BTreeMap<u32, Mentions> {
+        let mut lines = BTreeMap::<u32, Mentions>::new();
+        for Statement { location, kind } in self.functions.iter().flat_map(statements) {
+            let mentions = lines.entry(location.line).or_default();
+            let most = if matches!(kind, StatementKind::If(..)) { 1 } else { usize::MAX };
+            for target in targets(kind) {
+                self.add_names(target, &mut mentions.changed);
+            }
+            for expression in expressions(kind).into_iter().take(most) {
+                self.add_names(expression, &mut mentions.all);
+                visit(expression, &mut |part| {
+                    if let Some(collection) = mutated(part) {
+                        self.add_names(collection, &mut mentions.changed);
+                    }
+                });
+            }
+        }
+        lines
+    }
+
+    /// Adds the attributes and the constant keys within `expression` to `names`.
+    fn add_names(&self, expression: &Expression, names: &mut BTreeSet<String>) {
+        visit(expression, &mut |part| match &part.kind {
+            ExpressionKind::Attribute(_, name) => {
+                names.insert(name.to_string());
+            }
+            ExpressionKind::Subscript(two) => names.extend(self.string_of(&two[1])),
+            _ => {}
+        });
+    }
+
+    /// The value of a string literal.
+    fn string_of(&self, expression: &Expression) -> Option<String> {
+        let ExpressionKind::Constant(number) = expression.kind else { return None };
+        match &self.constants[number] {
+            Constant::Str(text) => Some(text.clone()),
+            Constant::Big(_) => None,
+        }
+    }
+}
+
+/// The statements of a function at any depth, without those of the functions within it.
+fn statements(function: &Function) -> Vec<&Statement> {
+    let mut open: Vec<&Block> = vec![&function.body];
+    let mut all = Vec::new();
+    while let Some(block) = open.pop() {
+        for statement in block {
+            all.push(statement);
+            match &statement.kind {
+                StatementKind::If(branches, other) => {
+                    open.extend(branches.iter().map(|(_, body)| body).chain([other]));
+                }
+                StatementKind::While(.., body, other) | StatementKind::For(.., body, other) => {
+                    open.extend([body, other]);
+                }
+                StatementKind::Try(parts) => {
+                    open.extend([&parts.body, &parts.orelse, &parts.finally]);
+                    open.extend(parts.handlers.iter().map(|handler| &handler.body));
+                }
+                StatementKind::With(.., body) | StatementKind::Generator(_, body) => {
+                    open.push(body);
+                }
+                StatementKind::Match(_, cases) => open.extend(cases.iter().map(|it| &it.body)),
+                _ => {}
+            }
+        }
+    }
+    all
+}
+
+/// What an assignment or a `del` changes.
+fn targets(statement: &StatementKind) -> &[Expression] {
+    match statement {
+        StatementKind::Assign(targets, _) | StatementKind::Delete(targets) => targets,
+        StatementKind::AugAssign(target, ..) => std::slice::from_ref(target),
+        _ => &[],
+    }
+}
+
+/// The expressions of a statement, without those in its blocks and patterns.
+fn expressions(statement: &StatementKind) -> Vec<&Expression> {
+    match statement {
+        StatementKind::Expression(one)
+        | StatementKind::Return(Some(one))
+        | StatementKind::While(one, ..) => vec![one],
+        StatementKind::AugAssign(target, _, value) | StatementKind::For(target, value, ..) => {
+            vec![target, value]
+        }
+        StatementKind::Assign(targets, value) => targets.iter().chain([value]).collect(),
+        StatementKind::Delete(all) | StatementKind::Raise(all) => all.iter().collect(),
+        StatementKind::If(branches, _) => branches.iter().map(|(condition, _)| condition).collect(),
+        StatementKind::With(one, other, _) | StatementKind::Assert(one, other) => {
+            other.iter().chain([one]).collect()
+        }
+        StatementKind::Yield(parts) => parts.target.iter().chain([&parts.value]).collect(),
+        StatementKind::Match(subject, cases) => {
+            cases.iter().flat_map(|case| &case.guard).chain([subject]).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The receiver, if `expression` calls one of [`MUTATORS`].
+fn mutated(expression: &Expression) -> Option<&Expression> {
+    let ExpressionKind::Call(call) = &expression.kind else { return None };
+    let ExpressionKind::Attribute(receiver, method) = &call.function.kind else { return None };
+    MUTATORS.contains(&&**method).then_some(receiver)
+}
+
+/// Shows `visitor` an expression and all expressions within it.
+fn visit(expression: &Expression, visitor: &mut dyn FnMut(&Expression)) {
+    fn descend(expression: &mut Expression, visitor: &mut dyn FnMut(&Expression)) {
+        visitor(expression);
+        let result = expression.each_child(&mut |child| {
+            descend(child, visitor);
+            Ok(())
+        });
+        debug_assert!(result.is_ok(), "only the closure could fail");
+    }
+    // `each_child` is made for the resolver, which changes the tree.
+    descend(&mut expression.clone(), visitor);
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::Program;
+
+    #[test]
+    fn attributes_come_from_code_and_not_from_comments_or_strings() {
+        let text = "def f(a):\n 'a.doc'\n # a.comment\n a.set = f'{a.shown}'\n \
+            if a: pass\n elif a.tested: return lambda: [b.inner for b in a]";
+        let attributes = Program::parse(text).unwrap().attributes();
+        assert_eq!(Vec::from_iter(attributes), ["inner", "set", "shown", "tested"]);
+    }
+
+    #[test]
+    fn a_line_changes_its_targets_and_the_receivers_of_mutators() {
+        let text = "def f(a, b):\n a.state['term'] = b.term\n a.votes.add(b.sender)\n c = a.log";
+        let mentions = Program::parse(text).unwrap().mentions();
+        let changed = |line| Vec::from_iter(&mentions[&line].changed);
+        assert_eq!(changed(2), ["state", "term"]);
+        assert_eq!(changed(3), ["votes"]);
+        assert!(changed(4).is_empty());
+    }
+}

@@ -1,0 +1,128 @@
+//! Nothing is taken from the text of a program but its first line. So other names, comments and
+//! docstrings change no run, no property and no result of either search.
+
+use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
+use bivouac::check::{CheckReport, CheckResult, Checker};
+use bivouac::scenario::escape;
+use bivouac::scenario::model::with_first_line;
+use bivouac::{REGISTRY, Run};
+use rayon::prelude::*;
+use serde_json::{Value, json};
+use std::fs;
+use std::path::PathBuf;
+
+use crate::support::long;
+use crate::support::program::path;
+use crate::support::reworded::reworded;
+
+/// The folders with programs, beside the library.
+const CORPORA: [&str; 7] = [
+    "assignments/cheats",
+    "assignments/solutions",
+    "corpus",
+    "exhaustive",
+    "program",
+    "program/ordinary",
+    "real-bugs",
+];
+/// The first line of a program that has none.
+const MODEL: &str = "# bivouac: n=4 f=1 faults=crash timing=sync problem=consensus";
+/// The runs and the megabytes of the long test. The short one has a tenth of the programs, and a
+/// hundredth of these.
+const RUNS: u32 = 200;
+const MEGABYTES: u32 = 20;
+
+fn programs() -> Vec<PathBuf> {
+    let entries = |folder: &str| fs::read_dir(path(folder)).unwrap().map(|it| it.unwrap().path());
+    let library = entries("www/content/programs").map(|folder| folder.join("program.py"));
+    let corpora = CORPORA.iter().flat_map(|folder| entries(&format!("tests/data/{folder}")));
+    let mut all: Vec<PathBuf> = library.chain(corpora).collect();
+    all.retain(|file| file.is_file() && file.extension().is_some_and(|it| it == "py"));
+    // It is the script that runs snippets in CPython.
+    all.retain(|file| !file.ends_with("run.py"));
+    all.sort();
+    all
+}
+
+/// A result without the lines and the names of the program.
+fn summary(report: &CheckReport) -> Value {
+    json!([report.result, report.property, report.runs, report.schedule, report.model])
+}
+
+/// What a run and both searches say about a program.
+fn results(program: &str) -> Value {
+    let text = with_first_line(&format!("alg=program&py={}", escape(program)), program);
+    let text = with_first_line(&text, MODEL);
+    let run = Run::begin(&REGISTRY, &format!("{text}&until=1s")).unwrap().finish().report();
+    let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
+    let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
+    let runs = long::cases(long::cases(RUNS));
+    let found = checker.search(runs).map(|origin| checker.case(&origin).0);
+    let random = checker.report(runs, found.as_ref()).ok();
+    let options = Options { megabytes: long::cases(long::cases(MEGABYTES)), ..Options::DEFAULT };
+    let all = Exhaustive::new(&checker, options).conclude(0).ok().map(|report| {
+        let covered = report.exhaustive.as_ref().unwrap();
+        // Docstrings take memory, so a search that runs out of it may do so a little earlier.
+        let is_whole = !matches!(covered.reason, Some(Reason::Memory { .. } | Reason::Grows));
+        let progress = is_whole.then_some(covered.progress);
+        json!([summary(&report), covered.reason, covered.properties, covered.lies, progress])
+    });
+    json!([run, random.as_ref().map(summary), all])
+}
+
+#[test]
+fn other_names_comments_and_docstrings_change_no_result() {
+    let all = programs();
+    let chosen: Vec<_> = all.iter().step_by((10 / long::cases(10)) as usize).collect();
+    chosen.par_iter().for_each(|file| {
+        let program = fs::read_to_string(file).unwrap();
+        let other = reworded(&program);
+        assert!(!other.contains("def start(me)"), "{}\n{other}", file.display());
+        assert_eq!(results(&other), results(&program), "{}\n{other}", file.display());
+    });
+}
+
+fn search_all(program: &str) -> CheckReport {
+    let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(program))).unwrap();
+    Exhaustive::new(&checker, Options::DEFAULT).conclude(0).unwrap()
+}
+
+/// A liar makes one node decide `b` by five messages that claim a later round.
+#[test]
+fn the_search_sees_that_a_round_is_read_however_that_is_written() {
+    let program = "# bivouac: n=4 f=1 faults=byzantine timing=sync problem=agreement
+def latest(me):
+    return me.last
+def start(me):
+    me.early = 0
+    me.broadcast('a')
+def receive(me, message):
+    me.last = message
+    if ROUND > 1 and message.value is None:
+        me.early = min(me.early + 1, 5)
+    me.last = None
+def end_round(me, round):
+    if round == 1:
+        me.decide('b' if me.early == 5 else 'a')";
+    for round in [
+        "latest(me).round",
+        "getattr(message, 'ro' + 'und', 0)",
+        "vars(message).get('round', 0)",
+        "int('{0.round}'.format(message))",
+    ] {
+        let report = search_all(&program.replace("ROUND", round));
+        assert_eq!(report.property.as_deref(), Some("agreement"), "{round}");
+    }
+}
+
+#[test]
+fn a_docstring_stops_no_search_and_a_comment_adds_no_property() {
+    let program = "# bivouac: n=2 f=0 faults=crash timing=async problem=agreement
+def start(me):
+    '''It is important to decide in time'''
+    # There is no me.log and no me.committed, and nobody calls me.silent(1).
+    me.decide('a')";
+    let report = search_all(program);
+    assert_eq!(report.result, CheckResult::Holds);
+    assert_eq!(report.model.properties, ["agreement", "validity", "termination"]);
+}
