@@ -2,10 +2,12 @@
 
 use crate::error::{Error, Location, Problem, Result, error};
 use crate::library::Module;
+use crate::method::Method;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU8, Ordering};
 
 /// A program that was read without an error.
 #[derive(Clone, Debug, Default)]
@@ -50,6 +52,35 @@ pub(crate) struct Function {
     /// Its variables by slot; the parameters come first. The parser lists those that are bound by
     /// other means than an assignment statement, and the resolver adds the rest.
     pub(crate) variables: Vec<Arc<str>>,
+    pub(crate) storage: Storage,
+}
+
+impl Function {
+    /// Whether `count` positional arguments give each parameter its value.
+    #[inline]
+    pub(crate) fn takes_exactly(&self, count: usize) -> bool {
+        count == self.parameters.len()
+            && self.parameters.last().is_none_or(|last| last.kind <= ParameterKind::Positional)
+    }
+}
+
+/// A function of the program or of the library.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct FunctionId {
+    pub(crate) module: Module,
+    /// Its index in [`Program::functions`].
+    pub(crate) number: usize,
+}
+
+/// Where the variables of a function or a comprehension are while it runs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Storage {
+    /// In a frame in the heap, because a closure or a generator may outlive the call. The scopes
+    /// around such a scope have frames, too.
+    #[default]
+    Frame,
+    /// On the evaluator's stack of locals.
+    Stack,
 }
 
 #[derive(Clone, Debug)]
@@ -145,6 +176,7 @@ pub(crate) struct Statement {
 pub(crate) type Block = Vec<Statement>;
 
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum StatementKind {
     Expression(Expression),
     Assign(Vec<Expression>, Expression),
@@ -181,9 +213,34 @@ pub(crate) struct Expression {
     pub(crate) kind: ExpressionKind,
     /// How many levels it has.
     height: u8,
+    /// Only an attribute uses it.
+    pub(crate) cache: InlineCache,
+}
+
+/// The position at which an expression last found its attribute. It is checked before each use, so
+/// it changes no result, and threads may share it.
+#[derive(Debug, Default)]
+pub(crate) struct InlineCache(AtomicU8);
+
+impl InlineCache {
+    #[inline]
+    pub(crate) fn get(&self) -> usize {
+        self.0.load(Ordering::Relaxed).into()
+    }
+
+    pub(crate) fn set(&self, position: usize) {
+        self.0.store(position as u8, Ordering::Relaxed);
+    }
+}
+
+impl Clone for InlineCache {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
 }
 
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum ExpressionKind {
     Value(Value),
     Constant(usize),
@@ -228,6 +285,25 @@ pub(crate) struct Call {
     pub(crate) arguments: Vec<Expression>,
     /// `**other` has the name `**`.
     pub(crate) named: Vec<(Arc<str>, Expression)>,
+    /// The method of a built-in type that has the name of `function`, if that is an attribute.
+    pub(crate) method: Option<Method>,
+    /// Whether one of `arguments` has a star.
+    pub(crate) has_star: bool,
+}
+
+impl Call {
+    pub(crate) fn new(
+        function: Expression,
+        arguments: Vec<Expression>,
+        named: Vec<(Arc<str>, Expression)>,
+    ) -> Self {
+        let method = match &function.kind {
+            ExpressionKind::Attribute(_, name) => Method::named(name),
+            _ => None,
+        };
+        let has_star = arguments.iter().any(Expression::is_starred);
+        Self { function, arguments, named, method, has_star }
+    }
 }
 
 /// A piece of an f-string: a string, or a value with its format.
@@ -244,7 +320,9 @@ pub(crate) struct Comprehension {
     /// The elements that are collected; for a dictionary, the key and the value.
     pub(crate) elements: Vec<Expression>,
     pub(crate) clauses: Vec<Clause>,
+    /// How many variables it has.
     pub(crate) slots: usize,
+    pub(crate) storage: Storage,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -267,7 +345,9 @@ pub(crate) struct Clause {
 pub(crate) enum Binding {
     /// Not resolved yet.
     Unresolved,
-    /// In the frame this many levels out, at this slot.
+    /// This far below the top of the stack of locals. The top is 1.
+    Local(u32),
+    /// In the frame this many levels out, at this slot. Only scopes with a frame count as levels.
     Variable(u32, u32),
     Builtin(Builtin),
     /// At this slot of `builtins.py`.
@@ -310,7 +390,7 @@ const HEIGHT_MAX: u8 = 60;
 impl Expression {
     /// An expression, unless it has too many levels.
     pub(crate) fn new(location: Location, kind: ExpressionKind) -> Result<Self> {
-        let mut expression = Self { location, kind, height: 1 };
+        let mut expression = Self { location, kind, height: 1, cache: InlineCache::default() };
         let mut height = 0;
         expression.each_child(&mut |child| {
             height = height.max(child.height);
@@ -321,6 +401,21 @@ impl Expression {
         }
         expression.height += height;
         Ok(expression)
+    }
+
+    #[inline]
+    pub(crate) fn is_starred(&self) -> bool {
+        matches!(self.kind, ExpressionKind::Starred(_))
+    }
+
+    /// Whether it or any expression within it passes `test`.
+    pub(crate) fn contains(&mut self, test: fn(&ExpressionKind) -> bool) -> bool {
+        let mut found = test(&self.kind);
+        let visited = self.each_child(&mut |child| {
+            found = found || child.contains(test);
+            Ok(())
+        });
+        visited.is_ok() && found
     }
 
     /// Visits the expressions that it directly consists of, in the order of the text.
@@ -360,7 +455,7 @@ impl Expression {
             ExpressionKind::If(three) => three.iter_mut().try_for_each(visit),
             ExpressionKind::Slice(four) => four.iter_mut().try_for_each(visit),
             ExpressionKind::Call(call) => {
-                let Call { function, arguments, named } = &mut **call;
+                let Call { function, arguments, named, .. } = &mut **call;
                 visit(function)?;
                 arguments.iter_mut().try_for_each(&mut *visit)?;
                 named.iter_mut().try_for_each(|(_, argument)| visit(argument))

@@ -10,6 +10,7 @@ use std::rc::Rc;
 pub const MILLION_STEPS: u32 = 50;
 /// The most memory of a run. The page has twice as much, and needs the rest to show the run.
 const MEGABYTES: u32 = 128;
+const BYTES_MAX: u64 = MEGABYTES as u64 * 1_000_000;
 
 /// What a run has used. Its clones share the counts.
 #[derive(Clone, Debug)]
@@ -32,6 +33,8 @@ impl Default for Budget {
 }
 
 impl Budget {
+    pub(crate) const OUT_OF_MEMORY: Problem = Problem::RunMemory { megabytes: MEGABYTES };
+
     /// A budget of so many million steps.
     pub fn new(millions: u32) -> Self {
         Self(Rc::new(Used { millions, ..Used::default() }))
@@ -68,7 +71,10 @@ impl Budget {
     /// The run needs too much.
     pub fn allocate(&self, bytes: u64) -> Result<(), Problem> {
         self.0.bytes.update(|before| before + bytes);
-        self.fits(0)
+        if self.0.bytes.get() > BYTES_MAX {
+            return Err(Self::OUT_OF_MEMORY);
+        }
+        Ok(())
     }
 
     /// Gives back memory that was counted.
@@ -76,12 +82,8 @@ impl Budget {
         self.0.bytes.update(|before| before - bytes);
     }
 
-    /// Checks that there is room for this many more bytes.
-    #[inline]
-    pub(crate) fn fits(&self, bytes: u64) -> Result<(), Problem> {
-        if self.0.bytes.get() + bytes > u64::from(MEGABYTES) * 1_000_000 {
-            return Err(Problem::RunMemory { megabytes: MEGABYTES });
-        }
-        Ok(())
+    /// The size to which a heap may grow, if `counted` of its bytes are in the budget already.
+    pub(crate) fn heap_bytes_max(&self, counted: u64) -> u64 {
+        (BYTES_MAX + counted).saturating_sub(self.0.bytes.get())
     }
 }

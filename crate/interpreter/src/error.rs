@@ -531,17 +531,21 @@ pub(crate) trait At {
 
 impl<T> At for Result<T> {
     #[inline]
-    fn at(mut self, location: Location) -> Self {
-        if let Err(error) = &mut self
-            && error.line == 0
-        {
-            error.line = location.line;
-            if error.location.line == 0 {
-                error.location = location;
-            }
-        }
-        self
+    fn at(self, location: Location) -> Self {
+        self.map_err(|error| located(error, location))
     }
+}
+
+#[cold]
+#[inline(never)]
+fn located(mut error: Box<Error>, location: Location) -> Box<Error> {
+    if error.line == 0 {
+        error.line = location.line;
+        if error.location.line == 0 {
+            error.location = location;
+        }
+    }
+    error
 }
 
 /// An error at a location.

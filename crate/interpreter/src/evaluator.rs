@@ -23,7 +23,10 @@ mod transfer;
 
 pub(crate) use repr::{float_repr, str_repr};
 
-use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statement, StatementKind};
+use crate::ast::{
+    Binding, Expression, ExpressionKind, Function, FunctionId, Import, Operator, Program,
+    Statement, StatementKind,
+};
 use crate::budget::Budget;
 use crate::error::{At, Error, Problem, Result, error};
 use crate::heap::{Handle, Heap, Object};
@@ -48,6 +51,10 @@ pub(crate) struct Evaluator<'a> {
     pub(crate) budget: &'a Budget,
     /// How many bytes of the heap the budget has counted.
     pub(crate) counted: u64,
+    /// The size at which the heap has used up the budget. It falls when the host allocates.
+    pub(crate) heap_bytes_max: u64,
+    /// The variables of the running functions and comprehensions that need no frame.
+    pub(crate) locals: Vec<Option<Value>>,
     /// How many steps are left.
     pub(crate) steps: u64,
     /// How many blocks, calls and expressions are open.
@@ -74,12 +81,45 @@ fn count(int: i64) -> usize {
     int.clamp(0, i32::MAX.into()) as usize
 }
 
+// The errors of limits are made out of line, which keeps the code of each check small.
+
+#[cold]
+#[inline(never)]
+fn too_many_steps() -> Box<Error> {
+    Problem::TooManySteps.into()
+}
+
+#[cold]
+#[inline(never)]
+fn out_of_memory() -> Box<Error> {
+    Budget::OUT_OF_MEMORY.into()
+}
+
+#[cold]
+#[inline(never)]
+fn too_deep() -> Box<Error> {
+    Problem::TooDeep.into()
+}
+
+#[cold]
+#[inline(never)]
+fn not_called<T>(function: &Expression, name: &str) -> Result<T> {
+    error(function.location, Problem::NotCalled { name: name.into() })
+}
+
 impl<'a> Evaluator<'a> {
+    #[inline]
     fn code(&self, module: Module) -> &'a Program {
         if module == self.program.module { self.program } else { module.program() }
     }
 
+    #[inline]
+    fn function_code(&self, id: FunctionId) -> &'a Function {
+        &self.code(id.module).functions[id.number]
+    }
+
     /// Runs code of a module.
+    #[inline]
     fn in_module<T>(&mut self, module: Module, run: impl FnOnce(&mut Self) -> T) -> T {
         let outer = std::mem::replace(&mut self.module, module);
         let result = run(self);
@@ -91,17 +131,20 @@ impl<'a> Evaluator<'a> {
     #[inline]
     pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
         let Some(left) = self.steps.checked_sub(steps as u64) else {
-            return Err(Problem::TooManySteps.into());
+            return Err(too_many_steps());
         };
         self.steps = left;
-        Ok(self.budget.fits(self.heap.bytes() - self.counted)?)
+        if self.heap.bytes() > self.heap_bytes_max {
+            return Err(out_of_memory());
+        }
+        Ok(())
     }
 
     /// Does something nested, unless it is nested too deeply.
     #[inline]
     pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
-            return Err(Problem::TooDeep.into());
+            return Err(too_deep());
         }
         self.depth += 1;
         let result = inner(self);
@@ -135,56 +178,71 @@ impl<'a> Evaluator<'a> {
         Ok(())
     }
 
-    /// Each kind has its own function, which keeps the stack frames of a deep recursion small.
+    /// Runs the frequent kinds of statements. The others are out of line, which keeps the stack
+    /// frame of [`Self::block`] small.
+    #[inline]
     fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
-        let done = match statement {
-            StatementKind::Expression(value) => self.discard(value, frame),
-            StatementKind::Assign(targets, value) => self.eval(value, frame).and_then(|value| {
-                targets.iter().try_for_each(|target| self.assign(target, value, frame))
-            }),
+        match statement {
+            StatementKind::Expression(value) => self.discard(value, frame)?,
+            StatementKind::Assign(targets, value) => {
+                let value = self.eval(value, frame)?;
+                for target in targets {
+                    self.assign(target, value, frame)?;
+                }
+            }
             StatementKind::AugAssign(target, operator, value) => {
-                self.augment(target, *operator, value, frame)
+                self.augment(target, *operator, value, frame)?;
             }
-            StatementKind::Delete(targets) => {
-                targets.iter().try_for_each(|target| self.delete(target, frame).at(target.location))
-            }
-            StatementKind::FunctionDef(target, number) => {
-                self.define(target, *number, frame, |inner| inner.function(*number, frame))
-            }
-            StatementKind::ClassDef(class) => {
-                self.define(&class.target, class.body, frame, |inner| {
-                    inner.class_body(class, frame)
-                })
-            }
-            StatementKind::Import(imports) => {
-                imports.iter().try_for_each(|import| self.import(import, frame))
-            }
-            StatementKind::Assert(condition, message) => {
-                self.assert(condition, message.as_ref(), frame)
-            }
-            StatementKind::Raise(parts) => self.raise_statement(parts, frame),
-            StatementKind::Pass | StatementKind::Global(_) | StatementKind::Nonlocal(_) => Ok(()),
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     if self.test(condition, frame)? {
                         return self.block(body, frame);
                     }
                 }
-                return self.block(orelse, frame);
+                if !orelse.is_empty() {
+                    return self.block(orelse, frame);
+                }
             }
+            StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),
+            StatementKind::Return(None) => return Ok(Flow::Return(Value::None)),
+            StatementKind::Break => return Ok(Flow::Break),
+            StatementKind::Continue => return Ok(Flow::Continue),
+            StatementKind::Pass | StatementKind::Global(_) | StatementKind::Nonlocal(_) => {}
+            _ => return self.other_statement(statement, frame),
+        }
+        Ok(Flow::Next)
+    }
+
+    #[inline(never)]
+    fn other_statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
+        match statement {
+            StatementKind::Delete(targets) => {
+                for target in targets {
+                    self.delete(target, frame).at(target.location)?;
+                }
+            }
+            StatementKind::FunctionDef(target, number) => {
+                self.define(target, *number, frame, |inner| inner.function(*number, frame))?;
+            }
+            StatementKind::ClassDef(class) => {
+                let create = |inner: &mut Self| inner.class_body(class, frame);
+                self.define(&class.target, class.body, frame, create)?;
+            }
+            StatementKind::Import(imports) => {
+                imports.iter().try_for_each(|import| self.import(import, frame))?;
+            }
+            StatementKind::Assert(condition, message) => {
+                self.assert(condition, message.as_ref(), frame)?;
+            }
+            StatementKind::Raise(parts) => self.raise_statement(parts, frame)?,
             StatementKind::While(condition, body, orelse) => {
-                return self.run_loop(body, orelse, frame, |inner| {
-                    Ok(inner.test(condition, frame)? && inner.spend(1).map(|()| true)?)
-                });
+                let advance = |inner: &mut Self| inner.advance_while(condition, frame);
+                return self.run_loop(body, orelse, frame, advance);
             }
             StatementKind::For(target, source, body, orelse) => {
-                let items = self
-                    .eval(source, frame)
-                    .and_then(|items| self.iterator(items))
-                    .at(source.location)?;
+                let items = self.eval_iterator(source, frame)?;
                 return self.run_loop(body, orelse, frame, |inner| {
-                    let item = inner.next(items).at(source.location)?;
-                    item.map_or(Ok(false), |item| inner.assign(target, item, frame).map(|()| true))
+                    inner.advance_for(target, items, frame).at(source.location)
                 });
             }
             StatementKind::Try(statement) => return self.try_statement(statement, frame),
@@ -198,13 +256,30 @@ impl<'a> Evaluator<'a> {
             StatementKind::Generator(number, _) => {
                 return Ok(Flow::Return(self.new_generator(*number, frame)));
             }
-            StatementKind::Yield(_) => unreachable!("only the body of a generator has it"),
-            StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),
-            StatementKind::Return(None) => return Ok(Flow::Return(Value::None)),
-            StatementKind::Break => return Ok(Flow::Break),
-            StatementKind::Continue => return Ok(Flow::Continue),
-        };
-        done.map(|()| Flow::Next)
+            _ => unreachable!("`statement` or the generator runs the others"),
+        }
+        Ok(Flow::Next)
+    }
+
+    /// Whether a `while` loop runs once more.
+    fn advance_while(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
+        let holds = self.test(condition, frame)?;
+        self.spend(holds.into())?;
+        Ok(holds)
+    }
+
+    /// Assigns the next item of a `for` loop to its target. Returns whether there is one.
+    #[inline]
+    fn advance_for(&mut self, target: &Expression, items: Handle, frame: Handle) -> Result<bool> {
+        let Some(item) = self.next(items)? else { return Ok(false) };
+        self.assign(target, item, frame)?;
+        Ok(true)
+    }
+
+    /// An iterator over the value of `source`.
+    fn eval_iterator(&mut self, source: &Expression, frame: Handle) -> Result<Handle> {
+        let items = self.eval(source, frame)?;
+        self.iterator(items).at(source.location)
     }
 
     fn run_loop(
@@ -236,7 +311,7 @@ impl<'a> Evaluator<'a> {
             self.eval_all(&self.code(self.module).functions[number].decorators, frame)?;
         let mut value = create(self)?;
         for decorator in decorators.into_iter().rev() {
-            value = self.call(decorator, vec![value], Vec::new())?;
+            value = self.call(decorator, &[value], &[])?;
         }
         self.assign(target, value, frame)
     }
@@ -251,8 +326,17 @@ impl<'a> Evaluator<'a> {
 
     /// `first, *rest = value`.
     fn unpack(&mut self, targets: &[Expression], value: Value, frame: Handle) -> Result<()> {
+        let star = targets.iter().position(Expression::is_starred);
+        // No assignment can change a tuple, so its items need no copy.
+        if star.is_none() && self.tuple(value).is_some_and(|items| items.len() == targets.len()) {
+            self.spend(targets.len())?;
+            for (index, target) in targets.iter().enumerate() {
+                let item = self.tuple(value).expect("it stays a tuple")[index];
+                self.assign(target, item, frame)?;
+            }
+            return Ok(());
+        }
         let mut values = self.items(value)?;
-        let star = targets.iter().position(|one| matches!(one.kind, ExpressionKind::Starred(_)));
         if !self.gather(&mut values, targets.len(), star) {
             return Err(Problem::Unpack { names: targets.len(), values: values.len() }.into());
         }
@@ -275,23 +359,23 @@ impl<'a> Evaluator<'a> {
             ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name)
                 if self.type_name(value) == "function" =>
             {
-                error(expression.location, Problem::NotCalled { name: name.to_string() })
+                not_called(expression, name)
             }
             _ => Ok(()),
         }
     }
 
     /// The value of a condition. A method, as in `if me.toss:`, would always be true.
+    #[inline]
     fn condition(&mut self, condition: &Expression, frame: Handle) -> Result<Value> {
         let value = self.eval(condition, frame)?;
-        match (&condition.kind, self.object(value)) {
-            (ExpressionKind::Attribute(_, name), Some(Object::Method(_, method)))
-                if name == method =>
-            {
-                error(condition.location, Problem::NotCalled { name: name.to_string() })
-            }
-            _ => Ok(value),
+        if let ExpressionKind::Attribute(_, name) = &condition.kind
+            && let Some(Object::Method(_, method)) = self.object(value)
+            && name == method
+        {
+            return not_called(condition, name);
         }
+        Ok(value)
     }
 
     fn assert(
@@ -311,12 +395,14 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Whether a condition is true.
+    #[inline]
     pub(crate) fn test(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
         let value = self.condition(condition, frame)?;
         self.truth(value)
     }
 
     /// Assigns a value to a variable, a field or an entry, or its items to several of them.
+    #[inline]
     pub(crate) fn assign(
         &mut self,
         target: &Expression,
@@ -330,26 +416,34 @@ impl<'a> Evaluator<'a> {
             }
             ExpressionKind::Attribute(of, name) => {
                 let of = self.eval(of, frame)?;
-                self.set_attribute(of, name, value).at(target.location)
+                self.set_attribute(of, name, value, &target.cache).at(target.location)
             }
+            _ => self.assign_compound(target, value, frame).at(target.location),
+        }
+    }
+
+    #[inline(never)]
+    fn assign_compound(&mut self, target: &Expression, value: Value, frame: Handle) -> Result<()> {
+        match &target.kind {
             ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
                 let index = self.eval(&two[1], frame)?;
-                self.set_item(of, index, value).at(target.location)
+                self.set_item(of, index, value)
             }
             ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
-                self.nested(|inner| inner.unpack(parts, value, frame)).at(target.location)
+                self.nested(|inner| inner.unpack(parts, value, frame))
             }
             ExpressionKind::Starred(inner) => self.assign(inner, value, frame),
             ExpressionKind::Slice(four) => {
-                let parts = self.eval_all(&four[..], frame)?;
-                self.set_slice(parts[0], &parts[1..], Some(value)).at(target.location)
+                let (of, ends) = self.eval_slice_parts(four, frame)?;
+                self.set_slice(of, ends, Some(value))
             }
-            _ => error(target.location, Problem::NotAssignable),
+            _ => Err(Problem::NotAssignable.into()),
         }
     }
 
     /// `target += value` and the like. The parts of the target are evaluated once.
+    #[inline(never)]
     fn augment(
         &mut self,
         target: &Expression,
@@ -361,10 +455,10 @@ impl<'a> Evaluator<'a> {
         match &target.kind {
             ExpressionKind::Attribute(of, name) => {
                 let of = self.eval(of, frame)?;
-                let old = self.attribute(of, name).at(location)?;
+                let old = self.cached_attribute(of, name, &target.cache).at(location)?;
                 let value = self.eval(value, frame)?;
                 let new = self.in_place(operator, old, value).at(location)?;
-                self.set_attribute(of, name, new).at(location)
+                self.set_attribute(of, name, new, &target.cache).at(location)
             }
             ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
@@ -400,22 +494,27 @@ impl<'a> Evaluator<'a> {
                 self.del_attribute(of, name)
             }
             ExpressionKind::Slice(four) => {
-                let parts = self.eval_all(&four[..], frame)?;
-                self.set_slice(parts[0], &parts[1..], None)
+                let (of, ends) = self.eval_slice_parts(four, frame)?;
+                self.set_slice(of, ends, None)
             }
             _ => Err(Problem::NotAssignable.into()),
         }
     }
 
     /// The variable of a binding.
-    pub(crate) fn variable(
-        &mut self,
-        binding: crate::ast::Binding,
-        frame: Handle,
-    ) -> &mut Option<Value> {
-        let crate::ast::Binding::Variable(levels, slot) = binding else {
-            unreachable!("a name that is assigned is a variable")
-        };
+    #[inline]
+    pub(crate) fn variable(&mut self, binding: Binding, frame: Handle) -> &mut Option<Value> {
+        match binding {
+            Binding::Local(distance) => {
+                let index = self.locals.len() - distance as usize;
+                &mut self.locals[index]
+            }
+            Binding::Variable(levels, slot) => self.frame_variable(frame, levels, slot),
+            _ => unreachable!("a name that is assigned is a variable"),
+        }
+    }
+
+    fn frame_variable(&mut self, frame: Handle, levels: u32, slot: u32) -> &mut Option<Value> {
         let frame = self.frame(frame, levels);
         match self.heap.get_mut(frame) {
             Object::Frame(slots, _) => &mut slots[slot as usize],
@@ -424,6 +523,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// The frame this many levels out.
+    #[inline]
     pub(crate) fn frame(&self, mut frame: Handle, levels: u32) -> Handle {
         for _ in 0..levels {
             if let Object::Frame(_, Some(parent)) = self.heap.get(frame) {

@@ -11,7 +11,7 @@ pub(crate) use dict::{Dict, Key};
 pub use encoding::{Distinctions, Revealed};
 pub use gauges::Gauge;
 
-use crate::ast::Comprehension;
+use crate::ast::{Comprehension, FunctionId};
 use crate::library::Module;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
@@ -19,15 +19,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The module that owns an object in the high bits, and its index there in the others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Handle(u32);
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Handle(u64);
 
 impl Handle {
     /// The limit on memory allows far fewer objects.
     const INDEX_BITS: u32 = 26;
 
+    #[inline]
     pub(crate) fn new(module: Module, index: usize) -> Self {
-        Self(u32::from(module.0) << Self::INDEX_BITS | index as u32)
+        Self(u64::from(module.0) << Self::INDEX_BITS | index as u64)
     }
 
     pub(crate) fn module(self) -> Module {
@@ -42,10 +43,14 @@ impl Handle {
 /// Attributes in the order of their first assignment.
 pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
 
-/// Whether two names are equal. Names are short, so this is faster than a call of `memcmp`.
+/// Whether two names are equal. Interned names have the same address, and most others differ in
+/// their length or their middle byte. So it seldom calls `memcmp`.
 #[inline]
 pub(crate) fn same_name(one: &str, other: &str) -> bool {
-    one.len() == other.len() && one.bytes().zip(other.bytes()).all(|(one, other)| one == other)
+    let middle = one.len() / 2;
+    one.len() == other.len()
+        && (one.as_ptr() == other.as_ptr()
+            || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
 }
 
 #[derive(Clone, Debug)]
@@ -55,6 +60,8 @@ pub(crate) struct Class {
     pub(crate) ancestors: Vec<Handle>,
     /// The built-in type that it extends.
     pub(crate) native: Builtin,
+    /// Whether it has had `__setattr__`, `__slots__`, or an attribute that may be a descriptor.
+    pub(crate) has_guard: bool,
     pub(crate) attributes: Attributes,
 }
 
@@ -68,6 +75,7 @@ pub(crate) struct Instance {
 }
 
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum Object {
     /// Nothing: its number can be used again.
     Free,
@@ -85,9 +93,9 @@ pub(crate) enum Object {
     Iterator(Iter),
     /// The variables of a call, and the frame of the function around it.
     Frame(Vec<Option<Value>>, Option<Handle>),
-    /// The number of a function, the frame in which it was defined, its defaults, and the
+    /// A function, the frame in which it was defined, its defaults, and the
     /// attributes that a decorator gave it.
-    Function((Module, usize), Handle, Vec<Option<Value>>, Attributes),
+    Function(FunctionId, Handle, Vec<Option<Value>>, Attributes),
     /// A receiver, and a method that is implemented in Rust.
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
@@ -111,9 +119,15 @@ pub(crate) enum View {
 /// An iterator.
 #[derive(Clone, Debug)]
 pub(crate) enum Iter {
-    /// A list, tuple, text or range, and the next index.
-    Sequence(Handle, u64),
-    /// The same from the end: how many are left.
+    /// A list or a tuple, and the next index.
+    Sequence(Handle, usize),
+    /// The numbers of a range that are left.
+    Range {
+        next: i64,
+        step: i64,
+        left: u64,
+    },
+    /// A list, a tuple or a range from its end, and how many items are left.
     Reversed(Handle, u64),
     /// A dictionary, the positions of the entries that are left, and its version at the start.
     Dict {
@@ -133,9 +147,9 @@ pub(crate) enum Iter {
     Filter(Value, Handle),
     /// A generator expression, its variables, and the iterators of its open `for` clauses.
     Generator(Arc<Comprehension>, Handle, Vec<Handle>),
-    /// The number of a generator function, its variables, and where it has paused. If closing it
+    /// A generator function, its variables, and where it has paused. If closing it
     /// would run code, the last value is the line of the statement that has this code.
-    Function((Module, usize), Handle, Vec<Value>),
+    Function(FunctionId, Handle, Vec<Value>),
     /// A generator on which another one has paused in `yield from`. Only that one may resume it.
     Delegated(Box<Iter>),
     /// It is computing its next value.
@@ -159,13 +173,13 @@ impl Iter {
 /// The objects.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Heap {
-    /// The owner of its objects. Those of other modules are frozen.
-    module: Module,
+    /// The handle of its first object. The objects of other modules are frozen.
+    first: Handle,
     objects: Vec<Object>,
     free: Vec<u32>,
-    /// The size of all objects that were allocated since the last collection, in bytes.
-    allocated: usize,
-    /// The size of all objects that were left after it.
+    /// The estimated size of all objects and gaps.
+    bytes: u64,
+    /// The size of the objects that the last collection has left.
     live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
@@ -199,11 +213,11 @@ pub(crate) const FIELD_BYTES: usize = 48;
 
 impl Heap {
     pub(crate) fn new(module: Module) -> Self {
-        Self { module, ..Self::default() }
+        Self { first: Handle::new(module, 0), ..Self::default() }
     }
 
     pub(crate) fn is_frozen(&self, handle: Handle) -> bool {
-        handle.module() != self.module
+        handle.module() != self.first.module()
     }
 
     /// The objects that can be reached from `roots`, for other heaps to share.
@@ -222,26 +236,41 @@ impl Heap {
     #[inline]
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
-        self.allocated += size(&object);
+        self.count_growth(size(&object));
         if let Some(number) = self.free.pop() {
             self.objects[number as usize] = object;
-            return Handle::new(self.module, number as usize);
+            return Handle(self.first.0 + u64::from(number));
         }
         self.objects.push(object);
-        Handle::new(self.module, self.objects.len() - 1)
+        Handle(self.first.0 + self.objects.len() as u64 - 1)
+    }
+
+    /// The index of an object of this heap. For a frozen object, it is greater than all of them.
+    #[inline]
+    fn own_index(&self, handle: Handle) -> usize {
+        (handle.0 ^ self.first.0) as usize
     }
 
     #[inline]
     pub(crate) fn get(&self, handle: Handle) -> &Object {
-        let objects =
-            if self.is_frozen(handle) { &handle.module().frozen().0 } else { &self.objects };
-        &objects[handle.index()]
+        match self.objects.get(self.own_index(handle)) {
+            Some(object) => object,
+            None => frozen_object(handle),
+        }
     }
 
+    #[inline]
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
-        assert!(!self.is_frozen(handle), "the library does not change");
-        self.guard.take_if(|guard| guard.covers(handle.index()));
-        &mut self.objects[handle.index()]
+        let index = self.own_index(handle);
+        if self.guard.is_some() {
+            self.note_change(index);
+        }
+        self.objects.get_mut(index).expect("the library does not change")
+    }
+
+    #[inline(never)]
+    fn note_change(&mut self, index: usize) {
+        self.guard.take_if(|guard| guard.covers(index));
     }
 
     /// Begins to notice changes of the objects that exist now.
@@ -255,19 +284,22 @@ impl Heap {
     }
 
     /// Counts bytes that were added to an object.
+    #[inline]
     pub(crate) fn count_growth(&mut self, bytes: usize) {
-        self.allocated += bytes;
+        self.bytes += bytes as u64;
     }
 
     /// About how much memory it takes, with the objects that are not removed yet.
+    #[inline]
     pub(crate) fn bytes(&self) -> u64 {
-        (self.live + self.gaps + self.allocated) as u64
+        self.bytes
     }
 
     /// Removes objects that cannot be reached from `roots`, if much was allocated. Returns how many
     /// bytes were left after the last collection.
     pub(crate) fn collect(&mut self, roots: impl Iterator<Item = Value>) -> usize {
-        if self.allocated < COLLECT_BYTES_MIN.max(self.live + self.gaps) {
+        let before = self.live + self.gaps;
+        if self.bytes < (before + COLLECT_BYTES_MIN.max(before)) as u64 {
             return self.live;
         }
         self.mark_and_sweep(roots)
@@ -291,7 +323,7 @@ impl Heap {
     fn mark_and_sweep(&mut self, roots: impl Iterator<Item = Value>) -> usize {
         let mut marked = vec![false; self.objects.len()];
         let mut open: Vec<Value> = roots.collect();
-        (self.live, self.allocated) = (0, 0);
+        self.live = 0;
         while let Some(value) = open.pop() {
             let Value::Object(handle) = value else { continue };
             if !self.is_frozen(handle) && !std::mem::replace(&mut marked[handle.index()], true) {
@@ -312,8 +344,14 @@ impl Heap {
             }
         }
         self.gaps = self.free.len() * OBJECT_BYTES;
+        self.bytes = (self.live + self.gaps) as u64;
         self.live
     }
+}
+
+#[cold]
+fn frozen_object(handle: Handle) -> &'static Object {
+    &handle.module().frozen().0[handle.index()]
 }
 
 /// Gives back memory that [`size`] does not count.
@@ -378,7 +416,7 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             | Iter::Reversed(of, _)
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
-            Iter::Running | Iter::Exhausted => {}
+            Iter::Range { .. } | Iter::Running | Iter::Exhausted => {}
             Iter::Delegated(_) => unreachable!("only one generator delegates to another"),
             Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
                 out.extend(left.iter().chain([&Value::Object(*of)]));

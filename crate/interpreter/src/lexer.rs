@@ -3,6 +3,7 @@
 use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::parser::LINE_END;
 use num_bigint::BigInt;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,6 +39,8 @@ struct Lexer<'a> {
     open: Vec<(&'static str, Location)>,
     /// The indentation of each open block: in columns, with a tab stop every 8, and in characters.
     indents: Vec<(usize, usize)>,
+    /// The names so far. They are interned, so that most comparisons need only their addresses.
+    names: BTreeSet<Arc<str>>,
 }
 
 /// A program as Python reads it from a file: without a byte order mark, and with `\n` for every
@@ -96,7 +99,14 @@ fn closing(bracket: &str) -> &'static str {
 
 impl<'a> Lexer<'a> {
     fn new(rest: &'a str, location: Location) -> Self {
-        Self { rest, location, tokens: Vec::new(), open: Vec::new(), indents: vec![(0, 0)] }
+        Self {
+            rest,
+            location,
+            tokens: Vec::new(),
+            open: Vec::new(),
+            indents: vec![(0, 0)],
+            names: BTreeSet::new(),
+        }
     }
 
     fn push(&mut self, token: Token) {
@@ -192,7 +202,9 @@ impl<'a> Lexer<'a> {
         {
             return self.text(word);
         }
-        self.push(Token::Name(word.into()));
+        let name = self.names.get(word).cloned().unwrap_or_else(|| word.into());
+        self.names.insert(name.clone());
+        self.push(Token::Name(name));
         self.skip(end);
         Ok(())
     }

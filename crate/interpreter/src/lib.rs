@@ -28,6 +28,7 @@ mod lexer;
 mod library;
 mod literal;
 mod machine;
+mod method;
 mod parser;
 mod plain;
 mod resolver;

@@ -52,10 +52,11 @@ impl Program {
     fn literal(&self, expression: &Expression) -> Option<Data> {
         Some(match &expression.kind {
             ExpressionKind::Value(Value::None) => Data::None,
-            ExpressionKind::Value(Value::Bool(truth)) => Data::Bool(*truth),
+            ExpressionKind::Value(Value::False) => Data::Bool(false),
+            ExpressionKind::Value(Value::True) => Data::Bool(true),
             ExpressionKind::Value(Value::Int(int)) => Data::Int(*int),
-            ExpressionKind::Value(Value::Float(number)) if number.is_finite() => {
-                Data::Float(*number)
+            ExpressionKind::Value(Value::Float(number)) if number.get().is_finite() => {
+                Data::Float(number.get())
             }
             ExpressionKind::Constant(index) => match &self.constants[*index] {
                 Constant::Str(text) => Data::Text(text.clone()),

@@ -123,6 +123,8 @@ impl Machine {
             host,
             budget: &self.budget,
             counted: self.counted,
+            heap_bytes_max: self.budget.heap_bytes_max(self.counted),
+            locals: Vec::new(),
             steps: STEPS_MAX,
             depth: 0,
             lines: self.lines.as_mut(),
@@ -202,9 +204,8 @@ impl Machine {
                 Ok(Value::Object(evaluator.heap.add(list)))
             }
         });
-        let arguments: Result<_> = arguments.collect();
-        let result =
-            arguments.and_then(|arguments| evaluator.call(function, arguments, Vec::new()));
+        let arguments: Result<Vec<_>> = arguments.collect();
+        let result = arguments.and_then(|arguments| evaluator.call(function, &arguments, &[]));
         let result = evaluator.finish(result)?;
         let result = evaluator.export(result).unwrap_or(Data::None);
         Ok((result, STEPS_MAX - evaluator.steps))
@@ -225,8 +226,7 @@ impl Machine {
         let mut steps = 0;
         if self.program.defines(SHOW) {
             let shown = self.on_copy(host, &mut steps, |evaluator| {
-                let me = vec![Value::Object(self.me)];
-                let result = evaluator.call(self.global(SHOW)?, me, Vec::new())?;
+                let result = evaluator.call(self.global(SHOW)?, &[Value::Object(self.me)], &[])?;
                 let Some(Object::Dict(dict)) = evaluator.object(evaluator.plain(result)) else {
                     return Err(Problem::ShowResult { found: evaluator.class_name(result) }.into());
                 };

@@ -7,7 +7,7 @@ mod yields;
 
 use crate::ast::{
     Block, ClassDef, Comparison, Constant, Except, Expression, ExpressionKind, Function, Import,
-    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try,
+    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Storage, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens};
@@ -40,6 +40,8 @@ struct Scope {
     is_function: bool,
     loops: u32,
     yields: bool,
+    /// Whether it defines a function, a class or a generator expression.
+    has_closure: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
     variables: Vec<Arc<str>>,
@@ -521,9 +523,8 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let (body, variables) = self.function_body(Self::def_block)?;
-        let number =
-            self.function(Function { name: name.clone(), parameters, body, decorators, variables });
+        let code = self.function_body(Self::def_block)?;
+        let number = self.function(Function { name: name.clone(), parameters, decorators, ..code });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
@@ -537,18 +538,18 @@ impl Parser {
         Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
-    /// Reads the body of a function in a scope of its own. Returns it with the declared variables.
-    fn function_body<T>(
-        &mut self,
-        read: impl FnOnce(&mut Self) -> Result<T>,
-    ) -> Result<(T, Vec<Arc<str>>)> {
+    /// Reads the body of a function in a scope of its own. The result has no name or parameters yet.
+    fn function_body(&mut self, read: impl FnOnce(&mut Self) -> Result<Block>) -> Result<Function> {
         let inner =
             Scope { is_function: true, class: self.scope.class.clone(), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
         self.inside += 1;
         let body = read(self)?;
         self.inside -= 1;
-        Ok((body, std::mem::replace(&mut self.scope, outer).variables))
+        let inner = std::mem::replace(&mut self.scope, outer);
+        let storage =
+            if inner.has_closure || inner.yields { Storage::Frame } else { Storage::Stack };
+        Ok(Function { body, variables: inner.variables, storage, ..Function::default() })
     }
 
     fn class(&mut self, location: Location, decorators: Vec<Expression>) -> Result<StatementKind> {
@@ -643,6 +644,7 @@ impl Parser {
     }
 
     fn function(&mut self, function: Function) -> usize {
+        self.scope.has_closure = true;
         self.functions.push(function);
         self.functions.len() - 1
     }

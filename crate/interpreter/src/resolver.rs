@@ -2,8 +2,9 @@
 //! built-in function. A name that a function assigns anywhere is a variable of that function.
 
 use crate::ast::{
-    Binding, Call, Case, ClassDef, Clause, Comprehension, Definition, Expression, ExpressionKind,
-    Function, Import, Pattern, Program, Statement, StatementKind, Try,
+    Binding, Call, Case, ClassDef, Clause, Comprehension, ComprehensionKind, Definition,
+    Expression, ExpressionKind, Function, Import, Pattern, Program, Statement, StatementKind,
+    Storage, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::library::{Module, is_private};
@@ -25,6 +26,7 @@ const MISSING: [&str; 13] = [
 struct Scope {
     /// The variables of a class exist from their assignment on, and its methods do not see them.
     is_class: bool,
+    storage: Storage,
     first_parameter: Option<Arc<str>>,
     /// The variables that were last bound by `import`.
     modules: BTreeMap<Arc<str>, Module>,
@@ -41,6 +43,14 @@ impl Scope {
             self.names.push(name.clone());
         }
     }
+}
+
+/// What the scopes know about a name.
+enum Lookup {
+    /// The index of its scope, and its slot there.
+    Variable { scope: usize, slot: usize },
+    /// No variable has it. If `global` or `nonlocal` has declared it, it is no built-in name either.
+    Missing { is_declared: bool },
 }
 
 #[derive(Default)]
@@ -69,8 +79,13 @@ impl Resolver {
         self.all(&mut function.decorators)?;
         self.all(function.parameters.iter_mut().filter_map(|one| one.default.as_mut()))?;
         let names: Names = function.parameters.iter().map(|one| one.name.clone()).collect();
-        let mut scope =
-            Scope { is_class, first_parameter: names.first().cloned(), names, ..Scope::default() };
+        let mut scope = Scope {
+            is_class,
+            storage: function.storage,
+            first_parameter: names.first().cloned(),
+            names,
+            ..Scope::default()
+        };
         function.body.iter().try_for_each(|statement| declare(statement, &mut scope))?;
         for name in &function.variables {
             scope.declare(name);
@@ -308,22 +323,28 @@ impl Resolver {
                 self.expression(&mut two[1])?;
                 self.target(&mut two[0])?;
                 match two[0].kind {
-                    ExpressionKind::Name(_, Binding::Variable(..)) => Ok(()),
+                    ExpressionKind::Name(_, Binding::Local(_) | Binding::Variable(..)) => Ok(()),
                     _ => error(location, Problem::NotAssignable),
                 }
             }
             ExpressionKind::Attribute(of, attribute) => {
                 self.expression(of)?;
-                if let ExpressionKind::Name(name, Binding::Variable(level, _)) = &of.kind
-                    && let Some(module) =
-                        self.scopes[self.scopes.len() - 1 - *level as usize].modules.get(name)
+                if let ExpressionKind::Name(name, _) = &of.kind
+                    && let Lookup::Variable { scope, .. } = self.lookup(name)
+                    && let Some(module) = self.scopes[scope].modules.get(name)
                 {
                     module.export(attribute, self.module).at(location)?;
                 }
                 Ok(())
             }
-            ExpressionKind::Comprehension(comprehension) => {
-                self.comprehension(Arc::make_mut(comprehension))
+            ExpressionKind::Comprehension(_) => {
+                let storage = if has_closure(expression) { Storage::Frame } else { Storage::Stack };
+                let ExpressionKind::Comprehension(code) = &mut expression.kind else {
+                    unreachable!("it has just matched")
+                };
+                let code = Arc::make_mut(code);
+                code.storage = storage;
+                self.comprehension(code)
             }
             _ => expression.each_child(&mut |child| self.expression(child)),
         }
@@ -331,10 +352,10 @@ impl Resolver {
 
     /// A comprehension has variables of its own. Its first source is evaluated outside.
     fn comprehension(&mut self, comprehension: &mut Comprehension) -> Result<()> {
-        let Comprehension { elements, clauses, slots, .. } = comprehension;
+        let Comprehension { elements, clauses, slots, storage, .. } = comprehension;
         let first = clauses.first_mut().expect("a comprehension has a clause");
         self.expression(&mut first.source)?;
-        let mut scope = Scope::default();
+        let mut scope = Scope { storage: *storage, ..Scope::default() };
         for clause in &*clauses {
             declare_target(&clause.target, &mut scope);
         }
@@ -351,22 +372,46 @@ impl Resolver {
         Ok(())
     }
 
-    fn binding(&self, name: &Arc<str>, location: Location) -> Result<Binding> {
-        let last = self.scopes.len() - 1;
-        let (mut global, mut outside) = (false, false);
-        for (level, scope) in self.scopes.iter().rev().enumerate() {
-            if scope.is_class && level > 0 && **name != *"__class__" {
+    /// Finds the variable that a name means in the current scope.
+    fn lookup(&self, name: &Arc<str>) -> Lookup {
+        let innermost = self.scopes.len() - 1;
+        let mut is_global = false;
+        let mut is_declared = false;
+        for (index, scope) in self.scopes.iter().enumerate().rev() {
+            if scope.is_class && index < innermost && **name != *"__class__" {
                 continue;
             }
-            global |= scope.global.contains(name);
-            outside |= global || scope.nonlocal.contains(name);
-            let slot = scope.names.iter().position(|other| other == name);
-            let visible = if level == last { global || !outside } else { !global };
-            if let Some(slot) = slot.filter(|_| visible) {
-                return Ok(Binding::Variable(level as u32, slot as u32));
+            is_global |= scope.global.contains(name);
+            is_declared |= is_global || scope.nonlocal.contains(name);
+            let is_visible = if index == 0 { is_global || !is_declared } else { !is_global };
+            if is_visible && let Some(slot) = scope.names.iter().position(|other| other == name) {
+                return Lookup::Variable { scope: index, slot };
             }
         }
-        if !outside && (self.module != Module::MAIN || !is_private(name)) {
+        Lookup::Missing { is_declared }
+    }
+
+    /// The way from the current scope to the variable at `slot` of the scope with the index `scope`.
+    fn address(&self, scope: usize, slot: usize) -> Binding {
+        match self.scopes[scope].storage {
+            Storage::Stack => {
+                let above: usize = self.scopes[scope..].iter().map(|one| one.names.len()).sum();
+                Binding::Local((above - slot) as u32)
+            }
+            Storage::Frame => {
+                let inner = &self.scopes[scope + 1..];
+                let levels = inner.iter().filter(|one| one.storage == Storage::Frame).count();
+                Binding::Variable(levels as u32, slot as u32)
+            }
+        }
+    }
+
+    fn binding(&self, name: &Arc<str>, location: Location) -> Result<Binding> {
+        let is_declared = match self.lookup(name) {
+            Lookup::Variable { scope, slot } => return Ok(self.address(scope, slot)),
+            Lookup::Missing { is_declared } => is_declared,
+        };
+        if !is_declared && (self.module != Module::MAIN || !is_private(name)) {
             if let Some(builtin) = Builtin::named(name) {
                 return Ok(Binding::Builtin(builtin));
             }
@@ -386,6 +431,14 @@ impl Resolver {
             None => error(location, Problem::UnknownName { name }),
         }
     }
+}
+
+/// Whether an expression is or contains a lambda or a generator expression.
+fn has_closure(expression: &mut Expression) -> bool {
+    expression.contains(|kind| match kind {
+        ExpressionKind::Comprehension(code) => code.kind == ComprehensionKind::Generator,
+        _ => matches!(kind, ExpressionKind::Lambda(_)),
+    })
 }
 
 /// Whether an expression surely gives no function.

@@ -2,29 +2,63 @@
 
 use crate::heap::Handle;
 
-/// A value. Anything larger than a number is in the heap.
-#[derive(Clone, Copy, Debug, PartialEq)]
+/// A value. Anything larger than a number is in the heap. `==` tests identity, not Python's equality.
+///
+/// Every payload is an integer of 64 bits. Only then does the compiler pass a value in two
+/// registers, and not through memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
     None,
-    Bool(bool),
+    False,
+    True,
     Int(i64),
-    Float(f64),
+    Float(FloatBits),
     Builtin(Builtin),
     Object(Handle),
 }
 
+/// An `f64` in a [`Value`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct FloatBits(u64);
+
+impl FloatBits {
+    pub(crate) fn get(self) -> f64 {
+        f64::from_bits(self.0)
+    }
+}
+
+impl From<bool> for Value {
+    #[inline]
+    fn from(truth: bool) -> Self {
+        if truth { Self::True } else { Self::False }
+    }
+}
+
+impl From<f64> for Value {
+    fn from(number: f64) -> Self {
+        Self::Float(FloatBits(number.to_bits()))
+    }
+}
+
 impl Value {
+    #[inline]
     pub(crate) fn as_handle(self) -> Option<Handle> {
         if let Self::Object(handle) = self { Some(handle) } else { None }
     }
 
     /// An integer; a bool counts as 0 or 1.
+    #[inline]
     pub(crate) fn as_int(self) -> Option<i64> {
         match self {
-            Self::Bool(truth) => Some(i64::from(truth)),
+            Self::False => Some(0),
+            Self::True => Some(1),
             Self::Int(int) => Some(int),
             _ => None,
         }
+    }
+
+    pub(crate) fn is_bool(self) -> bool {
+        matches!(self, Self::False | Self::True)
     }
 }
 
@@ -42,6 +76,7 @@ macro_rules! builtins {
     ($($category:ident { $($variant:ident $name:literal,)+ })+) => {
         /// A built-in name that is implemented in Rust. The others are in `library/builtins.py`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[repr(u64)]
         pub(crate) enum Builtin { $($($variant,)+)+ }
 
         const BUILTINS: &[(&str, Builtin, Category)] =

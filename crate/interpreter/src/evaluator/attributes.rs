@@ -2,9 +2,11 @@
 //! and partly in the class `_str` of `builtins.py`.
 
 use super::Evaluator;
+use crate::ast::InlineCache;
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, FIELD_BYTES, Handle, Object, same_name};
+use crate::heap::{Attributes, FIELD_BYTES, Handle, Instance, Object, same_name};
 use crate::library::{self, Module};
+use crate::method::Method;
 use crate::resolver::nearest;
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
@@ -15,45 +17,41 @@ const NAME_BYTES_MAX: usize = 256;
 /// The attribute of a `__dict__` that has the object whose attributes it shows.
 pub(super) const OWNER: &str = "_owner_";
 
-/// The methods of a type that are in Rust, and those that it has only in `CPython`.
+/// The attributes of a built-in type that it has only in `CPython`.
 #[rustfmt::skip]
-fn methods(kind: &str) -> (&'static [&'static str], &'static [&'static str]) {
-    match kind {
-        "list" => (&[
-            "append", "clear", "copy", "count", "extend", "index", "insert", "pop", "remove",
-            "reverse", "sort",
-        ], &[]),
-        "tuple" => (&["count", "index"], &[]),
-        "dict" => (&[
-            "clear", "copy", "get", "items", "keys", "pop", "popitem", "setdefault", "update",
-            "values",
-        ], &[]),
-        "set" => (&[
-            "add", "clear", "copy", "difference", "difference_update", "discard", "intersection",
-            "intersection_update", "isdisjoint", "issubset", "pop", "remove",
-            "symmetric_difference", "union", "update",
-        ], &[]),
-        "frozenset" => (&[
-            "copy", "difference", "intersection", "isdisjoint", "issubset", "symmetric_difference",
-            "union",
-        ], &[]),
-        "str" => (&[
-            "center", "count", "endswith", "find", "isalnum", "isalpha", "isdigit", "join", "ljust",
-            "lower", "lstrip", "replace", "rjust", "rstrip", "split", "startswith", "strip",
-            "upper", "zfill",
-        ], &[
+fn missing_attributes(type_name: &str) -> &'static [&'static str] {
+    match type_name {
+        "str" => &[
             "casefold", "expandtabs", "isascii", "isdecimal", "isidentifier", "isprintable",
             "istitle", "maketrans", "rindex", "swapcase", "translate",
-        ]),
-        "int" => (&[], &["as_integer_ratio", "denominator", "numerator", "imag", "real"]),
-        "float" => (&[], &["as_integer_ratio", "hex", "imag", "real"]),
-        "range" => (&[], &["count", "index", "start", "step", "stop"]),
-        _ => (&[], &[]),
+        ],
+        "int" => &["as_integer_ratio", "denominator", "numerator", "imag", "real"],
+        "float" => &["as_integer_ratio", "hex", "imag", "real"],
+        "range" => &["count", "index", "start", "step", "stop"],
+        _ => &[],
     }
+}
+
+/// The position of the attribute `name`. It first tries the one in `cache`, and leaves it there.
+#[inline]
+fn cached_position(attributes: &Attributes, name: &str, cache: &InlineCache) -> Option<usize> {
+    let cached = cache.get();
+    match attributes.get(cached) {
+        Some((known, _)) if same_name(known, name) => Some(cached),
+        _ => search_position(attributes, name, cache),
+    }
+}
+
+#[inline(never)]
+fn search_position(attributes: &Attributes, name: &str, cache: &InlineCache) -> Option<usize> {
+    let position = attributes.iter().position(|(known, _)| same_name(known, name))?;
+    cache.set(position);
+    Some(position)
 }
 
 impl Evaluator<'_> {
     /// The attributes that are stored in the value itself.
+    #[inline]
     pub(super) fn own_attributes(&self, of: Value) -> &[(Arc<str>, Value)] {
         match self.object(of) {
             Some(Object::Record(_, attributes) | Object::Function(.., attributes)) => attributes,
@@ -71,6 +69,7 @@ impl Evaluator<'_> {
             .map(|(_, value)| *value)
     }
 
+    #[inline]
     fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
         match self.heap.get_mut(of) {
             Object::Record(_, attributes) | Object::Function(.., attributes) => attributes,
@@ -80,13 +79,20 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The methods that Rust or the host implements.
-    pub(super) fn methods(&self, of: Value) -> &'static [&'static str] {
-        if of == Value::Object(self.me) {
-            self.host.methods()
-        } else {
-            methods(self.type_name(of)).0
-        }
+    /// Whether `of` is the node, and its host has the method `name`.
+    #[inline]
+    pub(super) fn is_host_method(&self, of: Value, name: &str) -> bool {
+        of == Value::Object(self.me) && self.host.methods().iter().any(|it| same_name(it, name))
+    }
+
+    /// The function that `of.name` would bind to the instance `of`, if there is one.
+    pub(super) fn instance_method(&self, of: Value, name: &str) -> Option<Value> {
+        let class = self.instance(of)?.class?;
+        let function = self.lookup(Value::Object(class), name)?;
+        let binds = matches!(self.object(function), Some(Object::Function(..)))
+            && name != "__new__"
+            && self.own_attribute(of, name).is_none();
+        binds.then_some(function)
     }
 
     /// A method of a built-in type that the library implements.
@@ -116,13 +122,26 @@ impl Evaluator<'_> {
         }
     }
 
-    /// `of.name`.
-    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
-        if let Some(Object::Record(..)) = self.object(of)
-            && let Some(value) = self.own_attribute(of, name)
+    /// `of.name`, for an expression that has this cache.
+    #[inline]
+    pub(super) fn cached_attribute(
+        &mut self,
+        of: Value,
+        name: &Arc<str>,
+        cache: &InlineCache,
+    ) -> Result<Value> {
+        if let Some(Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) =
+            self.object(of)
+            && let Some(position) = cached_position(attributes, name, cache)
         {
-            return Ok(value);
+            return Ok(attributes[position].1);
         }
+        self.attribute(of, name)
+    }
+
+    /// `of.name`.
+    #[inline(never)]
+    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
         self.find_attribute(of, name)?.map_or_else(|| self.attribute_error(of, name), Ok)
     }
 
@@ -168,18 +187,22 @@ impl Evaluator<'_> {
 
     /// An attribute that comes from a built-in type.
     fn native_attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let (plain, native) = (self.plain(of), self.native_type(of));
+        let plain = self.plain(of);
+        let native = self.native_type(of);
         let type_name = native.map_or(self.type_name(plain), Builtin::name);
-        let (present, missing) = methods(type_name);
+        let method = Method::named(name);
+        let has_method = |kind: Option<Builtin>| {
+            method.zip(kind).is_some_and(|(method, kind)| method.belongs_to(kind))
+        };
         Ok(Some(match &**name {
-            _ if self.methods(plain).contains(&&**name) => {
+            _ if has_method(self.builtin_type(plain)) || self.is_host_method(plain, name) => {
                 self.add(Object::Method(plain, name.clone()))
             }
-            _ if present.contains(&&**name) => {
+            _ if has_method(native) => {
                 let name = self.new_str(name.clone())?;
                 self.call_library("_unbound", &[of, name])?
             }
-            _ if missing.contains(&&**name) => {
+            _ if missing_attributes(type_name).contains(&&**name) => {
                 return Err(unsupported(&format!("{type_name}.{name}")).into());
             }
             "__class__" => self.type_of(of)?,
@@ -233,13 +256,51 @@ impl Evaluator<'_> {
         )
     }
 
-    /// `of.name = value`.
-    pub(super) fn set_attribute(&mut self, of: Value, name: &Arc<str>, value: Value) -> Result<()> {
+    /// `of.name = value`, for an expression that has this cache.
+    pub(super) fn set_attribute(
+        &mut self,
+        of: Value,
+        name: &Arc<str>,
+        value: Value,
+        cache: &InlineCache,
+    ) -> Result<()> {
+        if let Value::Object(handle) = of
+            && let Some(attributes) = self.unguarded_attributes(handle, name)
+        {
+            match cached_position(attributes, name, cache) {
+                Some(position) => {
+                    self.attributes_mut(handle)[position].1 = value;
+                    return Ok(());
+                }
+                None if handle != self.me && !name.starts_with("__") => {
+                    self.add_attribute(handle, name, value);
+                    return self.check_attribute_count(of);
+                }
+                None => {}
+            }
+        }
         if self.special(of, "__setattr__").is_none() {
             return self.store_attribute(of, name, value);
         }
         let name = self.new_str(name.clone())?;
         self.call_special(of, "__setattr__", &[name, value]).map(drop)
+    }
+
+    /// The attributes of an object, if neither its class nor the host has a say in assigning `name`.
+    #[inline]
+    fn unguarded_attributes(&self, of: Handle, name: &str) -> Option<&Attributes> {
+        match self.heap.get(of) {
+            Object::Record(_, attributes) => {
+                let is_guarded =
+                    of == self.me && (self.host.is_read_only(name) || self.host.watches(name));
+                (!is_guarded).then_some(attributes)
+            }
+            Object::Instance(Instance { class: Some(class), attributes, .. }) => {
+                let is_guarded = self.heap.is_frozen(*class) || self.guards_attributes(*class);
+                (!is_guarded).then_some(attributes)
+            }
+            _ => None,
+        }
     }
 
     /// `object.__setattr__`.
@@ -266,6 +327,11 @@ impl Evaluator<'_> {
             self.call_library("_check_slot", &[of, name])?;
         }
         self.set_field(handle, name, value);
+        self.check_attribute_count(of)
+    }
+
+    #[inline]
+    fn check_attribute_count(&self, of: Value) -> Result<()> {
         if self.own_attributes(of).len() > ATTRIBUTES_MAX {
             return Err(Problem::TooLarge.into());
         }
@@ -308,15 +374,40 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Stores an attribute without any check.
-    pub(super) fn set_field(&mut self, of: Handle, name: &str, value: Value) {
-        let attributes = self.attributes_mut(of);
-        if let Some((_, old)) = attributes.iter_mut().find(|(known, _)| same_name(known, name)) {
-            *old = value;
-        } else {
-            attributes.push((name.into(), value));
-            self.heap.count_growth(FIELD_BYTES + name.len());
+    /// Stores an attribute, whatever its class or the host says.
+    pub(super) fn set_field(&mut self, of: Handle, name: &Arc<str>, value: Value) {
+        if self.is_guard(name, value)
+            && let Object::Class(class) = self.heap.get_mut(of)
+        {
+            class.has_guard = true;
         }
+        let attributes = self.attributes_mut(of);
+        match attributes.iter_mut().find(|(known, _)| same_name(known, name)) {
+            Some((_, old)) => *old = value,
+            None => self.add_attribute(of, name, value),
+        }
+    }
+
+    /// Stores an attribute that the object does not have yet.
+    fn add_attribute(&mut self, of: Handle, name: &Arc<str>, value: Value) {
+        self.heap.count_growth(FIELD_BYTES + name.len());
+        self.attributes_mut(of).push((name.clone(), value));
+    }
+
+    /// Whether this attribute of a class may affect assignments to its instances. Any instance or
+    /// class may be a descriptor, or become one.
+    pub(super) fn is_guard(&self, name: &str, value: Value) -> bool {
+        matches!(name, "__setattr__" | "__slots__")
+            || matches!(self.object(value), Some(Object::Instance(_) | Object::Class(_)))
+    }
+
+    /// Whether a class or one of its ancestors may affect assignments to its instances.
+    #[inline]
+    fn guards_attributes(&self, class: Handle) -> bool {
+        let has_guard =
+            |&class: &Handle| self.class(Value::Object(class)).is_some_and(|it| it.has_guard);
+        self.class(Value::Object(class))
+            .is_some_and(|class| class.has_guard || class.ancestors.iter().any(has_guard))
     }
 
     /// Refuses to change a list that is a read-only field of `me`.
@@ -331,7 +422,9 @@ impl Evaluator<'_> {
     fn attribute_names(&self, of: Value) -> impl Iterator<Item = &str> {
         let owners = [of].into_iter().chain(self.mro(self.type_of(of).unwrap_or(of)));
         let names = owners.flat_map(|owner| self.own_attributes(owner)).map(|(name, _)| &**name);
-        names.chain(self.methods(self.plain(of)).iter().copied())
+        let native = self.builtin_type(self.plain(of)).into_iter().flat_map(Method::names_of);
+        let of_host = if of == Value::Object(self.me) { self.host.methods() } else { &[] };
+        names.chain(native).chain(of_host.iter().copied())
     }
 
     pub(super) fn attribute_error<T>(&mut self, value: Value, name: &str) -> Result<T> {
@@ -343,7 +436,7 @@ impl Evaluator<'_> {
         Err(match nearest(&name, self.attribute_names(value)) {
             Some(nearest) => Problem::SimilarAttribute { of, name, nearest },
             None if value == Value::Object(self.me) => {
-                Problem::NoNodeAttribute { name, known: self.methods(value).join(", ") }
+                Problem::NoNodeAttribute { name, known: self.host.methods().join(", ") }
             }
             None => Problem::NoAttribute { of, name },
         }

@@ -1,10 +1,10 @@
 //! The functions that every program has.
 
 use super::Evaluator;
-use super::calls::Keywords;
+use super::calls::{Keywords, wrong_argument};
 use super::iterate::range_length;
 use super::numbers::Number;
-use crate::ast::Operator;
+use crate::ast::{InlineCache, Operator};
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Iter, Object};
 use crate::library;
@@ -12,17 +12,33 @@ use crate::value::{Builtin, Category, Value};
 use num_bigint::BigInt;
 
 impl Evaluator<'_> {
+    /// Calls a function that is implemented in Rust.
+    #[inline]
     pub(super) fn builtin(
         &mut self,
         function: Builtin,
         args: &[Value],
         keywords: &Keywords,
     ) -> Result<Value> {
-        use Builtin::{Enumerate, Filter, Map, Max, Min, Print, Reversed, Sorted, Sum, Zip};
         self.spend(1)?;
+        match (function, args, keywords) {
+            (Builtin::Len, &[value], []) => self.len(value).map(Value::Int),
+            (Builtin::Min | Builtin::Max, ..) => self.min_or_max(function, args, keywords),
+            _ => self.other_builtin(function, args, keywords),
+        }
+    }
+
+    #[inline(never)]
+    fn other_builtin(
+        &mut self,
+        function: Builtin,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        use Builtin::{Enumerate, Filter, Map, Print, Reversed, Sorted, Sum, Zip};
         let name = function.name();
         if let Some(general) = self.general_form(function, args, keywords) {
-            return self.call(library::builtin(general), args.to_vec(), keywords.clone());
+            return self.call(library::builtin(general), args, keywords);
         }
         match function {
             _ if function.category() == Category::Intrinsic => {
@@ -31,7 +47,7 @@ impl Evaluator<'_> {
             _ if function.category() == Category::Constant => {
                 return Err(Problem::NotCallable { found: name.into() }.into());
             }
-            Min | Max => return self.min_or_max(function, args, keywords),
+
             Print => return self.print(args, keywords),
             Sorted => {
                 Self::check_arity(name, args, 1)?;
@@ -47,7 +63,7 @@ impl Evaluator<'_> {
             Sum | Enumerate
                 if keywords.len() == 1 && *keywords[0].0 == *"start" && args.len() == 1 =>
             {
-                return self.builtin(function, &[args[0], keywords[0].1], &Keywords::new());
+                return self.builtin(function, &[args[0], keywords[0].1], &[]);
             }
             _ => Self::no_keywords(name, keywords)?,
         }
@@ -114,10 +130,10 @@ impl Evaluator<'_> {
                 Ok(self.optional_attribute(of, &name)?.unwrap_or(default))
             }
             (Builtin::Hasattr, &[of, _]) => {
-                Ok(Value::Bool(self.optional_attribute(of, &name)?.is_some()))
+                Ok(Value::from(self.optional_attribute(of, &name)?.is_some()))
             }
             (Builtin::Setattr, &[of, _, value]) => {
-                self.set_attribute(of, &name, value).map(|()| Value::None)
+                self.set_attribute(of, &name, value, &InlineCache::default()).map(|()| Value::None)
             }
             (Builtin::Delattr, &[of, _]) => self.del_attribute(of, &name).map(|()| Value::None),
             _ => {
@@ -138,7 +154,7 @@ impl Evaluator<'_> {
         match (function, self.number(value)) {
             (Builtin::Int, _) => self.int_from(value),
             (Builtin::Float, _) => self.float_from(value),
-            (Builtin::Abs, Some(Number::Float(number))) => Ok(Value::Float(number.abs())),
+            (Builtin::Abs, Some(Number::Float(number))) => Ok(Value::from(number.abs())),
             (Builtin::Abs, Some(Number::Int(int))) => self.new_int(int.unsigned_abs().into()),
             (Builtin::Abs, Some(Number::Big(int))) => self.new_int(int.magnitude().clone().into()),
             (Builtin::Chr, Some(Number::Int(code))) => {
@@ -159,7 +175,7 @@ impl Evaluator<'_> {
     fn new_frozenset(&mut self, items: Vec<Value>) -> Result<Value> {
         let set = self.new_set(items)?;
         if let Value::Object(set) = set {
-            self.dict(set).immutable = true;
+            self.dict_mut(set).immutable = true;
         }
         Ok(set)
     }
@@ -167,12 +183,12 @@ impl Evaluator<'_> {
     /// `list()` and the like make something empty.
     fn nullary_builtin(&mut self, function: Builtin) -> Result<Value> {
         Ok(match function {
-            Builtin::Bool => Value::Bool(false),
+            Builtin::Bool => Value::False,
             Builtin::NoneType => Value::None,
             Builtin::Object => self.new_instance(Value::Builtin(function), None)?,
             Builtin::Frozenset => self.new_frozenset(Vec::new())?,
             Builtin::Int => Value::Int(0),
-            Builtin::Float => Value::Float(0.0),
+            Builtin::Float => Value::from(0.0),
             Builtin::Str => self.new_str("")?,
             Builtin::List => self.add(Object::List(Vec::new())),
             Builtin::Tuple => self.add(Object::Tuple(Vec::new())),
@@ -184,10 +200,9 @@ impl Evaluator<'_> {
 
     fn unary_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
         match function {
-            Builtin::Len => self.len(value).map(Value::Int),
             Builtin::Type => self.type_of(value),
             Builtin::Hash => Ok(Value::Int(self.key(value)?.hash())),
-            Builtin::Callable => Ok(Value::Bool(
+            Builtin::Callable => Ok(Value::from(
                 ["function", "type"].contains(&self.type_name(value))
                     || self.special(value, "__call__").is_some(),
             )),
@@ -197,12 +212,12 @@ impl Evaluator<'_> {
                 let items = self.iterator(value)?;
                 while let Some(item) = self.next(items)? {
                     if self.truth(item)? != all {
-                        return Ok(Value::Bool(!all));
+                        return Ok(Value::from(!all));
                     }
                 }
-                Ok(Value::Bool(all))
+                Ok(Value::from(all))
             }
-            Builtin::Bool => Ok(Value::Bool(self.truth(value)?)),
+            Builtin::Bool => Ok(Value::from(self.truth(value)?)),
             Builtin::Str => {
                 let text = self.str(value)?;
                 self.new_str(text)
@@ -255,10 +270,10 @@ impl Evaluator<'_> {
 
     fn float_from(&mut self, value: Value) -> Result<Value> {
         if let Some(number) = self.number(value) {
-            return number.float().map(Value::Float);
+            return number.float().map(Value::from);
         }
         let text = self.str_argument("float", &[value], 0)?;
-        text.trim().parse().map(Value::Float).or_else(|_| {
+        text.trim().parse::<f64>().map(Value::from).or_else(|_| {
             raise(
                 "ValueError",
                 &format!("could not convert string to float: {}", self.preview(value)),
@@ -274,7 +289,7 @@ impl Evaluator<'_> {
             Builtin::Range => self.range(args),
             Builtin::Sum => {
                 let mut sum = args.get(1).copied().unwrap_or(Value::Int(0));
-                if self.as_str(sum).is_some() {
+                if self.builtin_type(self.plain(sum)) == Some(Builtin::Str) {
                     return self.type_error(name, sum);
                 }
                 let items = self.iterator(first)?;
@@ -284,7 +299,7 @@ impl Evaluator<'_> {
                 Ok(sum)
             }
             Builtin::Isinstance => {
-                self.is_instance(first, Self::argument(name, args, 1)?).map(Value::Bool)
+                self.is_instance(first, Self::argument(name, args, 1)?).map(Value::from)
             }
             Builtin::Issubclass => {
                 let of = Self::argument(name, args, 1)?;
@@ -296,7 +311,7 @@ impl Evaluator<'_> {
                     ))
                     .into());
                 }
-                Ok(Value::Bool(found))
+                Ok(Value::from(found))
             }
             Builtin::Super => match first {
                 Value::Object(class) if self.class(first).is_some() => {
@@ -325,15 +340,12 @@ impl Evaluator<'_> {
     }
 
     fn range(&mut self, args: &[Value]) -> Result<Value> {
-        let mut ints = Vec::with_capacity(3);
-        for &value in args {
+        let mut ints = [0; 3];
+        for (int, &value) in ints.iter_mut().zip(args) {
             let value = self.plain(value);
-            let (Value::Int(_) | Value::Bool(_)) = value else {
-                return self.type_error("range", value);
-            };
-            ints.extend(value.as_int());
+            *int = value.as_int().map_or_else(|| self.type_error("range", value), Ok)?;
         }
-        let range = match ints[..] {
+        let range = match ints[..args.len()] {
             [to] => [0, to, 1],
             [from, to] => [from, to, 1],
             [from, to, step] if step != 0 => [from, to, step],
@@ -349,7 +361,7 @@ impl Evaluator<'_> {
             (Some(Number::Float(number)), None) => self.truncated(number.round_ties_even()),
             (Some(Number::Float(number)), Some(Value::Int(digits @ 0..=100))) => {
                 let rounded = format!("{number:.0$}", digits as usize);
-                Ok(Value::Float(rounded.parse().unwrap_or(number)))
+                Ok(Value::from(rounded.parse().unwrap_or(number)))
             }
             (Some(Number::Int(int)), None | Some(Value::Int(0..))) => Ok(Value::Int(int)),
             (Some(Number::Big(_)), None | Some(Value::Int(0..))) => Ok(value),
@@ -399,14 +411,15 @@ impl Evaluator<'_> {
     }
 
     fn print(&mut self, args: &[Value], keywords: &Keywords) -> Result<Value> {
-        let (mut between, mut end) = (String::from(" "), String::from("\n"));
+        let mut between = String::from(" ");
+        let mut end = String::from("\n");
         for (name, value) in keywords {
             match (&**name, self.as_str(*value)) {
                 ("sep", Some(text)) => between = text.to_string(),
                 ("end", Some(text)) => end = text.to_string(),
                 ("flush", _) => {}
                 ("sep" | "end", _) if *value == Value::None => {}
-                _ => Self::no_keywords("print", &vec![(name.clone(), *value)])?,
+                _ => return wrong_argument("print", name),
             }
         }
         self.spend(between.len() / 16 * args.len() + end.len() / 16)?;
@@ -416,6 +429,7 @@ impl Evaluator<'_> {
         if self.output.ends_with('\n') {
             self.output.pop();
             self.host.print(&std::mem::take(&mut self.output))?;
+            self.heap_bytes_max = self.budget.heap_bytes_max(self.counted);
         }
         Ok(Value::None)
     }

@@ -1,84 +1,160 @@
 //! Calls: of the program's functions, of built-in functions, and of methods.
 
+use super::expressions::many_arguments;
 use super::{Evaluator, Flow};
-use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind};
+use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind, Storage};
 use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object, same_name};
-use crate::library::{self, Module};
+use crate::library;
+use crate::method::Method;
 use crate::value::Value;
 use std::collections::BTreeSet;
+use std::fmt::Display;
 use std::sync::Arc;
 
 /// Arguments with names.
-pub(super) type Keywords = Vec<(Arc<str>, Value)>;
+pub(super) type Keywords = [(Arc<str>, Value)];
+
+/// So many positional arguments need no allocation.
+const INLINE_ARGUMENTS: usize = 4;
+
+/// What a call expression calls. A method that is called at once needs no object of its own.
+#[derive(Clone, Copy)]
+enum Callee<'c> {
+    Value(Value),
+    /// A function of a class, and the instance from which it was read.
+    Bound {
+        function: Value,
+        receiver: Value,
+    },
+    /// A method of a built-in value.
+    Native(Handle, Method),
+    /// A method of `me`.
+    Host(&'c str),
+}
 
 impl Evaluator<'_> {
     /// Evaluates a call.
+    #[inline(never)]
     pub(super) fn eval_call(&mut self, call: &Call, frame: Handle) -> Result<Value> {
-        // A method that is called at once needs no value of its own.
-        let method = match &call.function.kind {
-            ExpressionKind::Attribute(of, name) => Some((self.eval(of, frame)?, name)),
-            _ => None,
+        let callee = self.callee(call, frame)?;
+        let mut inline = [Value::None; INLINE_ARGUMENTS];
+        let allocated;
+        let args = if call.has_star || call.arguments.len() > INLINE_ARGUMENTS {
+            allocated = self.eval_all(&call.arguments, frame)?;
+            &allocated
+        } else {
+            for (value, argument) in inline.iter_mut().zip(&call.arguments) {
+                *value = self.eval(argument, frame)?;
+            }
+            &inline[..call.arguments.len()]
         };
-        let function = match method {
-            Some((of, name)) if self.methods(of).iter().any(|it| same_name(it, name)) => None,
-            Some((of, name)) => Some(self.attribute(of, name)?),
-            None => Some(self.eval(&call.function, frame)?),
+        let named;
+        let keywords: &Keywords = if call.named.is_empty() {
+            &[]
+        } else {
+            named = self.eval_keywords(&call.named, frame)?;
+            &named
         };
-        let arguments = self.eval_all(&call.arguments, frame)?;
-        let keywords = self.eval_keywords(&call.named, frame)?;
-        match (function, method) {
-            (Some(function), _) => self.call(function, arguments, keywords),
-            (None, Some((of, name))) => self.method(of, name, arguments, keywords),
-            (None, None) => unreachable!("a call has a function or a method"),
+        match callee {
+            Callee::Value(function) => self.call(function, args, keywords),
+            Callee::Bound { function, receiver } => {
+                self.call_on(function, receiver, args, keywords)
+            }
+            Callee::Native(of, method) => self.call_native(of, method, args, keywords),
+            Callee::Host(name) => self.call_host(name, args, keywords),
+        }
+    }
+
+    #[inline]
+    fn callee<'c>(&mut self, call: &'c Call, frame: Handle) -> Result<Callee<'c>> {
+        let ExpressionKind::Attribute(of, name) = &call.function.kind else {
+            return self.eval(&call.function, frame).map(Callee::Value);
+        };
+        let of = self.eval(of, frame)?;
+        if let (Value::Object(handle), Some(method)) = (of, call.method)
+            && self.builtin_type(of).is_some_and(|kind| method.belongs_to(kind))
+        {
+            return Ok(Callee::Native(handle, method));
+        }
+        if self.is_host_method(of, name) {
+            return Ok(Callee::Host(name));
+        }
+        match self.instance_method(of, name) {
+            Some(function) => Ok(Callee::Bound { function, receiver: of }),
+            None => self.attribute(of, name).map(Callee::Value),
         }
     }
 
     /// Calls a value.
+    #[inline]
     pub(crate) fn call(
         &mut self,
         function: Value,
-        mut arguments: Vec<Value>,
-        keywords: Keywords,
+        args: &[Value],
+        keywords: &Keywords,
     ) -> Result<Value> {
-        let (receiver, method) = match (function, self.object(function)) {
-            (Value::Builtin(builtin), _) => {
-                return self.nested(|inner| inner.builtin(builtin, &arguments, &keywords));
+        match function {
+            Value::Builtin(builtin) => self.nested(|inner| inner.builtin(builtin, args, keywords)),
+            Value::Object(handle) if let Object::Function(..) = self.heap.get(handle) => {
+                self.call_function(handle, None, args, keywords)
             }
-            (_, Some(&Object::Function(id, frame, ref defaults, _))) => {
-                let code = &self.code(id.0).functions[id.1];
-                let mut slots = Vec::with_capacity(code.variables.len());
-                slots.extend(defaults);
-                let slots = self.bind_arguments(code, slots, &arguments, keywords)?;
-                return self.call_function(id, frame, slots);
+            _ => self.call_object(function, args, keywords),
+        }
+    }
+
+    /// Calls a method object, a class, or an instance with `__call__`.
+    fn call_object(&mut self, callee: Value, args: &[Value], keywords: &Keywords) -> Result<Value> {
+        match (callee, self.object(callee)) {
+            (_, Some(&Object::Method(Value::Object(of), ref name))) => match Method::named(name) {
+                Some(method) if of != self.me => self.call_native(of, method, args, keywords),
+                _ => self.call_host(&name.clone(), args, keywords),
+            },
+            (_, Some(&Object::BoundMethod(receiver, function))) => {
+                self.call_on(function, receiver, args, keywords)
             }
-            (_, Some(Object::Method(of, name))) => {
-                return self.method(*of, &name.clone(), arguments, keywords);
+            _ if let Some(function) = self.special(callee, "__call__") => {
+                self.call_on(function, callee, args, keywords)
             }
-            (_, Some(&Object::BoundMethod(receiver, method))) => (receiver, method),
-            _ if let Some(method) = self.special(function, "__call__") => (function, method),
             (Value::Object(class), Some(Object::Class(_))) => {
-                return self.nested(|inner| inner.instantiate(class, arguments, keywords));
+                self.nested(|inner| inner.instantiate(class, args, keywords))
             }
-            _ => return Err(Problem::NotCallable { found: self.class_name(function) }.into()),
-        };
-        self.spend(1 + arguments.len() / 8)?;
-        arguments.insert(0, receiver);
-        self.nested(|inner| inner.call(method, arguments, keywords))
+            _ => Err(Problem::NotCallable { found: self.class_name(callee) }.into()),
+        }
+    }
+
+    /// Calls `function` with `receiver` before the other arguments.
+    pub(super) fn call_on(
+        &mut self,
+        function: Value,
+        receiver: Value,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        if let Value::Object(handle) = function
+            && let Object::Function(..) = self.heap.get(handle)
+        {
+            return self.call_function(handle, Some(receiver), args, keywords);
+        }
+        self.spend(1 + args.len() / 8)?;
+        let args = [&[receiver], args].concat();
+        self.nested(|inner| inner.call(function, &args, keywords))
     }
 
     /// Calls a function of `builtins.py`.
-    pub(super) fn call_library(&mut self, name: &str, arguments: &[Value]) -> Result<Value> {
-        self.call(library::builtin(name), arguments.to_vec(), Keywords::new())
+    pub(super) fn call_library(&mut self, name: &str, args: &[Value]) -> Result<Value> {
+        self.call(library::builtin(name), args, &[])
     }
 
+    #[inline(never)]
     pub(super) fn eval_keywords(
         &mut self,
         named: &[(Arc<str>, Expression)],
         frame: Handle,
-    ) -> Result<Keywords> {
-        let (mut keywords, mut unpacked) = (Keywords::new(), false);
+    ) -> Result<Vec<(Arc<str>, Value)>> {
+        let mut keywords = Vec::with_capacity(named.len());
+        let mut unpacked = false;
         for (name, argument) in named {
             let value = self.eval(argument, frame)?;
             if **name != *"**" {
@@ -103,158 +179,205 @@ impl Evaluator<'_> {
         Ok(keywords)
     }
 
+    /// Calls a function that is written in Python.
     fn call_function(
         &mut self,
-        (module, number): (Module, usize),
-        outer: Handle,
-        slots: Vec<Option<Value>>,
+        function: Handle,
+        receiver: Option<Value>,
+        args: &[Value],
+        keywords: &Keywords,
     ) -> Result<Value> {
-        let function = &self.code(module).functions[number];
-        self.spend(1 + slots.len() / 8)?;
-        let frame = self.heap.add(Object::Frame(slots, Some(outer)));
-        match self
-            .in_module(module, |inner| inner.nested(|inner| inner.block(&function.body, frame)))
-        {
+        let &Object::Function(id, outer, ..) = self.heap.get(function) else {
+            unreachable!("the type was checked")
+        };
+        let code = self.function_code(id);
+        self.spend(1 + code.variables.len() / 8)?;
+        let base = self.locals.len();
+        if receiver.is_some() {
+            self.locals.push(receiver);
+        }
+        self.locals.extend(args.iter().copied().map(Some));
+        let is_bound = keywords.is_empty() && code.takes_exactly(self.locals.len() - base);
+        let bound =
+            if is_bound { Ok(()) } else { self.bind_arguments(function, code, base, keywords) };
+        let result = bound
+            .and_then(|()| self.in_module(id.module, |inner| inner.run_body(code, base, outer)));
+        self.locals.truncate(base);
+        result
+    }
+
+    /// Runs a function whose parameters are the locals from `base` on. It was defined in `outer`.
+    #[inline]
+    fn run_body(&mut self, code: &Function, base: usize, outer: Handle) -> Result<Value> {
+        self.locals.resize(base + code.variables.len(), None);
+        let frame = match code.storage {
+            Storage::Stack => outer,
+            Storage::Frame => {
+                self.heap.add(Object::Frame(self.locals[base..].to_vec(), Some(outer)))
+            }
+        };
+        match self.nested(|inner| inner.block(&code.body, frame)) {
             Ok(Flow::Return(value)) => Ok(value),
             Ok(_) => Ok(Value::None),
             Err(mut error) => {
-                error.unwind(&function.name);
+                error.unwind(&code.name);
                 Err(error)
             }
         }
     }
 
-    /// The variables of a function at the start of a call. `slots` has its defaults.
+    /// Replaces the positional arguments, which are the locals from `base` on, by the values of all
+    /// parameters of `function`.
+    #[inline(never)]
     fn bind_arguments(
         &mut self,
-        function: &Function,
-        mut slots: Vec<Option<Value>>,
-        arguments: &[Value],
-        keywords: Keywords,
-    ) -> Result<Vec<Option<Value>>> {
-        let Function { name, parameters, variables, .. } = function;
-        let slot_of = |kind| parameters.iter().position(|one| one.kind == kind);
-        let most = parameters.partition_point(|one| one.kind <= ParameterKind::Positional);
-        let (positional, extra) = arguments.split_at(most.min(arguments.len()));
-        for (slot, &value) in slots.iter_mut().zip(positional) {
-            *slot = Some(value);
+        function: Handle,
+        code: &Function,
+        base: usize,
+        keywords: &Keywords,
+    ) -> Result<()> {
+        let Function { name, parameters, .. } = code;
+        let most =
+            parameters.iter().take_while(|one| one.kind <= ParameterKind::Positional).count();
+        let given = most.min(self.locals.len() - base);
+        if parameters.get(most).is_some_and(|one| one.kind == ParameterKind::VarPositional) {
+            let extra = self.locals.drain(base + given..).flatten().collect();
+            let extra = self.add(Object::Tuple(extra));
+            self.locals.resize(base + most, None);
+            self.locals.push(Some(extra));
+        } else if self.locals.len() > base + most {
+            return many_arguments(name, most);
         }
-        match slot_of(ParameterKind::VarPositional) {
-            Some(slot) => slots[slot] = Some(self.add(Object::Tuple(extra.to_vec()))),
-            None => Self::check_arity(name, arguments, most)?,
-        }
-        let mut unknown = Keywords::new();
-        for (keyword, value) in keywords {
+        self.locals.resize(base + parameters.len(), None);
+
+        let mut unknown = Vec::new();
+        for keyword in keywords {
             let slot = parameters.iter().position(|one| {
-                one.name == keyword
+                same_name(&one.name, &keyword.0)
                     && matches!(one.kind, ParameterKind::Positional | ParameterKind::KeywordOnly)
             });
             match slot {
-                Some(slot) if slot < positional.len() => {
-                    Self::no_keywords(name, &vec![(keyword, value)])?;
-                }
-                Some(slot) => slots[slot] = Some(value),
-                None => unknown.push((keyword, value)),
+                Some(slot) if slot < given => return wrong_argument(name, &keyword.0),
+                Some(slot) => self.locals[base + slot] = Some(keyword.1),
+                None => unknown.push(keyword.clone()),
             }
         }
-        match slot_of(ParameterKind::VarKeyword) {
-            Some(slot) => slots[slot] = Some(self.new_namespace(unknown)?),
-            None => Self::no_keywords(name, &unknown)?,
+        if parameters.last().is_some_and(|one| one.kind == ParameterKind::VarKeyword) {
+            self.locals[base + parameters.len() - 1] = Some(self.new_namespace(unknown)?);
+        } else {
+            Self::no_keywords(name, &unknown)?;
         }
-        if let Some(slot) = slots.iter().position(Option::is_none) {
-            return Err(Problem::MissingArgument {
-                function: name.to_string(),
-                name: parameters[slot].name.to_string(),
-            }
-            .into());
+
+        let Object::Function(_, _, defaults, _) = self.heap.get(function) else {
+            unreachable!("the type was checked")
+        };
+        for slot in given..parameters.len() {
+            let Some(value) = self.locals[base + slot].or(defaults[slot]) else {
+                return missing_argument(name, &parameters[slot].name);
+            };
+            self.locals[base + slot] = Some(value);
         }
-        slots.resize(variables.len(), None);
-        Ok(slots)
+        Ok(())
     }
 
-    /// Calls a method of a value, or asks the host where the value is the node.
-    fn method(
+    /// Calls a method of a built-in value that has it.
+    fn call_native(
         &mut self,
-        of: Value,
-        name: &Arc<str>,
-        arguments: Vec<Value>,
-        keywords: Keywords,
+        of: Handle,
+        method: Method,
+        args: &[Value],
+        keywords: &Keywords,
     ) -> Result<Value> {
         self.spend(1)?;
-        let Value::Object(handle) = of else { return self.attribute_error(of, name) };
-        if handle == self.me {
-            return self.call_host(name, arguments, keywords);
-        }
-        if self.is_general_form(name, &arguments, &keywords)
-            && let Some(method) = self.library_method(self.type_name(of), name)
+        let receiver = Value::Object(of);
+        if self.is_general_form(method, args, keywords)
+            && let Some(general) = self.library_method(self.type_name(receiver), method.name())
         {
-            return self.call(method, [&[of], &arguments[..]].concat(), keywords);
+            return self.call_on(general, receiver, args, keywords);
         }
-        match self.heap.get(handle) {
-            Object::Str(text) => {
-                let text = text.clone();
-                self.str_method(&text, name, &arguments, &keywords)
-            }
-            Object::List(_) => self.list_method(handle, name, &arguments, &keywords),
-            Object::Tuple(_) => self.tuple_method(handle, name, &arguments, &keywords),
-            Object::Dict(_) => self.dict_method(handle, name, &arguments, &keywords),
-            Object::Set(_) => self.set_method(handle, name, &arguments, &keywords),
-            _ => self.attribute_error(of, name),
+        if method == Method::Sort {
+            return self.sort_in_place(of, args, keywords).map(|()| Value::None);
+        }
+        Self::no_keywords(method.name(), keywords)?;
+        match self.heap.get(of) {
+            Object::Str(text) => self.str_method(&text.clone(), method.name(), args),
+            Object::List(_) => self.list_method(of, method, args),
+            Object::Tuple(_) => self.tuple_method(of, method, args),
+            Object::Dict(_) => self.dict_method(of, method, args),
+            Object::Set(_) => self.set_method(of, method, args),
+            _ => unreachable!("no other type has methods in Rust"),
         }
     }
 
     /// Rust implements the usual form of these methods, and `builtins.py` the general one.
-    fn is_general_form(&self, name: &str, args: &[Value], keywords: &Keywords) -> bool {
-        let usual = match name {
-            "startswith" | "endswith" => matches!(args, &[one] if self.type_name(one) == "str"),
-            "count"
-            | "difference"
-            | "difference_update"
-            | "find"
-            | "index"
-            | "intersection"
-            | "intersection_update"
-            | "union"
-            | "update" => args.len() == 1,
-            "split" => args.len() <= 1,
-            "replace" => args.len() == 2,
+    #[inline]
+    fn is_general_form(&self, method: Method, args: &[Value], keywords: &Keywords) -> bool {
+        let is_usual = match method {
+            Method::Startswith | Method::Endswith => {
+                matches!(args, &[one] if self.type_name(one) == "str")
+            }
+            Method::Count
+            | Method::Difference
+            | Method::DifferenceUpdate
+            | Method::Find
+            | Method::Index
+            | Method::Intersection
+            | Method::IntersectionUpdate
+            | Method::Union
+            | Method::Update => args.len() == 1,
+            Method::Split => args.len() <= 1,
+            Method::Replace => args.len() == 2,
             _ => return false,
         };
-        !usual || !keywords.is_empty()
+        !is_usual || !keywords.is_empty()
     }
 
-    /// Asks the host for something.
-    fn call_host(
-        &mut self,
-        name: &str,
-        arguments: Vec<Value>,
-        keywords: Keywords,
-    ) -> Result<Value> {
+    /// Calls a method of `me`, which the host implements.
+    #[inline(never)]
+    fn call_host(&mut self, name: &str, args: &[Value], keywords: &Keywords) -> Result<Value> {
+        self.spend(1)?;
         let compares = self.host.compares(name);
-        let values =
-            arguments.into_iter().map(|it| self.export(if compares { self.plain(it) } else { it }));
-        let values = values.collect::<Result<Vec<_>>>()?;
-        let keywords = keywords.into_iter();
-        let keywords =
-            keywords.map(|(name, value)| Ok((String::from(&*name), self.export(value)?)));
-        let keywords = keywords.collect::<Result<Vec<_>>>()?;
-        let answer = self.host.call(name, Arguments { values, named: keywords })?;
+        let mut values = Vec::with_capacity(args.len());
+        for &value in args {
+            values.push(self.export(if compares { self.plain(value) } else { value })?);
+        }
+        let mut named = Vec::with_capacity(keywords.len());
+        for (keyword, value) in keywords {
+            named.push((String::from(&**keyword), self.export(*value)?));
+        }
+        let answer = self.host.call(name, Arguments { values, named })?;
+        self.heap_bytes_max = self.budget.heap_bytes_max(self.counted);
         self.import_data(&answer)
     }
 
     /// Refuses arguments with names.
+    #[inline]
     pub(super) fn no_keywords(function: &str, keywords: &Keywords) -> Result<()> {
-        let Some((name, _)) = keywords.first() else { return Ok(()) };
-        let name = name.to_string();
-        Err(Problem::WrongArgument { function: function.into(), name }.into())
+        match keywords.first() {
+            Some((name, _)) => wrong_argument(function, name),
+            None => Ok(()),
+        }
     }
 
     /// The argument at a position, which must be there.
+    #[inline]
     pub(super) fn argument(function: &str, args: &[Value], index: usize) -> Result<Value> {
-        let missing = || Problem::MissingArgument {
-            function: function.into(),
-            name: (index + 1).to_string(),
-        };
-        args.get(index).copied().ok_or_else(|| missing().into())
+        match args.get(index) {
+            Some(&value) => Ok(value),
+            None => missing_argument(function, &(index + 1)),
+        }
     }
+}
+
+#[cold]
+#[inline(never)]
+pub(super) fn wrong_argument<T>(function: &str, name: &str) -> Result<T> {
+    Err(Problem::WrongArgument { function: function.into(), name: name.into() }.into())
+}
+
+/// The error for an argument that is missing, by its name or its position.
+#[cold]
+#[inline(never)]
+pub(super) fn missing_argument<T>(function: &str, name: &dyn Display) -> Result<T> {
+    Err(Problem::MissingArgument { function: function.into(), name: name.to_string() }.into())
 }

@@ -7,27 +7,31 @@ use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::{Binding, ClassDef};
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, Class, Handle, Instance, Object};
+use crate::heap::{Attributes, Class, Handle, Instance, Object, same_name};
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
 const ANCESTORS_MAX: usize = 16;
 
 impl Evaluator<'_> {
+    #[inline]
     pub(super) fn class(&self, value: Value) -> Option<&Class> {
         if let Object::Class(class) = self.object(value)? { Some(class) } else { None }
     }
 
+    #[inline]
     pub(super) fn instance(&self, value: Value) -> Option<&Instance> {
         if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
     }
 
     /// The built-in value inside an instance, or else the value itself.
+    #[inline]
     pub(crate) fn plain(&self, value: Value) -> Value {
         self.instance(value).and_then(|instance| instance.plain).unwrap_or(value)
     }
 
     /// The built-in type that a type is or extends; `None` if the value is no type.
+    #[inline]
     pub(super) fn native_type(&self, class: Value) -> Option<Builtin> {
         match class {
             Value::Builtin(builtin) => builtin.is_type().then_some(builtin),
@@ -37,9 +41,7 @@ impl Evaluator<'_> {
 
     fn class_of(&self, value: Value) -> Option<Value> {
         let class = self.instance(value).and_then(|instance| instance.class);
-        class.map(Value::Object).or_else(|| {
-            Builtin::named(self.type_name(value)).filter(|one| one.is_type()).map(Value::Builtin)
-        })
+        class.map(Value::Object).or_else(|| self.builtin_type(value).map(Value::Builtin))
     }
 
     /// `type(value)`.
@@ -68,9 +70,7 @@ impl Evaluator<'_> {
         };
         match self.object(value)? {
             Object::Class(class) => Some(&class.name),
-            Object::Function((module, number), ..) => {
-                Some(&self.code(*module).functions[*number].name)
-            }
+            Object::Function(id, ..) => Some(&self.function_code(*id).name),
             Object::Method(_, name) => Some(name),
             _ => None,
         }
@@ -92,7 +92,14 @@ impl Evaluator<'_> {
 
     /// An attribute of a class or of its ancestors.
     pub(super) fn lookup(&self, class: Value, name: &str) -> Option<Value> {
-        self.mro(class).find_map(|class| self.own_attribute(class, name))
+        let mut class = self.class(class)?;
+        let mut ancestors = class.ancestors.iter();
+        loop {
+            if let Some((_, value)) = class.attributes.iter().find(|it| same_name(&it.0, name)) {
+                return Some(*value);
+            }
+            class = self.class(Value::Object(*ancestors.next()?))?;
+        }
     }
 
     /// The same for `super(class, receiver)`.
@@ -105,6 +112,7 @@ impl Evaluator<'_> {
 
     /// An attribute of a value's class. In place of a metaclass, `Enum` names the class with its own
     /// special methods in `_metaclass_`.
+    #[inline]
     pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
         match self.object(value)? {
             Object::Instance(instance) => self.lookup(Value::Object(instance.class?), name),
@@ -114,6 +122,7 @@ impl Evaluator<'_> {
     }
 
     /// Calls a special method, if the value has it.
+    #[inline]
     pub(super) fn call_special(
         &mut self,
         value: Value,
@@ -121,8 +130,7 @@ impl Evaluator<'_> {
         args: &[Value],
     ) -> Result<Option<Value>> {
         let Some(method) = self.special(value, name) else { return Ok(None) };
-        self.nested(|inner| inner.call(method, [&[value], args].concat(), Keywords::new()))
-            .map(Some)
+        self.nested(|inner| inner.call_on(method, value, args, &[])).map(Some)
     }
 
     /// Calls the method of an operator, or the reflected one of the right operand. That of a subclass
@@ -178,7 +186,7 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         for test in self.structural_tests(of) {
-            if self.call(test, vec![value], Keywords::new())? == Value::Bool(true) {
+            if self.call(test, &[value], &[])? == Value::True {
                 return Ok(true);
             }
         }
@@ -245,7 +253,7 @@ impl Evaluator<'_> {
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
         *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
-        self.init_subclass(class, keywords)
+        self.init_subclass(class, &keywords)
     }
 
     /// `type(name, bases, namespace)`.
@@ -260,7 +268,7 @@ impl Evaluator<'_> {
         for (name, value) in self.mapping_entries(namespace)? {
             self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
         }
-        self.init_subclass(class, Keywords::new())
+        self.init_subclass(class, &[])
     }
 
     /// The method resolution order after a class with these bases: the C3 linearization.
@@ -299,7 +307,9 @@ impl Evaluator<'_> {
         attributes: Attributes,
     ) -> Result<Handle> {
         use Builtin::{Dict, Float, Int, List, Set, Str, Tuple};
-        let mut class = Class { name, ancestors: Vec::new(), native: Builtin::Object, attributes };
+        let has_guard = attributes.iter().any(|(name, value)| self.is_guard(name, *value));
+        let mut class =
+            Class { name, ancestors: Vec::new(), native: Builtin::Object, has_guard, attributes };
         for &base in bases {
             let Some(native) = self.native_type(base) else {
                 return self.type_error("class", base);
@@ -319,28 +329,31 @@ impl Evaluator<'_> {
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 
-    fn init_subclass(&mut self, handle: Handle, keywords: Keywords) -> Result<Value> {
+    fn init_subclass(&mut self, handle: Handle, keywords: &Keywords) -> Result<Value> {
         let class = Value::Object(handle);
         if self.own_attribute(class, "__eq__").is_some()
             && self.own_attribute(class, "__hash__").is_none()
         {
-            self.set_field(handle, "__hash__", Value::None);
+            self.set_field(handle, &"__hash__".into(), Value::None);
         }
         if let Some(hook) = self.lookup_after(handle, class, "__init_subclass__") {
             let hook = self.bind(hook, class, "__init_subclass__")?;
-            self.call(hook, Vec::new(), keywords)?;
+            self.call(hook, &[], keywords)?;
         } else {
-            Self::no_keywords("__init_subclass__", &keywords)?;
+            Self::no_keywords("__init_subclass__", keywords)?;
         }
         Ok(class)
     }
 
     /// An instance without attributes. `plain` must have the built-in type that the class extends.
     pub(super) fn new_instance(&mut self, class: Value, plain: Option<Value>) -> Result<Value> {
-        let found = plain.map_or("object", |plain| self.type_name(plain));
-        if self.native_type(class).map(Builtin::name) != Some(found)
-            || plain.is_some() == (found == "object")
-        {
+        let fits = match (self.native_type(class), plain) {
+            (Some(Builtin::Object), _) => plain.is_none(),
+            (Some(native), Some(plain)) => self.builtin_type(plain) == Some(native),
+            _ => false,
+        };
+        if !fits {
+            let found = plain.map_or("object", |plain| self.type_name(plain));
             return raise(
                 "TypeError",
                 &format!("cannot create {} from {found}", self.preview(class)),
@@ -357,33 +370,36 @@ impl Evaluator<'_> {
     /// Calls a class.
     pub(super) fn instantiate(
         &mut self,
-        class: Handle,
-        mut args: Vec<Value>,
-        keywords: Keywords,
+        handle: Handle,
+        args: &[Value],
+        keywords: &Keywords,
     ) -> Result<Value> {
-        let class = Value::Object(class);
+        let class = Value::Object(handle);
         let native = self.native_type(class).filter(|&native| native != Builtin::Object);
         let find =
             |name| self.lookup(class, name).or_else(|| self.library_method(native?.name(), name));
-        let (new, init) = (find("__new__"), find("__init__"));
+        let new = find("__new__");
+        let mut init = find("__init__");
         self.spend(1 + (args.len() + keywords.len()) / 8)?;
-        if new.is_none() && init.is_none() {
-            let name = self.defined_name(class).unwrap_or_default();
-            Self::check_arity(name, &args, 0)?;
-            Self::no_keywords(name, &keywords)?;
-        }
-        args.insert(0, class);
-        let instance = match new {
-            Some(new) => self.call(new, args.clone(), keywords.clone())?,
-            None => self.new_instance(class, None)?,
-        };
-        if let Some(init) = self.special(instance, "__init__").or(init)
-            && self.is_instance(instance, class)?
-        {
-            args[0] = instance;
-            if self.call(init, args, keywords)? != Value::None {
-                return raise("TypeError", "__init__() should return None");
+        let instance = if let Some(new) = new {
+            let instance = self.call_on(new, class, args, keywords)?;
+            if !self.is_instance(instance, class)? {
+                return Ok(instance);
             }
+            init = self.special(instance, "__init__").or(init);
+            instance
+        } else {
+            if init.is_none() {
+                let name = self.defined_name(class).unwrap_or_default();
+                Self::check_arity(name, args, 0)?;
+                Self::no_keywords(name, keywords)?;
+            }
+            self.new_instance(class, None)?
+        };
+        if let Some(init) = init
+            && self.call_on(init, instance, args, keywords)? != Value::None
+        {
+            return raise("TypeError", "__init__() should return None");
         }
         Ok(instance)
     }

@@ -2,26 +2,44 @@
 
 use super::Evaluator;
 use super::calls::Keywords;
+use super::iterate::range_length;
 use crate::ast::Operator;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Dict, Handle, Object, VALUE_BYTES, View};
 use crate::library;
+use crate::method::Method;
 use crate::value::Value;
+
+/// The start, the stop and the step of a slice. One that is left out is `None`.
+pub(super) type SliceEnds = [Value; 3];
 
 impl Evaluator<'_> {
     /// `of[index]`.
     pub(super) fn get_item(&mut self, of: Value, index: Value) -> Result<Value> {
+        match (of, self.object(of), index) {
+            (_, Some(Object::List(items) | Object::Tuple(items)), Value::Int(int)) => {
+                Ok(items[position_of(int, items.len() as u64)? as usize])
+            }
+            (Value::Object(dict), Some(Object::Dict(_)), _) => {
+                self.value_of(dict, index)?.ok_or_else(|| self.key_error(index))
+            }
+            _ => self.general_item(of, index),
+        }
+    }
+
+    #[inline(never)]
+    fn general_item(&mut self, of: Value, index: Value) -> Result<Value> {
         if let Some(item) = self.call_special(of, "__getitem__", &[index])? {
             return Ok(item);
         }
         if self.native_type(of).is_some() {
             return self.call_library("_subscript_class", &[of, index]);
         }
-        let (receiver, of) = (of, self.plain(of));
+        let receiver = of;
+        let of = self.plain(of);
         let Value::Object(handle) = of else { return self.type_error("[]", of) };
         if let Object::Dict(_) = self.heap.get(handle) {
-            let key = self.key_in(handle, index)?;
-            return match self.dict(handle).get(&key) {
+            return match self.value_of(handle, index)? {
                 Some(value) => Ok(value),
                 None => self
                     .call_special(receiver, "__missing__", &[index])?
@@ -29,7 +47,7 @@ impl Evaluator<'_> {
             };
         }
         if let Some(ends) = self.as_slice(index) {
-            return self.slice(of, &ends);
+            return self.slice(of, ends);
         }
         let Some(length) = self.length(of) else { return self.type_error("[]", of) };
         match self.heap.get(handle) {
@@ -46,14 +64,12 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The position that an index names; a negative one counts from the end.
+    /// The position that an index names in a sequence of `length` items.
     fn position(&self, index: Value, length: u64) -> Result<u64> {
-        let Some(int) = self.plain(index).as_int() else { return self.type_error("[]", index) };
-        let position = if int < 0 { int.saturating_add(length as i64) } else { int };
-        let position = u64::try_from(position).ok().filter(|&position| position < length);
-        position.ok_or_else(|| {
-            Problem::NoIndex { index: int.to_string(), length: length.to_string() }.into()
-        })
+        match self.plain(index).as_int() {
+            Some(int) => position_of(int, length),
+            None => self.type_error("[]", index),
+        }
     }
 
     /// The same in a list or a string. Only a range can be longer than a `usize` counts.
@@ -61,23 +77,56 @@ impl Evaluator<'_> {
         self.position(index, length as u64).map(|position| position as usize)
     }
 
-    pub(super) fn dict(&mut self, handle: Handle) -> &mut Dict {
-        match self.heap.get_mut(handle) {
+    /// The entries of a dictionary or a set.
+    #[inline]
+    pub(super) fn dict(&self, handle: Handle) -> &Dict {
+        match self.heap.get(handle) {
             Object::Dict(dict) | Object::Set(dict) => dict,
-            _ => unreachable!("the type was looked at"),
+            _ => unreachable!("the type was checked"),
         }
     }
 
-    fn sequence(&mut self, handle: Handle) -> &mut Vec<Value> {
+    #[inline]
+    pub(super) fn dict_mut(&mut self, handle: Handle) -> &mut Dict {
         match self.heap.get_mut(handle) {
+            Object::Dict(dict) | Object::Set(dict) => dict,
+            _ => unreachable!("the type was checked"),
+        }
+    }
+
+    /// The value that a dictionary has for `key`. For an element of a set, it is Python's `None`.
+    #[inline]
+    pub(super) fn value_of(&mut self, dict: Handle, key: Value) -> Result<Option<Value>> {
+        if let Some(Object::Str(text)) = self.object(key)
+            && let Some(value) = self.dict(dict).scan_for_str(text)
+        {
+            self.spend(1 + text.len() / 64)?;
+            return Ok(Some(value));
+        }
+        let key = self.key_in(dict, key)?;
+        Ok(self.dict(dict).get(&key))
+    }
+
+    /// The items of a list or a tuple.
+    #[inline]
+    pub(super) fn sequence(&self, handle: Handle) -> &[Value] {
+        match self.heap.get(handle) {
             Object::List(items) | Object::Tuple(items) => items,
-            _ => unreachable!("the type was looked at"),
+            _ => unreachable!("the type was checked"),
+        }
+    }
+
+    #[inline]
+    fn sequence_mut(&mut self, list: Handle) -> &mut Vec<Value> {
+        match self.heap.get_mut(list) {
+            Object::List(items) => items,
+            _ => unreachable!("the type was checked"),
         }
     }
 
     pub(super) fn append(&mut self, list: Handle, item: Value) {
         self.heap.count_growth(2 * VALUE_BYTES);
-        self.sequence(list).push(item);
+        self.sequence_mut(list).push(item);
     }
 
     /// Adds items to a list. An iterator sees those that it has added.
@@ -98,9 +147,9 @@ impl Evaluator<'_> {
         let key = self.key_in(dict, name)?;
         self.heap.revealed.set_order |=
             matches!(self.heap.get(dict), Object::Set(set) if set.is_unsorted_by(&key));
-        let dict = self.dict(dict);
+        let dict = self.dict_mut(dict);
         let before = dict.bytes();
-        dict.set(key, (name, value));
+        dict.set(key, name, value);
         let added = dict.bytes() - before;
         self.heap.count_growth(added);
         Ok(())
@@ -113,7 +162,7 @@ impl Evaluator<'_> {
         }
         let of = self.plain(of);
         if let Some(ends) = self.as_slice(index) {
-            return self.set_slice(of, &ends, Some(value));
+            return self.set_slice(of, ends, Some(value));
         }
         let Value::Object(handle) = of else { return self.type_error("[] =", of) };
         match self.heap.get(handle) {
@@ -121,7 +170,7 @@ impl Evaluator<'_> {
             Object::List(items) => {
                 self.check_mutable(of)?;
                 let position = self.index(index, items.len())?;
-                self.sequence(handle)[position] = value;
+                self.sequence_mut(handle)[position] = value;
                 Ok(())
             }
             _ => self.type_error("[] =", of),
@@ -135,20 +184,19 @@ impl Evaluator<'_> {
         }
         let of = self.plain(of);
         if let Some(ends) = self.as_slice(index) {
-            return self.set_slice(of, &ends, None);
+            return self.set_slice(of, ends, None);
         }
         let Value::Object(handle) = of else { return self.type_error("del", of) };
         match self.heap.get(handle) {
             Object::Dict(_) => {
-                let key = self.key_in(handle, index)?;
-                let removed = self.dict(handle).remove(&key).map(drop);
-                removed.ok_or_else(|| self.key_error(index))
+                self.remove(handle, index)?.map(drop).ok_or_else(|| self.key_error(index))
             }
             Object::List(items) => {
                 self.check_mutable(of)?;
-                let (position, length) = (self.index(index, items.len())?, items.len());
+                let length = items.len();
+                let position = self.index(index, length)?;
                 self.spend((length - position) / 16)?;
-                self.sequence(handle).remove(position);
+                self.sequence_mut(handle).remove(position);
                 Ok(())
             }
             _ => self.type_error("del", of),
@@ -158,32 +206,27 @@ impl Evaluator<'_> {
     pub(super) fn list_method(
         &mut self,
         list: Handle,
-        name: &str,
+        method: Method,
         args: &[Value],
-        keywords: &Keywords,
     ) -> Result<Value> {
+        let name = method.name();
         let value = Value::Object(list);
-        if !["count", "index", "copy"].contains(&name) {
+        if !matches!(method, Method::Count | Method::Index | Method::Copy) {
             self.check_mutable(value)?;
         }
-        if name == "sort" {
-            Self::check_arity(name, args, 0)?;
-            return self.sort_in_place(list, keywords).map(|()| Value::None);
-        }
-        Self::no_keywords(name, keywords)?;
+
         let length = self.sequence(list).len();
-        let arguments = match name {
-            "append" | "extend" | "remove" | "pop" | "count" | "index" => 1,
-            "insert" => 2,
-            "clear" | "reverse" | "copy" => 0,
-            _ => return self.attribute_error(value, name),
+        let most = match method {
+            Method::Clear | Method::Reverse | Method::Copy => 0,
+            Method::Insert => 2,
+            _ => 1,
         };
-        Self::check_arity(name, args, arguments)?;
+        Self::check_arity(name, args, most)?;
         let first = || Self::argument(name, args, 0);
-        match name {
-            "append" => self.append(list, first()?),
-            "extend" => self.extend(list, first()?)?,
-            "insert" => {
+        match method {
+            Method::Append => self.append(list, first()?),
+            Method::Extend => self.extend(list, first()?)?,
+            Method::Insert => {
                 let Some(position) = self.plain(first()?).as_int() else {
                     return self.type_error(name, first()?);
                 };
@@ -192,46 +235,54 @@ impl Evaluator<'_> {
                 let item = Self::argument(name, args, 1)?;
                 self.spend(length / 16)?;
                 self.heap.count_growth(2 * VALUE_BYTES);
-                self.sequence(list).insert(position.clamp(0, length as i64) as usize, item);
+                self.sequence_mut(list).insert(position.clamp(0, length as i64) as usize, item);
             }
-            "remove" => {
+            Method::Remove => {
                 let position = self.index_of(list, first()?)?;
+                self.spend(length / 16)?;
                 // An `__eq__` method may have shortened the list.
                 if position < self.sequence(list).len() {
-                    self.sequence(list).remove(position);
+                    self.sequence_mut(list).remove(position);
                 }
             }
-            "pop" => {
+            Method::Pop => {
                 if length == 0 {
                     return raise("IndexError", "pop from empty list");
                 }
                 let position = args.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
                 self.spend((length - position) / 16)?;
-                return Ok(self.sequence(list).remove(position));
+                return Ok(self.sequence_mut(list).remove(position));
             }
-            "clear" => self.sequence(list).clear(),
-            "reverse" => {
+            Method::Clear => self.sequence_mut(list).clear(),
+            Method::Reverse => {
                 self.spend(length / 16)?;
-                self.sequence(list).reverse();
+                self.sequence_mut(list).reverse();
             }
-            "copy" => {
+            Method::Copy => {
                 let items = self.items(value)?;
                 return Ok(self.add(Object::List(items)));
             }
-            _ => return self.tuple_method(list, name, args, keywords),
+            _ => return self.tuple_method(list, method, args),
         }
         Ok(Value::None)
     }
 
     /// As in Python, a key function sees an empty list. After an error the list is as it was.
-    fn sort_in_place(&mut self, list: Handle, keywords: &Keywords) -> Result<()> {
-        let items = std::mem::take(self.sequence(list));
+    pub(super) fn sort_in_place(
+        &mut self,
+        list: Handle,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<()> {
+        self.check_mutable(Value::Object(list))?;
+        Self::check_arity("sort", args, 0)?;
+        let items = std::mem::take(self.sequence_mut(list));
         let items = self.heap.add(Object::List(items));
         let sorted = self
             .sorted(Value::Object(items), keywords)
-            .map(|sorted| *self.sequence(items) = sorted);
+            .map(|sorted| *self.sequence_mut(items) = sorted);
         let changed = !self.sequence(list).is_empty();
-        *self.sequence(list) = std::mem::take(self.sequence(items));
+        *self.sequence_mut(list) = std::mem::take(self.sequence_mut(items));
         if changed && sorted.is_ok() {
             raise("ValueError", "list modified during sort")
         } else {
@@ -243,14 +294,14 @@ impl Evaluator<'_> {
     pub(super) fn tuple_method(
         &mut self,
         of: Handle,
-        name: &str,
+        method: Method,
         args: &[Value],
-        keywords: &Keywords,
     ) -> Result<Value> {
-        Self::no_keywords(name, keywords)?;
+        let name = method.name();
+
         Self::check_arity(name, args, 1)?;
         let item = Self::argument(name, args, 0)?;
-        if name == "index" {
+        if method == Method::Index {
             return self.index_of(of, item).map(|position| Value::Int(position as i64));
         }
         let mut count = 0;
@@ -260,38 +311,33 @@ impl Evaluator<'_> {
         Ok(Value::Int(count))
     }
 
-    /// Where an item is.
+    /// The position of an item that must be there.
     fn index_of(&mut self, of: Handle, item: Value) -> Result<usize> {
-        for (position, other) in self.items(Value::Object(of))?.into_iter().enumerate() {
-            if self.equal(item, other)? {
-                return Ok(position);
-            }
-        }
-        Err(Problem::NotFound { value: self.preview(item) }.into())
+        self.find_item(of, item)?
+            .ok_or_else(|| Problem::NotFound { value: self.preview(item) }.into())
     }
 
     pub(super) fn dict_method(
         &mut self,
         dict: Handle,
-        name: &str,
+        method: Method,
         args: &[Value],
-        keywords: &Keywords,
     ) -> Result<Value> {
-        let most = match name {
-            "get" | "pop" | "setdefault" => 2,
-            "update" => 1,
-            "keys" | "values" | "items" | "copy" | "clear" | "popitem" => 0,
-            _ => return self.attribute_error(Value::Object(dict), name),
+        let name = method.name();
+        let most = match method {
+            Method::Get | Method::Pop | Method::Setdefault => 2,
+            Method::Update => 1,
+            _ => 0,
         };
-        Self::no_keywords(name, keywords)?;
+
         Self::check_arity(name, args, most)?;
-        match name {
-            "keys" => return Ok(self.add(Object::View(View::Keys, dict))),
-            "values" => return Ok(self.add(Object::View(View::Values, dict))),
-            "items" => return Ok(self.add(Object::View(View::Items, dict))),
-            "copy" => return self.copy(dict).map(Value::Object),
-            "clear" => self.dict(dict).clear(),
-            "popitem" => {
+        match method {
+            Method::Keys => return Ok(self.add(Object::View(View::Keys, dict))),
+            Method::Values => return Ok(self.add(Object::View(View::Values, dict))),
+            Method::Items => return Ok(self.add(Object::View(View::Items, dict))),
+            Method::Copy => return self.copy(dict).map(Value::Object),
+            Method::Clear => self.dict_mut(dict).clear(),
+            Method::Popitem => {
                 let last = self.dict(dict).entries().next_back();
                 let Some((key, value)) = last else {
                     return raise("KeyError", "popitem(): dictionary is empty");
@@ -299,31 +345,37 @@ impl Evaluator<'_> {
                 self.del_item(Value::Object(dict), key)?;
                 return Ok(self.add(Object::Tuple(vec![key, value])));
             }
-            "update" => self.update(dict, Self::argument(name, args, 0)?)?,
-            _ => return self.dict_lookup(dict, name, args),
+            Method::Update => self.update(dict, Self::argument(name, args, 0)?)?,
+            _ => return self.dict_lookup(dict, method, args),
         }
         Ok(Value::None)
     }
 
     /// `get`, `pop` and `setdefault`.
-    fn dict_lookup(&mut self, dict: Handle, name: &str, args: &[Value]) -> Result<Value> {
-        let index = Self::argument(name, args, 0)?;
-        let key = self.key_in(dict, index)?;
-        let found = match name {
-            "pop" => self.dict(dict).remove(&key).map(|(_, value)| value),
-            _ => self.dict(dict).get(&key),
+    fn dict_lookup(&mut self, dict: Handle, method: Method, args: &[Value]) -> Result<Value> {
+        let index = Self::argument(method.name(), args, 0)?;
+        let found = if method == Method::Pop {
+            self.remove(dict, index)?
+        } else {
+            self.value_of(dict, index)?
         };
         let default = args.get(1).copied();
-        match (found, name) {
+        match (found, method) {
             (Some(value), _) => Ok(value),
-            (None, "pop") if default.is_none() => Err(self.key_error(index)),
-            (None, "setdefault") => {
+            (None, Method::Pop) if default.is_none() => Err(self.key_error(index)),
+            (None, Method::Setdefault) => {
                 let value = default.unwrap_or(Value::None);
                 self.insert(dict, index, value)?;
                 Ok(value)
             }
             _ => Ok(default.unwrap_or(Value::None)),
         }
+    }
+
+    /// Removes a key of a dictionary or an element of a set. Returns its value, if it was there.
+    pub(super) fn remove(&mut self, dict: Handle, key: Value) -> Result<Option<Value>> {
+        let key = self.key_in(dict, key)?;
+        Ok(self.dict_mut(dict).remove(&key))
     }
 
     /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
@@ -366,47 +418,51 @@ impl Evaluator<'_> {
     pub(super) fn set_method(
         &mut self,
         set: Handle,
-        name: &str,
+        method: Method,
         args: &[Value],
-        keywords: &Keywords,
     ) -> Result<Value> {
-        Self::no_keywords(name, keywords)?;
+        let name = method.name();
+
         let value = Value::Object(set);
-        let most = usize::from(!["copy", "clear", "pop"].contains(&name));
+        let most = usize::from(!matches!(method, Method::Copy | Method::Clear | Method::Pop));
         Self::check_arity(name, args, most)?;
         let other = || Self::argument(name, args, 0);
-        let operator = match name {
-            "union" | "update" => Operator::Or,
-            "intersection" | "intersection_update" => Operator::And,
-            "difference" | "difference_update" | "issubset" => Operator::Subtract,
-            "symmetric_difference" => Operator::Xor,
-            "copy" => return self.copy(set).map(Value::Object),
-            "clear" => {
-                self.dict(set).clear();
+        let operator = match method {
+            Method::Union | Method::Update => Operator::Or,
+            Method::Intersection | Method::IntersectionUpdate => Operator::And,
+            Method::Difference | Method::DifferenceUpdate | Method::Issubset => Operator::Subtract,
+            Method::SymmetricDifference => Operator::Xor,
+            Method::Copy => return self.copy(set).map(Value::Object),
+            Method::Clear => {
+                self.dict_mut(set).clear();
                 return Ok(Value::None);
             }
-            "pop" => {
+            Method::Pop => {
                 let Some(item) = self.dict(set).elements(1).pop() else {
                     return raise("KeyError", "pop from an empty set");
                 };
-                self.set_element(set, "discard", &[item])?;
+                self.remove(set, item)?;
                 return Ok(item);
             }
-            "isdisjoint" => {
+            Method::Isdisjoint => {
                 let items = self.iterator(other()?)?;
                 while let Some(item) = self.next(items)? {
                     if self.contains(value, item)? {
-                        return Ok(Value::Bool(false));
+                        return Ok(Value::False);
                     }
                 }
-                return Ok(Value::Bool(true));
+                return Ok(Value::True);
             }
-            _ => return self.set_element(set, name, args),
+            _ => return self.set_element(set, method, other()?).map(|()| Value::None),
         };
-        let result = if name.ends_with("update") { set } else { self.copy(set)? };
+        let is_in_place = matches!(
+            method,
+            Method::Update | Method::IntersectionUpdate | Method::DifferenceUpdate
+        );
+        let result = if is_in_place { set } else { self.copy(set)? };
         self.change_set(result, operator, other()?)?;
-        Ok(match name {
-            "issubset" => Value::Bool(self.dict(result).len() == 0),
+        Ok(match method {
+            Method::Issubset => Value::from(self.dict(result).len() == 0),
             _ if result == set => Value::None,
             _ => Value::Object(result),
         })
@@ -428,10 +484,7 @@ impl Evaluator<'_> {
         }
         let items = self.iterator(other)?;
         while let Some(item) = self.next(items)? {
-            let removed = operator != Operator::Or && {
-                let key = self.key_in(set, item)?;
-                self.dict(set).remove(&key).is_some()
-            };
+            let removed = operator != Operator::Or && self.remove(set, item)?.is_some();
             if !removed && operator != Operator::Subtract {
                 self.insert(set, item, Value::None)?;
             }
@@ -450,71 +503,87 @@ impl Evaluator<'_> {
                 common.push(item);
             }
         }
-        self.dict(set).clear();
+        self.dict_mut(set).clear();
         common.into_iter().try_for_each(|item| self.insert(set, item, Value::None))
     }
 
-    fn set_element(&mut self, set: Handle, name: &str, args: &[Value]) -> Result<Value> {
-        let item = Self::argument(name, args, 0)?;
-        if name == "add" {
-            return self.insert(set, item, Value::None).map(|()| Value::None);
+    /// `add`, `remove` and `discard`.
+    fn set_element(&mut self, set: Handle, method: Method, item: Value) -> Result<()> {
+        if method == Method::Add {
+            return self.insert(set, item, Value::None);
         }
-        let key = self.key_in(set, item)?;
-        let removed = self.dict(set).remove(&key).is_some();
-        if name == "remove" && !removed {
+        if self.remove(set, item)?.is_none() && method == Method::Remove {
             return Err(self.key_error(item));
         }
-        Ok(Value::None)
+        Ok(())
+    }
+}
+
+/// The positions that a slice selects.
+#[derive(Clone, Copy)]
+struct Slice {
+    first: usize,
+    step: i64,
+    count: usize,
+}
+
+impl Slice {
+    fn positions(self) -> impl Iterator<Item = usize> {
+        (0..self.count).map(move |index| (self.first as i64 + index as i64 * self.step) as usize)
     }
 }
 
 impl Evaluator<'_> {
     /// `of[first:end:step]`.
-    pub(super) fn slice(&mut self, of: Value, ends: &[Value]) -> Result<Value> {
+    pub(super) fn slice(&mut self, of: Value, ends: SliceEnds) -> Result<Value> {
         if self.special(of, "__getitem__").is_some() {
-            let slice = self.call_library("slice", ends)?;
+            let slice = self.call_library("slice", &ends)?;
             return self.get_item(of, slice);
         }
         let of = self.plain(of);
         let Some(length) = self.length(of) else { return self.type_error("[:]", of) };
-        if self.type_name(of) == "range" {
+        if let Some(Object::Range(_)) = self.object(of) {
             return Err(unsupported("range(…)[:]").into());
         }
-        let (_, indices) = self.slice_indices(ends, length)?;
-        self.spend(indices.len())?;
-        let Value::Object(handle) = of else { return self.type_error("[:]", of) };
-        let object = match self.heap.get(handle) {
-            Object::Str(text) => {
+        let slice = self.resolve_slice(ends, length)?;
+        self.spend(slice.count)?;
+        let object = match self.object(of) {
+            Some(Object::Str(text)) => {
                 let chars: Vec<char> = text.chars().collect();
                 self.spend(chars.len() / 8)?;
-                return self
-                    .new_str(indices.iter().map(|&position| chars[position]).collect::<String>());
+                return self.new_str(slice.positions().map(|at| chars[at]).collect::<String>());
             }
-            Object::List(items) => Object::List(indices.iter().map(|&at| items[at]).collect()),
-            Object::Tuple(items) => Object::Tuple(indices.iter().map(|&at| items[at]).collect()),
+            Some(Object::List(items)) => {
+                Object::List(slice.positions().map(|at| items[at]).collect())
+            }
+            Some(Object::Tuple(items)) => {
+                Object::Tuple(slice.positions().map(|at| items[at]).collect())
+            }
             _ => return self.type_error("[:]", of),
         };
         Ok(self.add(object))
     }
 
     /// The start, stop and step of a `slice` object.
-    fn as_slice(&self, value: Value) -> Option<Vec<Value>> {
+    #[inline]
+    fn as_slice(&self, value: Value) -> Option<SliceEnds> {
         self.instance(value)?
             .class
             .filter(|&class| Value::Object(class) == library::builtin("slice"))?;
-        ["start", "stop", "step"].iter().map(|name| self.own_attribute(value, name)).collect()
+        let end = |name| self.own_attribute(value, name);
+        Some([end("start")?, end("stop")?, end("step")?])
     }
 
     /// `of[first:end:step] = value`, or `del` without a value.
     pub(super) fn set_slice(
         &mut self,
         of: Value,
-        ends: &[Value],
+        ends: SliceEnds,
         value: Option<Value>,
     ) -> Result<()> {
         let method = if value.is_some() { "__setitem__" } else { "__delitem__" };
         if self.special(of, method).is_some() {
-            let slice = self.call_library("slice", ends)?;
+            let slice = self.call_library("slice", &ends)?;
             return self.call_special(of, method, &[&[slice], value.as_slice()].concat()).map(drop);
         }
         let of = self.plain(of);
@@ -526,46 +595,60 @@ impl Evaluator<'_> {
         let length = self.sequence(list).len();
         self.spend(length / 16)?;
         self.heap.count_growth(2 * VALUE_BYTES * new.len());
-        let (first, mut indices) = self.slice_indices(ends, length as u64)?;
-        let contiguous = self.plain(ends[2]).as_int().is_none_or(|step| step == 1);
-        let items = self.sequence(list);
-        if contiguous {
-            items.splice(first..first + indices.len(), new);
+        let slice = self.resolve_slice(ends, length as u64)?;
+        let items = self.sequence_mut(list);
+        if slice.step == 1 {
+            items.splice(slice.first..slice.first + slice.count, new);
         } else if value.is_none() {
-            indices.sort_unstable();
-            let remaining = (0..length).filter(|index| indices.binary_search(index).is_err());
+            let mut removed: Vec<usize> = slice.positions().collect();
+            removed.sort_unstable();
+            let remaining = (0..length).filter(|index| removed.binary_search(index).is_err());
             *items = remaining.map(|index| items[index]).collect();
-        } else if indices.len() == new.len() {
-            indices.into_iter().zip(new).for_each(|(index, item)| items[index] = item);
+        } else if slice.count == new.len() {
+            slice.positions().zip(new).for_each(|(index, item)| items[index] = item);
         } else {
             return raise("ValueError", "the sequence and the extended slice differ in size");
         }
         Ok(())
     }
 
-    /// Where a slice begins, and its indices.
-    fn slice_indices(&mut self, ends: &[Value], length: u64) -> Result<(usize, Vec<usize>)> {
-        let mut ints = [None; 3];
-        for (int, &end) in ints.iter_mut().zip(ends) {
-            *int = self.plain(end).as_int();
-            if end != Value::None && int.is_none() {
-                return self.type_error("[:]", end);
-            }
-        }
-        let [first, end, step] = ints;
-        let (step, length) = (step.unwrap_or(1), length as i64);
+    /// The positions that a slice selects in a sequence of `length` items.
+    fn resolve_slice(&self, ends: SliceEnds, length: u64) -> Result<Slice> {
+        let int = |end: Value| match self.plain(end).as_int() {
+            None if end != Value::None => self.type_error("[:]", end),
+            int => Ok(int),
+        };
+        let start = int(ends[0])?;
+        let stop = int(ends[1])?;
+        let step = int(ends[2])?.unwrap_or(1);
         if step == 0 {
             return raise("ValueError", "slice step cannot be zero");
         }
-        let from_end =
-            |position: i64| if position < 0 { position.saturating_add(length) } else { position };
-        let (low, high) = if step > 0 { (0, length) } else { (-1, length - 1) };
-        let (start, after) = if step > 0 { (low, high) } else { (high, low) };
-        let first = first.map_or(start, |position| from_end(position).clamp(low, high));
-        let end = end.map_or(after, |position| from_end(position).clamp(low, high));
-        let before_end = |&position: &i64| if step > 0 { position < end } else { position > end };
-        let next = |&position: &i64| position.checked_add(step);
-        let indices = std::iter::successors(Some(first), next).take_while(before_end);
-        Ok((first.max(0) as usize, indices.map(|position| position as usize).collect()))
+        let length = length as i64;
+        let bounds = if step > 0 { 0..=length } else { -1..=length - 1 };
+        let clamped = |index: i64| {
+            let position = if index < 0 { index + length } else { index };
+            position.clamp(*bounds.start(), *bounds.end())
+        };
+        let first = clamped(start.unwrap_or(if step > 0 { i64::MIN } else { i64::MAX }));
+        let end = clamped(stop.unwrap_or(if step > 0 { i64::MAX } else { i64::MIN }));
+        let count = range_length([first, end, step]) as usize;
+        Ok(Slice { first: first.max(0) as usize, step, count })
     }
+}
+
+/// The position that `index` names in a sequence of `length` items. A negative one counts from the end.
+#[inline]
+fn position_of(index: i64, length: u64) -> Result<u64> {
+    let position = if index < 0 { index + length as i64 } else { index };
+    match u64::try_from(position) {
+        Ok(position) if position < length => Ok(position),
+        _ => no_index(index, length),
+    }
+}
+
+#[cold]
+#[inline(never)]
+fn no_index(index: i64, length: u64) -> Result<u64> {
+    Err(Problem::NoIndex { index: index.to_string(), length: length.to_string() }.into())
 }

@@ -1,19 +1,68 @@
 //! Compares and sorts values.
 
 use super::Evaluator;
-use super::calls::Keywords;
+use super::calls::{Keywords, wrong_argument};
 use crate::ast::Comparison;
 use crate::error::{Problem, Result, unsupported};
-use crate::heap::{Handle, Object, View};
+use crate::heap::{Handle, Object, View, same_name};
 use crate::value::{Builtin, Value};
 use std::cmp::Ordering;
 
 fn is_nan(value: Value) -> bool {
-    matches!(value, Value::Float(number) if number.is_nan())
+    matches!(value, Value::Float(number) if number.get().is_nan())
+}
+
+/// The result of a comparison of integers, unless it is `in` or `is`.
+#[inline]
+fn compare_ints(sign: Comparison, left: i64, right: i64) -> Option<bool> {
+    Some(match sign {
+        Comparison::Equal => left == right,
+        Comparison::NotEqual => left != right,
+        Comparison::Less => left < right,
+        Comparison::LessEqual => left <= right,
+        Comparison::Greater => left > right,
+        Comparison::GreaterEqual => left >= right,
+        Comparison::In | Comparison::NotIn | Comparison::Is | Comparison::IsNot => return None,
+    })
 }
 
 impl Evaluator<'_> {
+    /// `left < right` and the like.
+    #[inline]
     pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
+        if let (Value::Int(left), Value::Int(right)) = (left, right)
+            && let Some(holds) = compare_ints(sign, left, right)
+        {
+            self.spend(1)?;
+            return Ok(holds);
+        }
+        if let Comparison::Equal | Comparison::NotEqual = sign
+            && let Some(is_equal) = self.scalars_equal(left, right)
+        {
+            self.spend(1)?;
+            return Ok(is_equal == (sign == Comparison::Equal));
+        }
+        self.general_compare(sign, left, right)
+    }
+
+    /// Whether two values are equal, if each is `None`, a small integer or a string.
+    #[inline]
+    fn scalars_equal(&self, left: Value, right: Value) -> Option<bool> {
+        let text = |value| match self.object(value)? {
+            Object::Str(text) => Some(text),
+            _ => None,
+        };
+        let is_scalar = |value| matches!(value, Value::None | Value::Int(_));
+        match (text(left), text(right)) {
+            (Some(left), Some(right)) => Some(same_name(left, right)),
+            (None, _) if !is_scalar(left) => None,
+            (_, None) if !is_scalar(right) => None,
+            _ => Some(left == right),
+        }
+    }
+
+    #[inline(never)]
+    fn general_compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         Ok(match sign {
             Comparison::NotEqual if self.has_instance(left, right) => {
                 match self.call_operator(["__ne__"; 2], left, right)? {
@@ -42,7 +91,8 @@ impl Evaluator<'_> {
 
     /// Whether two values are the same object. Python does not say when equal numbers or strings are.
     fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
-        let single = |value| matches!(value, Value::None | Value::Bool(_) | Value::Builtin(_));
+        let single =
+            |value| matches!(value, Value::None | Value::False | Value::True | Value::Builtin(_));
         let plain = |value| match value {
             Value::Int(_) | Value::Float(_) => true,
             Value::Object(handle) => {
@@ -62,6 +112,7 @@ impl Evaluator<'_> {
         Err(Problem::Identity.into())
     }
 
+    #[inline]
     pub(super) fn has_instance(&self, left: Value, right: Value) -> bool {
         self.instance(left).is_some() || self.instance(right).is_some()
     }
@@ -70,7 +121,8 @@ impl Evaluator<'_> {
         if let Some(result) = self.call_operator(["__eq__"; 2], left, right)? {
             return self.truth(result);
         }
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if self.has_instance(left, right) {
             Ok(left == right)
         } else {
@@ -95,27 +147,28 @@ impl Evaluator<'_> {
         Ok(Some(if self.truth(result)? { order } else { order.reverse() }))
     }
 
-    fn dicts_equal(&mut self, left: Value, right: Handle) -> Result<bool> {
-        let mut pairs = Vec::new();
+    /// Whether the dictionary `right` has all entries of `left`.
+    fn has_entries_of(&mut self, right: Handle, left: Value) -> Result<bool> {
         for (key, value) in self.mapping_entries(left)? {
-            let key = self.key_in(right, key)?;
-            let Some(other) = self.dict(right).get(&key) else { return Ok(false) };
-            pairs.push((value, other));
+            let Some(other) = self.value_of(right, key)? else { return Ok(false) };
+            if !self.nested(|inner| inner.equal(value, other))? {
+                return Ok(false);
+            }
         }
-        self.all_equal(pairs)
+        Ok(true)
     }
 
     /// Whether two values are the same or equal, as collections compare their items.
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
         self.spend(1)?;
-        if let (Value::Int(one), Value::Int(other)) = (left, right) {
-            return Ok(one == other);
+        match self.scalars_equal(left, right) {
+            Some(is_equal) => Ok(is_equal),
+            None => self.general_equal(left, right),
         }
-        if let (Some(Object::Str(one)), Some(Object::Str(other))) =
-            (self.object(left), self.object(right))
-        {
-            return Ok(one == other);
-        }
+    }
+
+    #[inline(never)]
+    fn general_equal(&mut self, left: Value, right: Value) -> Result<bool> {
         if self.has_instance(left, right) {
             return Ok(left == right || self.instances_equal(left, right)?);
         }
@@ -140,16 +193,12 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         match (self.heap.get(one), self.heap.get(other)) {
-            (Object::List(one), Object::List(other))
-            | (Object::Tuple(one), Object::Tuple(other)) => {
-                if one.len() != other.len() {
-                    return Ok(false);
-                }
-                let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
-                self.all_equal(pairs)
+            (Object::List(first), Object::List(second))
+            | (Object::Tuple(first), Object::Tuple(second)) => {
+                Ok(first.len() == second.len() && self.first_difference(one, other)?.is_none())
             }
             (Object::Dict(first), Object::Dict(second)) => {
-                Ok(first.len() == second.len() && self.dicts_equal(left, other)?)
+                Ok(first.len() == second.len() && self.has_entries_of(other, left)?)
             }
             (Object::BoundMethod(one, first), Object::BoundMethod(other, second)) => {
                 Ok((one, first) == (other, second))
@@ -183,20 +232,9 @@ impl Evaluator<'_> {
         Ok(true)
     }
 
-    fn all_equal(&mut self, pairs: Vec<(Value, Value)>) -> Result<bool> {
-        self.spend(pairs.len() / 16)?;
-        self.nested(|inner| {
-            for (one, other) in pairs {
-                if !inner.equal(one, other)? {
-                    return Ok(false);
-                }
-            }
-            Ok(true)
-        })
-    }
-
     /// The order of two values; `None` if none comes first, as with sets of which neither contains
     /// the other.
+    #[inline]
     pub(super) fn order(
         &mut self,
         left: Value,
@@ -204,30 +242,41 @@ impl Evaluator<'_> {
         sign: &'static str,
     ) -> Result<Option<Ordering>> {
         self.spend(1)?;
-        if let (Value::Int(one), Value::Int(other)) = (left, right) {
-            return Ok(Some(one.cmp(&other)));
+        match (left, right) {
+            (Value::Int(left), Value::Int(right)) => Ok(Some(left.cmp(&right))),
+            _ => self.general_order(left, right, sign),
         }
+    }
+
+    fn general_order(
+        &mut self,
+        left: Value,
+        right: Value,
+        sign: &'static str,
+    ) -> Result<Option<Ordering>> {
         if self.has_instance(left, right)
             && let Some(order) = self.instance_order(left, right, sign)?
         {
             return Ok(Some(order));
         }
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if let Some(order) = self.number_order(left, right) {
             return Ok(order);
         }
         let wrong = |inner: &Self| {
-            let (left, right) = (inner.class_name(left), inner.class_name(right));
+            let left = inner.class_name(left);
+            let right = inner.class_name(right);
             Err(Problem::Operation { sign, left, right }.into())
         };
         let (Value::Object(one), Value::Object(other)) = (left, right) else { return wrong(self) };
         match (self.heap.get(one), self.heap.get(other)) {
             (Object::Str(one), Object::Str(other)) => Ok(Some(one.cmp(other))),
-            (Object::List(one), Object::List(other))
-            | (Object::Tuple(one), Object::Tuple(other)) => {
-                let lengths = one.len().cmp(&other.len());
-                let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
-                self.first_difference(pairs, sign).map(|found| found.unwrap_or(Some(lengths)))
+            (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => {
+                match self.first_difference(one, other)? {
+                    Some([left, right]) => self.nested(|inner| inner.order(left, right, sign)),
+                    None => Ok(Some(self.sequence(one).len().cmp(&self.sequence(other).len()))),
+                }
             }
             _ if self.is_set_like(left) && self.is_set_like(right) => {
                 Ok(match (self.is_subset(left, right)?, self.is_subset(right, left)?) {
@@ -241,22 +290,32 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The order of the first two items that differ, if any do.
-    #[allow(clippy::option_option, reason = "items that differ may have no order")]
-    fn first_difference(
-        &mut self,
-        pairs: Vec<(Value, Value)>,
-        sign: &'static str,
-    ) -> Result<Option<Option<Ordering>>> {
-        self.spend(pairs.len() / 16)?;
+    /// The first items that differ in two lists or tuples. An `__eq__` may change the lists meanwhile.
+    fn first_difference(&mut self, one: Handle, other: Handle) -> Result<Option<[Value; 2]>> {
         self.nested(|inner| {
-            for (one, other) in pairs {
-                if !inner.equal(one, other)? {
-                    return inner.order(one, other, sign).map(Some);
+            let mut index = 0;
+            while let Some(&left) = inner.sequence(one).get(index)
+                && let Some(&right) = inner.sequence(other).get(index)
+            {
+                if !inner.equal(left, right)? {
+                    return Ok(Some([left, right]));
                 }
+                index += 1;
             }
             Ok(None)
         })
+    }
+
+    /// The position of the first item of a list or a tuple that equals `item`.
+    pub(super) fn find_item(&mut self, of: Handle, item: Value) -> Result<Option<usize>> {
+        let mut index = 0;
+        while let Some(&other) = self.sequence(of).get(index) {
+            if self.equal(item, other)? {
+                return Ok(Some(index));
+            }
+            index += 1;
+        }
+        Ok(None)
     }
 
     /// Whether a value has an item, a key or a part.
@@ -277,20 +336,16 @@ impl Evaluator<'_> {
             }
             Object::Dict(_) | Object::Set(_) => {
                 // Python looks for a set among the frozen sets.
-                let is_set = self.type_name(item) == "set" && self.is_set_like(of);
-                let item = if is_set {
-                    self.builtin(Builtin::Frozenset, &[item], &Vec::new())?
-                } else {
-                    item
-                };
-                let key = self.key_in(handle, item)?;
-                Ok(self.dict(handle).contains(&key))
+                let is_set = self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(of);
+                let item =
+                    if is_set { self.builtin(Builtin::Frozenset, &[item], &[])? } else { item };
+                Ok(self.value_of(handle, item)?.is_some())
             }
+            Object::List(_) | Object::Tuple(_) => Ok(self.find_item(handle, item)?.is_some()),
             &Object::View(View::Items, dict) => {
                 let Some(Object::Tuple(pair)) = self.object(item) else { return Ok(false) };
                 let [key, value] = pair[..] else { return Ok(false) };
-                let key = self.key_in(dict, key)?;
-                self.dict(dict).get(&key).map_or(Ok(false), |own| self.equal(own, value))
+                self.value_of(dict, key)?.map_or(Ok(false), |own| self.equal(own, value))
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
             _ => {
@@ -306,13 +361,18 @@ impl Evaluator<'_> {
     }
 }
 
-/// The key by which a value is compared, and the value.
-type Keyed = (Value, Value);
+/// A value with the key by which it is compared.
+#[derive(Clone, Copy)]
+struct Keyed {
+    key: Value,
+    value: Value,
+}
 
 impl Evaluator<'_> {
     /// `sorted(values, key=…, reverse=…)`.
     pub(super) fn sorted(&mut self, values: Value, keywords: &Keywords) -> Result<Vec<Value>> {
-        let (mut key, mut reverse) = (Value::None, false);
+        let mut key = Value::None;
+        let mut reverse = false;
         for (name, value) in keywords {
             match &**name {
                 "key" => key = *value,
@@ -320,48 +380,69 @@ impl Evaluator<'_> {
                     Some(int) => reverse = int != 0,
                     None => return self.type_error("reverse", *value),
                 },
-                _ => Self::no_keywords("sorted", &vec![(name.clone(), *value)])?,
+                _ => return wrong_argument("sorted", name),
             }
         }
-        let keyed = self.keyed(values, key)?;
-        let sorted = self.merge_sorted(keyed, reverse)?;
-        Ok(sorted.into_iter().map(|(_, value)| value).collect())
+        let mut values = self.items(values)?;
+        let mut keyed = Vec::with_capacity(values.len());
+        for &value in &values {
+            keyed.push(self.keyed(value, key)?);
+        }
+        self.merge_sort(&mut keyed, &mut Vec::with_capacity(values.len() / 2), reverse)?;
+        for (value, sorted) in values.iter_mut().zip(keyed) {
+            *value = sorted.value;
+        }
+        Ok(values)
     }
 
-    /// The values with their keys.
-    fn keyed(&mut self, values: Value, key: Value) -> Result<Vec<Keyed>> {
-        let items = self.items(values)?;
-        if key == Value::None {
-            return Ok(items.into_iter().map(|item| (item, item)).collect());
-        }
-        items.into_iter().map(|item| Ok((self.call(key, vec![item], Vec::new())?, item))).collect()
+    /// A value with the result of the function `key`, which may be `None`.
+    #[inline]
+    fn keyed(&mut self, value: Value, key: Value) -> Result<Keyed> {
+        let key = if key == Value::None { value } else { self.call(key, &[value], &[])? };
+        Ok(Keyed { key, value })
     }
 
-    /// Merge sort. Equal values keep their order, even if the greatest comes first.
-    fn merge_sorted(&mut self, mut keyed: Vec<Keyed>, reverse: bool) -> Result<Vec<Keyed>> {
-        if keyed.len() < 2 {
-            return Ok(keyed);
+    /// A stable merge sort. `spare` holds the left half during a merge.
+    fn merge_sort(
+        &mut self,
+        items: &mut [Keyed],
+        spare: &mut Vec<Keyed>,
+        reverse: bool,
+    ) -> Result<()> {
+        let middle = items.len() / 2;
+        let (left, right) = items.split_at_mut(middle);
+        for half in [left, right] {
+            if half.len() > 1 {
+                self.nested(|inner| inner.merge_sort(half, spare, reverse))?;
+            }
         }
-        let right = keyed.split_off(keyed.len() / 2);
-        let left = self.nested(|inner| inner.merge_sorted(keyed, reverse))?;
-        let right = self.nested(|inner| inner.merge_sorted(right, reverse))?;
-        let mut merged = Vec::with_capacity(left.len() + right.len());
-        let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
-        while let (Some(&(one, _)), Some(&(other, _))) = (left.peek(), right.peek()) {
-            let (lower, upper) = if reverse { (one, other) } else { (other, one) };
-            // Without a total order, the result would depend on the sorting algorithm.
-            let swaps = self
-                .order(lower, upper, "<")?
-                .ok_or_else(|| unsupported("sorted([{1}, {2}])"))?
-                .is_lt();
-            merged.extend(if swaps { right.next() } else { left.next() });
+        spare.clear();
+        spare.extend_from_slice(&items[..middle]);
+        let mut next_right = middle;
+        for (taken, &left) in spare.iter().enumerate() {
+            while let Some(&right) = items.get(next_right)
+                && self.comes_before(right, left, reverse)?
+            {
+                items[taken + next_right - middle] = right;
+                next_right += 1;
+            }
+            items[taken + next_right - middle] = left;
         }
-        merged.extend(left);
-        merged.extend(right);
-        Ok(merged)
+        Ok(())
     }
 
-    /// `min` and `max`: of one list, or of several values.
+    #[inline]
+    fn comes_before(&mut self, one: Keyed, other: Keyed, reverse: bool) -> Result<bool> {
+        let order = if reverse {
+            self.order(other.key, one.key, "<")?
+        } else {
+            self.order(one.key, other.key, "<")?
+        };
+        // Without a total order, the result would depend on the sorting algorithm.
+        Ok(order.ok_or_else(|| unsupported("sorted([{1}, {2}])"))?.is_lt())
+    }
+
+    /// `min` and `max`: of one iterable, or of several values.
     pub(super) fn min_or_max(
         &mut self,
         function: Builtin,
@@ -369,30 +450,30 @@ impl Evaluator<'_> {
         keywords: &Keywords,
     ) -> Result<Value> {
         let name = function.name();
-        let (mut key, mut default) = (Value::None, None);
+        let mut key = Value::None;
+        let mut default = None;
         for (argument, value) in keywords {
             match &**argument {
                 "key" => key = *value,
                 "default" if args.len() == 1 => default = Some(*value),
-                _ => return Self::no_keywords(name, keywords).map(|()| Value::None),
+                _ => return wrong_argument(name, argument),
             }
         }
         let first = Self::argument(name, args, 0)?;
-        let several = args.len() > 1;
-        let values = if several { self.add(Object::List(args.to_vec())) } else { first };
+        let iterator = if args.len() == 1 { Some(self.iterator(first)?) } else { None };
+        let mut several = args.iter().copied();
         let wanted = if function == Builtin::Max { Comparison::Greater } else { Comparison::Less };
         let mut best: Option<Keyed> = None;
-        let items = self.iterator(values)?;
-        while let Some(value) = self.next(items)? {
-            let by =
-                if key == Value::None { value } else { self.call(key, vec![value], Vec::new())? };
-            let better = match best {
-                Some((before, _)) => self.compare(wanted, by, before)?,
-                None => true,
-            };
-            best = if better { Some((by, value)) } else { best };
+        while let Some(value) = match iterator {
+            Some(iterator) => self.next(iterator)?,
+            None => several.next(),
+        } {
+            let candidate = self.keyed(value, key)?;
+            if best.map_or(Ok(true), |best| self.compare(wanted, candidate.key, best.key))? {
+                best = Some(candidate);
+            }
         }
-        let found = best.map(|(_, value)| value).or(default);
+        let found = best.map(|best| best.value).or(default);
         found.ok_or_else(|| Problem::Empty { function: name.into() }.into())
     }
 }

@@ -5,7 +5,7 @@ use super::iterate::range_length;
 
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Handle, Key, Object, View};
-use crate::value::{Category, Value};
+use crate::value::{Builtin, Category, Value};
 use num_bigint::BigInt;
 use num_traits::{FromPrimitive, ToPrimitive};
 use std::sync::Arc;
@@ -14,54 +14,65 @@ use std::sync::Arc;
 const STR_BYTES_MAX: usize = 65_536;
 
 impl Evaluator<'_> {
+    /// The built-in type of a value, if a program can name it. It is `object` for every instance.
+    #[inline]
+    pub(super) fn builtin_type(&self, value: Value) -> Option<Builtin> {
+        Some(match value {
+            Value::None => Builtin::NoneType,
+            Value::False | Value::True => Builtin::Bool,
+            Value::Int(_) => Builtin::Int,
+            Value::Float(_) => Builtin::Float,
+            Value::Builtin(builtin) => return builtin.is_type().then_some(Builtin::Type),
+            Value::Object(handle) => match self.heap.get(handle) {
+                Object::Big(_) => Builtin::Int,
+                Object::Str(_) => Builtin::Str,
+                Object::Tuple(_) => Builtin::Tuple,
+                Object::List(_) => Builtin::List,
+                Object::Dict(_) => Builtin::Dict,
+                Object::Set(set) if set.immutable => Builtin::Frozenset,
+                Object::Set(_) => Builtin::Set,
+                Object::Class(_) => Builtin::Type,
+                Object::Instance(_) | Object::Record("object", _) => Builtin::Object,
+                Object::Range(_) => Builtin::Range,
+                _ => return None,
+            },
+        })
+    }
+
     /// The name of a value's built-in type. It is `object` for every instance.
     pub(crate) fn type_name(&self, value: Value) -> &'static str {
-        let handle = match value {
-            Value::None => return "NoneType",
-            Value::Bool(_) => return "bool",
-            Value::Int(_) => return "int",
-            Value::Float(_) => return "float",
-            Value::Builtin(builtin) if builtin.is_type() => return "type",
-            Value::Builtin(builtin) if builtin.category() == Category::Constant => {
-                return builtin.name();
+        if let Some(kind) = self.builtin_type(value) {
+            return kind.name();
+        }
+        match (value, self.object(value)) {
+            (Value::Builtin(builtin), _) if builtin.category() == Category::Constant => {
+                builtin.name()
             }
-            Value::Builtin(_) => return "function",
-            Value::Object(handle) => handle,
-        };
-        match self.heap.get(handle) {
-            Object::Big(_) => "int",
-            Object::Str(_) => "str",
-            Object::Tuple(_) => "tuple",
-            Object::List(_) => "list",
-            Object::Dict(_) => "dict",
-            Object::Set(set) if set.immutable => "frozenset",
-            Object::Set(_) => "set",
-            Object::Class(_) => "type",
-            Object::Instance(_) => "object",
-            Object::Super(..) => "super",
-            Object::Module(_) => "module",
-            Object::Range(_) => "range",
-            Object::View(View::Keys, _) => "dict_keys",
-            Object::View(View::Values, _) => "dict_values",
-            Object::View(View::Items, _) => "dict_items",
-            Object::Iterator(_) => "iterator",
-            Object::Record(kind, _) => kind,
-            Object::Function(..)
-            | Object::Method(..)
-            | Object::BoundMethod(..)
-            | Object::Frame(..)
-            | Object::Free => "function",
+            (_, Some(Object::Super(..))) => "super",
+            (_, Some(Object::Module(_))) => "module",
+            (_, Some(Object::View(View::Keys, _))) => "dict_keys",
+            (_, Some(Object::View(View::Values, _))) => "dict_values",
+            (_, Some(Object::View(View::Items, _))) => "dict_items",
+            (_, Some(Object::Iterator(_))) => "iterator",
+            (_, Some(Object::Record(kind, _))) => kind,
+            _ => "function",
         }
     }
 
     /// Whether a condition with this value holds.
     #[inline]
     pub(crate) fn truth(&mut self, value: Value) -> Result<bool> {
+        match value {
+            Value::True => Ok(true),
+            Value::False | Value::None => Ok(false),
+            _ => self.other_truth(value),
+        }
+    }
+
+    fn other_truth(&mut self, value: Value) -> Result<bool> {
         Ok(match value {
-            Value::None => false,
-            Value::Bool(truth) => truth,
             Value::Int(int) => int != 0,
-            Value::Float(number) => number != 0.0,
+            Value::Float(number) => number.get() != 0.0,
             _ if self.instance(value).is_some() => return self.instance_truth(value),
             _ => self.length(value) != Some(0),
         })
@@ -69,7 +80,7 @@ impl Evaluator<'_> {
 
     fn instance_truth(&mut self, value: Value) -> Result<bool> {
         match self.call_special(value, "__bool__", &[])? {
-            Some(Value::Bool(truth)) => Ok(truth),
+            Some(truth) if truth.is_bool() => Ok(truth == Value::True),
             Some(other) => self.type_error("__bool__", other),
             None if self.special(value, "__len__").is_some() => Ok(self.len(value)? > 0),
             None => Ok(self.plain(value) == value || self.truth(self.plain(value))?),
@@ -102,12 +113,19 @@ impl Evaluator<'_> {
     }
 
     /// The key under which a dictionary or a set has a value, or would add it.
+    #[inline]
     pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
         let key = self.key(value)?;
-        let needs_eq = key.needs_eq();
-        if !needs_eq && !self.dict(dict).has_buckets() {
-            return Ok(key);
+        if key.needs_eq() || self.dict(dict).has_buckets() {
+            return self.key_by_eq(dict, key, value);
         }
+        Ok(key)
+    }
+
+    /// The key in `dict` whose value equals `value`, or else a new one. `key` was made from `value`.
+    #[inline(never)]
+    fn key_by_eq(&mut self, dict: Handle, key: Key, value: Value) -> Result<Key> {
+        let needs_eq = key.needs_eq();
         let hash = key.hash();
         let mut bucket = self.dict(dict).bucket(hash);
         // An instance may equal a built-in value by its `__eq__`.
@@ -143,42 +161,47 @@ impl Evaluator<'_> {
     }
 
     /// The key of a hashable value.
+    #[inline]
     pub(super) fn key(&mut self, value: Value) -> Result<Key> {
         self.spend(1)?;
-        let handle = match value {
-            Value::None => return Ok(Key::None),
-            Value::Bool(_) | Value::Int(_) => {
-                return Ok(Key::Int(value.as_int().unwrap_or_default()));
-            }
-            Value::Float(number) if number.is_nan() => return Err(unsupported("{nan}").into()),
-            Value::Float(number) => return Ok(float_key(number)),
-            Value::Builtin(builtin) => return Ok(builtin.into()),
-            Value::Object(handle) => handle,
-        };
-        match self.heap.get(handle) {
-            Object::Str(text) => {
+        match (value, self.object(value)) {
+            (Value::Int(int), _) => Ok(Key::Int(int)),
+            (_, Some(Object::Str(text))) => {
                 let text = text.clone();
                 self.spend(text.len() / 64)?;
                 Ok(Key::Str(text))
             }
+            _ => self.other_key(value),
+        }
+    }
+
+    #[inline(never)]
+    fn other_key(&mut self, value: Value) -> Result<Key> {
+        let handle = match value {
+            Value::None => return Ok(Key::None),
+            Value::False | Value::True | Value::Int(_) => {
+                return Ok(Key::Int(value.as_int().unwrap_or_default()));
+            }
+            Value::Float(number) if number.get().is_nan() => {
+                return Err(unsupported("{nan}").into());
+            }
+            Value::Float(number) => return Ok(float_key(number.get())),
+            Value::Builtin(builtin) => return Ok(builtin.into()),
+            Value::Object(handle) => handle,
+        };
+        match self.heap.get(handle) {
             Object::Big(int) => {
                 let int = int.clone();
                 self.spend(int.bits() as usize / 128)?;
-                Ok(Key::Big(int))
+                Ok(Key::Big(int.into()))
             }
-            Object::Tuple(items) => {
-                let items = items.clone();
-                self.nested(|inner| items.iter().map(|&item| inner.key(item)).collect())
-                    .map(Key::Tuple)
-            }
+            Object::Tuple(_) => Ok(Key::Tuple(self.keys_of_items(handle)?.into())),
             Object::Set(set) if set.immutable => {
                 let items = self.items(value)?;
-                let keys: Result<Vec<_>> =
-                    self.nested(|inner| items.iter().map(|&item| inner.key(item)).collect());
-                keys.map(|mut keys| {
-                    keys.sort();
-                    Key::Set(keys)
-                })
+                let items = self.heap.add(Object::Tuple(items));
+                let mut keys = self.keys_of_items(items)?;
+                keys.sort();
+                Ok(Key::Set(keys.into()))
             }
             Object::Instance(_) => self.instance_key(handle),
             Object::Function(..) | Object::Record(..) | Object::Class(_) | Object::Iterator(_) => {
@@ -193,6 +216,18 @@ impl Evaluator<'_> {
             }
             _ => Err(Problem::NotAKey { found: self.class_name(value) }.into()),
         }
+    }
+
+    fn keys_of_items(&mut self, tuple: Handle) -> Result<Vec<Key>> {
+        let length = self.sequence(tuple).len();
+        // A deep tuple may be long at each level, so its steps are checked before its memory is taken.
+        self.spend(length / 16)?;
+        let mut keys = Vec::with_capacity(length);
+        for index in 0..length {
+            let item = self.sequence(tuple)[index];
+            keys.push(self.nested(|inner| inner.key(item))?);
+        }
+        Ok(keys)
     }
 
     /// A new text, unless it is too long.
@@ -221,7 +256,7 @@ fn float_key(number: f64) -> Key {
         return Key::Float(number.to_bits());
     }
     match BigInt::from_f64(number) {
-        Some(big) => big.to_i64().map_or(Key::Big(big), Key::Int),
+        Some(big) => big.to_i64().map_or_else(|| Key::Big(big.into()), Key::Int),
         _ => Key::Float(number.to_bits()),
     }
 }

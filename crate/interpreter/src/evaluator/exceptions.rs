@@ -28,7 +28,7 @@ impl Evaluator<'_> {
             };
         };
         if self.class(exception).is_some() {
-            exception = self.call(exception, Vec::new(), Vec::new())?;
+            exception = self.call(exception, &[], &[])?;
         }
         if !self.is_instance(exception, library::builtin("BaseException"))? {
             return raise("TypeError", "exceptions must derive from BaseException");

@@ -1,8 +1,10 @@
 //! Evaluates expressions.
 
 use super::Evaluator;
+use super::collections::SliceEnds;
 use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
+    FunctionId, Storage,
 };
 use crate::error::{At, Problem, Result, raise};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
@@ -11,59 +13,86 @@ use crate::value::Value;
 use std::sync::Arc;
 
 impl Evaluator<'_> {
-    /// The value of an expression, whose variables are in `frame`.
+    /// The value of an expression, whose variables are in `frame` and on the stack of locals.
+    /// Constants and locals are half of all expressions, and need no call.
     #[inline]
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
-        match &expression.kind {
-            ExpressionKind::Value(value) => Ok(*value),
-            ExpressionKind::Constant(number) => {
-                Ok(Value::Object(Handle::new(self.module, *number)))
+        match expression.kind {
+            ExpressionKind::Value(value) => Ok(value),
+            ExpressionKind::Constant(number) => Ok(Value::Object(Handle::new(self.module, number))),
+            ExpressionKind::Name(_, Binding::Local(distance))
+                if let Some(value) = self.locals[self.locals.len() - distance as usize] =>
+            {
+                Ok(value)
             }
+            _ => self.dispatch(expression, frame),
+        }
+    }
+
+    /// Calls the function for the kind of an expression. Each of them is out of line, so that a
+    /// simple expression does not pay for the registers and the stack frame of a complex one.
+    #[inline(never)]
+    fn dispatch(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
+        match &expression.kind {
             ExpressionKind::Name(name, binding) => {
                 self.load(name, *binding, frame).at(expression.location)
             }
-            // It has its own function, because the frame of `compound` is large.
-            ExpressionKind::Attribute(of, name) => {
-                self.eval_attribute(of, name, frame).at(expression.location)
+            ExpressionKind::Attribute(of, name) => self.counted(expression, move |inner| {
+                let of = inner.eval(of, frame)?;
+                inner.cached_attribute(of, name, &expression.cache)
+            }),
+            ExpressionKind::Subscript(two) => self.counted(expression, move |inner| {
+                let of = inner.eval(&two[0], frame)?;
+                let index = inner.eval(&two[1], frame)?;
+                inner.get_item(of, index)
+            }),
+            ExpressionKind::Binary(operator, two) => self.counted(expression, move |inner| {
+                let left = inner.eval(&two[0], frame)?;
+                let right = inner.eval(&two[1], frame)?;
+                inner.binary(*operator, left, right)
+            }),
+            ExpressionKind::Compare(operands, signs) => self.counted(expression, move |inner| {
+                inner.chain(operands, signs, frame).map(Value::from)
+            }),
+            ExpressionKind::Call(call) => {
+                self.counted(expression, move |inner| inner.eval_call(call, frame))
             }
-            kind => self.eval_compound(kind, frame).at(expression.location),
+            kind => self.counted(expression, move |inner| inner.compound(kind, frame)),
         }
     }
 
-    #[inline(never)]
-    fn eval_attribute(&mut self, of: &Expression, name: &Arc<str>, frame: Handle) -> Result<Value> {
-        self.spend(1)?;
-        self.nested(|inner| inner.eval(of, frame).and_then(|of| inner.attribute(of, name)))
+    /// Runs `evaluate` as one step and one level of nesting. Its errors are at `expression`.
+    #[inline]
+    fn counted(
+        &mut self,
+        expression: &Expression,
+        evaluate: impl FnOnce(&mut Self) -> Result<Value>,
+    ) -> Result<Value> {
+        self.spend(1).at(expression.location)?;
+        self.nested(evaluate).at(expression.location)
     }
 
-    #[inline(never)]
-    fn eval_compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
-        self.spend(1)?;
-        self.nested(|inner| inner.compound(kind, frame))
-    }
-
-    fn load(&self, name: &Arc<str>, binding: Binding, frame: Handle) -> Result<Value> {
-        let (frame, slot) = match binding {
-            Binding::Variable(levels, slot) => (self.frame(frame, levels), slot as usize),
-            Binding::Builtin(builtin) => return Ok(Value::Builtin(builtin)),
-            Binding::Library(slot) => return Ok(Module::BUILTINS.value(slot as usize)),
+    #[inline]
+    fn load(&self, name: &str, binding: Binding, frame: Handle) -> Result<Value> {
+        match binding {
+            Binding::Variable(levels, slot) => {
+                let frame = self.frame(frame, levels);
+                match self.heap.get(frame) {
+                    Object::Frame(slots, _) if let Some(value) = slots[slot as usize] => Ok(value),
+                    _ => unbound(name, frame == self.globals),
+                }
+            }
+            Binding::Builtin(builtin) => Ok(Value::Builtin(builtin)),
+            Binding::Library(slot) => Ok(Module::BUILTINS.value(slot as usize)),
+            // `eval` has read it if it has a value.
+            Binding::Local(_) => unbound(name, false),
             Binding::Unresolved => unreachable!("the resolver has run"),
-        };
-        match self.heap.get(frame) {
-            Object::Frame(slots, _) if let Some(value) = slots[slot] => Ok(value),
-            _ if frame == self.globals => {
-                raise("NameError", &format!("name '{name}' is not defined"))
-            }
-            _ => Err(Problem::NoValue { name: name.to_string() }.into()),
         }
     }
 
+    #[inline(never)]
     fn compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
         Ok(match kind {
-            ExpressionKind::Value(_)
-            | ExpressionKind::Constant(_)
-            | ExpressionKind::Name(..)
-            | ExpressionKind::Attribute(..) => unreachable!("`eval` evaluates these"),
             ExpressionKind::Tuple(parts) => {
                 let parts = self.eval_all(parts, frame)?;
                 self.add(Object::Tuple(parts))
@@ -73,20 +102,17 @@ impl Evaluator<'_> {
                 self.add(Object::List(parts))
             }
             ExpressionKind::Set(parts) => {
-                self.eval_all(parts, frame).and_then(|parts| self.new_set(parts))?
+                let parts = self.eval_all(parts, frame)?;
+                self.new_set(parts)?
             }
             ExpressionKind::Dict(parts) => self.dict_display(parts, frame)?,
-            ExpressionKind::Starred(_) => {
-                unreachable!("the resolver allows a star only among items")
-            }
-            ExpressionKind::Yield { .. } => unreachable!("the resolver allows only the statement"),
             ExpressionKind::Walrus(two) => {
                 let value = self.eval(&two[1], frame)?;
                 self.assign(&two[0], value, frame)?;
                 value
             }
             ExpressionKind::Format(pieces) => self.formatted(pieces, frame)?,
-            ExpressionKind::Not(one) => Value::Bool(!self.test(one, frame)?),
+            ExpressionKind::Not(one) => Value::from(!self.test(one, frame)?),
             ExpressionKind::Negative(one)
             | ExpressionKind::Positive(one)
             | ExpressionKind::Invert(one) => {
@@ -102,33 +128,40 @@ impl Evaluator<'_> {
                 if self.truth(left)? { left } else { self.eval(&two[1], frame)? }
             }
             ExpressionKind::If(three) => {
-                let way = if self.test(&three[0], frame)? { 1 } else { 2 };
-                self.eval(&three[way], frame)?
-            }
-            ExpressionKind::Binary(operator, two) => {
-                let (left, right) = (self.eval(&two[0], frame)?, self.eval(&two[1], frame)?);
-                self.binary(*operator, left, right)?
-            }
-            ExpressionKind::Compare(operands, signs) => {
-                Value::Bool(self.chain(operands, signs, frame)?)
-            }
-            ExpressionKind::Subscript(two) => {
-                let (of, index) = (self.eval(&two[0], frame)?, self.eval(&two[1], frame)?);
-                self.get_item(of, index)?
+                let [condition, if_true, if_false] = &**three;
+                let chosen = if self.test(condition, frame)? { if_true } else { if_false };
+                self.eval(chosen, frame)?
             }
             ExpressionKind::Slice(four) => {
-                let parts = self.eval_all(&four[..], frame)?;
-                self.slice(parts[0], &parts[1..])?
+                let (of, ends) = self.eval_slice_parts(four, frame)?;
+                self.slice(of, ends)?
             }
-            ExpressionKind::Call(call) => self.eval_call(call, frame)?,
-            ExpressionKind::Comprehension(comprehension) => {
-                self.comprehension(comprehension, frame)?
-            }
+            ExpressionKind::Comprehension(code) => self.comprehension(code, frame)?,
             ExpressionKind::Lambda(number) => self.function(*number, frame)?,
+            ExpressionKind::Starred(_) => {
+                unreachable!("the resolver allows a star only among items")
+            }
+            ExpressionKind::Yield { .. } => unreachable!("the resolver allows only the statement"),
+            _ => unreachable!("`eval` and `dispatch` evaluate the others"),
         })
     }
 
+    /// The sequence and the ends of `sequence[start:stop:step]`.
+    pub(super) fn eval_slice_parts(
+        &mut self,
+        parts: &[Expression; 4],
+        frame: Handle,
+    ) -> Result<(Value, SliceEnds)> {
+        let sequence = self.eval(&parts[0], frame)?;
+        let mut ends = [Value::None; 3];
+        for (end, part) in ends.iter_mut().zip(&parts[1..]) {
+            *end = self.eval(part, frame)?;
+        }
+        Ok((sequence, ends))
+    }
+
     /// A chain such as `0 < x < 5`, which ends at the first part that is false.
+    #[inline]
     fn chain(
         &mut self,
         operands: &[Expression],
@@ -160,6 +193,7 @@ impl Evaluator<'_> {
         Ok(values)
     }
 
+    #[inline(never)]
     fn dict_display(&mut self, parts: &[Expression], frame: Handle) -> Result<Value> {
         let dict = self.heap.add(Object::Dict(Dict::default()));
         for pair in parts.chunks(2) {
@@ -169,7 +203,8 @@ impl Evaluator<'_> {
                     self.insert(dict, key, value)?;
                 }
             } else {
-                let (key, value) = (self.eval(&pair[0], frame)?, self.eval(&pair[1], frame)?);
+                let key = self.eval(&pair[0], frame)?;
+                let value = self.eval(&pair[1], frame)?;
                 self.insert(dict, key, value).at(pair[0].location)?;
             }
         }
@@ -177,11 +212,19 @@ impl Evaluator<'_> {
     }
 
     /// The object that a value refers to.
+    #[inline]
     pub(crate) fn object(&self, value: Value) -> Option<&Object> {
         if let Value::Object(handle) = value { Some(self.heap.get(handle)) } else { None }
     }
 
+    /// The items of a value that is a tuple.
+    #[inline]
+    pub(super) fn tuple(&self, value: Value) -> Option<&[Value]> {
+        if let Object::Tuple(items) = self.object(value)? { Some(items) } else { None }
+    }
+
     /// Puts an object into the heap.
+    #[inline]
     pub(super) fn add(&mut self, object: Object) -> Value {
         Value::Object(self.heap.add(object))
     }
@@ -202,6 +245,7 @@ impl Evaluator<'_> {
         Ok(Value::Object(dict))
     }
 
+    #[inline(never)]
     fn formatted(&mut self, pieces: &[FormatPart], frame: Handle) -> Result<Value> {
         let mut text = String::new();
         for piece in pieces {
@@ -211,7 +255,7 @@ impl Evaluator<'_> {
                     let location = value.location;
                     let mut value = self.eval(value, frame)?;
                     if let Some(conversion) = conversion {
-                        value = self.builtin(*conversion, &[value], &Vec::new()).at(location)?;
+                        value = self.builtin(*conversion, &[value], &[]).at(location)?;
                     }
                     let format =
                         format.as_ref().map(|format| self.eval(format, frame)).transpose()?;
@@ -225,18 +269,35 @@ impl Evaluator<'_> {
     }
 
     /// The first source is evaluated at once. A generator evaluates the rest when it is used.
+    #[inline(never)]
     fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Result<Value> {
-        let first = &code.clauses[0].source;
-        let source = self.eval(first, outer)?;
-        let mut open = vec![self.iterator(source).at(first.location)?];
+        let open = vec![self.eval_iterator(&code.clauses[0].source, outer)?];
+        if code.storage == Storage::Stack {
+            let base = self.locals.len();
+            self.spend(code.slots / 8)?;
+            self.locals.resize(base + code.slots, None);
+            let result = self.collect_elements(code, outer, open);
+            self.locals.truncate(base);
+            return result;
+        }
         let frame = self.heap.add(Object::Frame(vec![None; code.slots], Some(outer)));
+        if code.kind == ComprehensionKind::Generator {
+            return Ok(self.add(Object::Iterator(Iter::Generator(code.clone(), frame, open))));
+        }
+        self.collect_elements(code, frame, open)
+    }
+
+    /// Runs a comprehension to its end, and returns its list, set or dictionary.
+    fn collect_elements(
+        &mut self,
+        code: &Comprehension,
+        frame: Handle,
+        mut open: Vec<Handle>,
+    ) -> Result<Value> {
         let result = self.heap.add(match code.kind {
-            ComprehensionKind::List => Object::List(Vec::new()),
             ComprehensionKind::Set => Object::Set(Dict::default()),
             ComprehensionKind::Dict => Object::Dict(Dict::default()),
-            ComprehensionKind::Generator => {
-                return Ok(self.add(Object::Iterator(Iter::Generator(code.clone(), frame, open))));
-            }
+            ComprehensionKind::List | ComprehensionKind::Generator => Object::List(Vec::new()),
         });
         while let Some(element) = self.next_element(code, frame, &mut open)? {
             if code.kind == ComprehensionKind::List {
@@ -272,33 +333,50 @@ impl Evaluator<'_> {
             let Some(inner) = code.clauses.get(open.len()) else {
                 return self.eval(&code.elements[0], frame).map(Some);
             };
-            let source = self.eval(&inner.source, frame)?;
-            open.push(self.iterator(source).at(inner.source.location)?);
+            open.push(self.eval_iterator(&inner.source, frame)?);
         }
         Ok(None)
     }
 
     /// The function of a definition, with its defaults.
     pub(super) fn function(&mut self, number: usize, frame: Handle) -> Result<Value> {
-        let program = self.code(self.module);
+        let id = FunctionId { module: self.module, number };
         let mut defaults = Vec::new();
-        for parameter in &program.functions[number].parameters {
+        for parameter in &self.function_code(id).parameters {
             let default = parameter.default.as_ref();
             defaults.push(default.map(|default| self.eval(default, frame)).transpose()?);
         }
-        Ok(self.add(Object::Function((self.module, number), frame, defaults, Attributes::new())))
+        Ok(self.add(Object::Function(id, frame, defaults, Attributes::new())))
     }
 
     /// An error about an argument of a function.
+    #[cold]
     pub(super) fn type_error<T>(&self, function: &str, value: Value) -> Result<T> {
         Err(Problem::Type { function: function.into(), found: self.class_name(value) }.into())
     }
 
     /// Refuses more arguments than a function takes.
+    #[inline]
     pub(super) fn check_arity(function: &str, args: &[Value], most: usize) -> Result<()> {
         if args.len() <= most {
             return Ok(());
         }
-        Err(Problem::ManyArguments { function: function.into(), most }.into())
+        many_arguments(function, most)
     }
+}
+
+#[cold]
+#[inline(never)]
+pub(super) fn many_arguments(function: &str, most: usize) -> Result<()> {
+    Err(Problem::ManyArguments { function: function.into(), most }.into())
+}
+
+/// The error for a variable without a value.
+#[cold]
+#[inline(never)]
+fn unbound(name: &str, is_global: bool) -> Result<Value> {
+    if is_global {
+        return raise("NameError", &format!("name '{name}' is not defined"));
+    }
+    Err(Problem::NoValue { name: name.into() }.into())
 }

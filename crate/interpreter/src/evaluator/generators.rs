@@ -4,10 +4,12 @@
 //! open block notes where it was. The next call follows this path back in.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Except, Expression, ExpressionKind, Statement, StatementKind, Try, Yield};
+use crate::ast::{
+    Except, Expression, ExpressionKind, FunctionId, Statement, StatementKind, Try, Yield,
+};
 use crate::error::{At, Error, Problem, Result, raise, unsupported};
 use crate::heap::{Handle, Iter, Object};
-use crate::library::{self, Module};
+use crate::library;
 use crate::value::Value;
 use std::ops::ControlFlow::{self, Break, Continue};
 
@@ -15,7 +17,7 @@ use std::ops::ControlFlow::{self, Break, Continue};
 type Step = ControlFlow<Value, Value>;
 
 /// In a path, it stands for the `else` block of a loop.
-const LOOP_ELSE: Value = Value::Bool(false);
+const LOOP_ELSE: Value = Value::False;
 
 /// Where a `try` has paused after its body. Its note is a tuple of this number and a value.
 mod part {
@@ -55,7 +57,8 @@ fn index_of(value: Value) -> usize {
 impl Evaluator<'_> {
     /// The result of a call of a generator function.
     pub(super) fn new_generator(&mut self, number: usize, frame: Handle) -> Value {
-        let generator = Iter::Function((self.module, number), frame, Vec::new());
+        let generator =
+            Iter::Function(FunctionId { module: self.module, number }, frame, Vec::new());
         self.add(Object::Iterator(generator))
     }
 
@@ -72,9 +75,7 @@ impl Evaluator<'_> {
     }
 
     fn send(&mut self, iterator: Handle, sent: Sent) -> Result<Step> {
-        let Object::Iterator(state) = self.heap.get_mut(iterator) else {
-            unreachable!("only an iterator has a next value")
-        };
+        let state = self.iterator_mut(iterator);
         if let Iter::Delegated(_) = state {
             return Err(unsupported("next").into());
         }
@@ -84,13 +85,9 @@ impl Evaluator<'_> {
         }
         if let Iter::Instance(of) = *state {
             let (Ok(value) | Err(value)) = sent;
-            let step = self.call_library("_delegate", &[of, value, Value::Bool(sent.is_err())])?;
+            let step = self.call_library("_delegate", &[of, value, Value::from(sent.is_err())])?;
             let step = self.items(step)?;
-            return Ok(if step[0] == Value::Bool(true) {
-                Break(step[1])
-            } else {
-                Continue(step[1])
-            });
+            return Ok(if step[0] == Value::True { Break(step[1]) } else { Continue(step[1]) });
         }
         let Iter::Function(function, frame, ref mut path) = *state else {
             sent.or_else(|exception| self.raise_exception(exception))?;
@@ -102,22 +99,22 @@ impl Evaluator<'_> {
         let mut path = std::mem::take(path);
         *state = Iter::Running;
         let step = self.nested(|inner| inner.resume(function, frame, &mut path, sent));
-        *self.heap.get_mut(iterator) = Object::Iterator(match step {
+        *self.iterator_mut(iterator) = match step {
             Ok(Continue(_)) => Iter::Function(function, frame, path),
             _ => Iter::Exhausted,
-        });
+        };
         step
     }
 
     /// Runs a generator up to its next `yield`, or to its end.
     pub(super) fn resume(
         &mut self,
-        (module, number): (Module, usize),
+        id: FunctionId,
         frame: Handle,
         path: &mut Vec<Value>,
         sent: Sent,
     ) -> Result<Step> {
-        let function = &self.code(module).functions[number];
+        let function = self.function_code(id);
         let StatementKind::Generator(_, body) = &function.body[0].kind else {
             unreachable!("this statement made the generator")
         };
@@ -126,7 +123,7 @@ impl Evaluator<'_> {
         let mut at =
             Resumption { frame, path, sent, paused: false, has_cleanup: false, cleanup_line: None };
         let mut flow =
-            self.in_module(module, |inner| inner.resume_block(Value::None, body, &mut at));
+            self.in_module(id.module, |inner| inner.resume_block(Value::None, body, &mut at));
         if let (Some(line), Some(note)) = (at.cleanup_line, at.path.last_mut()) {
             *note = Value::Int(line.into());
             self.heap.has_cleanup = true;
@@ -200,7 +197,7 @@ impl Evaluator<'_> {
             }
             While(condition, body, orelse) => {
                 self.resume_loop(Value::None, [body, orelse], at, |inner| {
-                    Ok(inner.test(condition, frame)? && inner.spend(1).map(|()| true)?)
+                    inner.advance_while(condition, frame)
                 })
             }
             For(target, source, body, orelse) => {
@@ -209,8 +206,7 @@ impl Evaluator<'_> {
                     _ => self.eval(source, frame).and_then(|items| self.iterator(items))?,
                 };
                 self.resume_loop(Value::Object(items), [body, orelse], at, |inner| {
-                    let item = inner.next(items)?;
-                    item.map_or(Ok(false), |item| inner.assign(target, item, frame).map(|()| true))
+                    inner.advance_for(target, items, frame)
                 })
             }
             Try(statement) => self.resume_try(statement, note, at),

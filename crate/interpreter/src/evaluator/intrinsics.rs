@@ -30,7 +30,7 @@ impl Evaluator<'_> {
                 .mutable_handle(value)
                 .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
             (Builtin::Libm, &[name, Value::Float(x)]) => {
-                Ok(Value::Float(libm_function(&self.str(name)?)(x)))
+                Ok(Value::from(libm_function(&self.str(name)?)(x.get())))
             }
             (Builtin::New, &[class, ref plain @ ..]) => {
                 self.new_instance(class, plain.first().copied())
@@ -92,10 +92,10 @@ impl Evaluator<'_> {
 
     /// The class that the first annotation of a function names, for `singledispatch`.
     fn annotated_class(&self, function: Value) -> Result<Value> {
-        let Some(&Object::Function((module, number), ..)) = self.object(function) else {
+        let Some(&Object::Function(id, ..)) = self.object(function) else {
             return self.type_error("register", function);
         };
-        let parameters = &self.code(module).functions[number].parameters;
+        let parameters = &self.function_code(id).parameters;
         let name = parameters.iter().find_map(|one| one.annotation.as_deref()).unwrap_or_default();
         self.find_class(name).map_err(|_| unsupported("register").into())
     }

@@ -15,7 +15,10 @@ impl Evaluator<'_> {
         let Value::Object(handle) = of else { return self.type_error("for", of) };
         let iterator = match self.heap.get(handle) {
             Object::Iterator(_) => return Ok(handle),
-            Object::List(_) | Object::Tuple(_) | Object::Range(_) => Iter::Sequence(handle, 0),
+            Object::List(_) | Object::Tuple(_) => Iter::Sequence(handle, 0),
+            &Object::Range(range @ [next, _, step]) => {
+                Iter::Range { next, step, left: range_length(range) }
+            }
             Object::Str(text) => {
                 let text = text.clone();
                 let chars = self.chars(&text)?;
@@ -24,7 +27,8 @@ impl Evaluator<'_> {
             Object::Dict(_) => self.entries(View::Keys, handle, false),
             &Object::View(view, of) => self.entries(view, of, false),
             Object::Set(set) => {
-                let (version, mut elements) = (set.version(), set.elements(set.len()));
+                let version = set.version();
+                let mut elements = set.elements(set.len());
                 self.spend(elements.len() / 16)?;
                 elements.reverse();
                 Iter::Set(handle, version, elements)
@@ -65,7 +69,7 @@ impl Evaluator<'_> {
         })
     }
 
-    fn entries(&mut self, view: View, of: Handle, reversed: bool) -> Iter {
+    fn entries(&self, view: View, of: Handle, reversed: bool) -> Iter {
         let dict = self.dict(of);
         Iter::Dict { view, of, indices: dict.indices(), version: dict.version(), reversed }
     }
@@ -80,25 +84,53 @@ impl Evaluator<'_> {
     /// The next value, if there is one. It takes a step.
     pub(super) fn next(&mut self, iterator: Handle) -> Result<Option<Value>> {
         self.spend(1)?;
-        let Object::Iterator(state) = self.heap.get_mut(iterator) else {
-            unreachable!("only an iterator has a next value")
-        };
-        let mut state = std::mem::replace(state, Iter::Running);
-        let found = self.nested(|inner| inner.step(&mut state));
-        // An exception ends a generator, but no other iterator.
-        if matches!(
-            (&found, &state),
-            (Ok(None), _) | (Err(_), Iter::Generator(..) | Iter::Function(..))
-        ) {
-            state = Iter::Exhausted;
+        let state = self.iterator_mut(iterator);
+        match state {
+            Iter::Sequence(of, next) => {
+                let of = *of;
+                let index = std::mem::replace(next, *next + 1);
+                let item = self.sequence(of).get(index).copied();
+                if item.is_none() {
+                    *self.iterator_mut(iterator) = Iter::Exhausted;
+                }
+                Ok(item)
+            }
+            Iter::Range { left: 0, .. } | Iter::Exhausted => Ok(None),
+            Iter::Range { next, step, left } => {
+                *left -= 1;
+                Ok(Some(Value::Int(std::mem::replace(next, next.wrapping_add(*step)))))
+            }
+            _ => self.next_nested(iterator),
         }
-        *self.heap.get_mut(iterator) = Object::Iterator(state);
+    }
+
+    #[inline]
+    pub(super) fn iterator_mut(&mut self, iterator: Handle) -> &mut Iter {
+        match self.heap.get_mut(iterator) {
+            Object::Iterator(state) => state,
+            _ => unreachable!("only an iterator has a next value"),
+        }
+    }
+
+    /// The next value of an iterator that may run code. Its state is out of the heap meanwhile.
+    #[inline(never)]
+    fn next_nested(&mut self, iterator: Handle) -> Result<Option<Value>> {
+        let mut state = std::mem::replace(self.iterator_mut(iterator), Iter::Running);
+        let found = self.nested(|inner| inner.step(&mut state));
+        let has_ended = match found {
+            Ok(item) => item.is_none(),
+            // An exception ends a generator, but no other iterator.
+            Err(_) => matches!(state, Iter::Generator(..) | Iter::Function(..)),
+        };
+        *self.iterator_mut(iterator) = if has_ended { Iter::Exhausted } else { state };
         found
     }
 
     fn step(&mut self, state: &mut Iter) -> Result<Option<Value>> {
         match state {
-            Iter::Exhausted => Ok(None),
+            Iter::Sequence(..) | Iter::Range { .. } | Iter::Exhausted => {
+                unreachable!("`next` advances these")
+            }
             Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
             Iter::Delegated(_) => Err(unsupported("next").into()),
             Iter::Generator(code, frame, open) => {
@@ -115,17 +147,15 @@ impl Evaluator<'_> {
                 let item = self.call_special(*of, "__next__", &[]);
                 self.suppress("StopIteration", item).map(Option::flatten)
             }
-            Iter::Sequence(of, next) => {
-                *next += 1;
-                Ok(self.item(*of, *next - 1))
-            }
+
             Iter::Reversed(of, left) => {
                 let Some(next) = left.checked_sub(1) else { return Ok(None) };
                 *left = next;
                 Ok(self.item(*of, next))
             }
             Iter::Dict { view, of, indices, version, reversed } => {
-                let (dict, left) = (self.dict(*of), indices.len());
+                let dict = self.dict(*of);
+                let left = indices.len();
                 if dict.version() != *version {
                     return Err(Problem::Changed.into());
                 }
@@ -155,13 +185,13 @@ impl Evaluator<'_> {
             }
             Iter::Map(function, of) => {
                 let Some(item) = self.next(*of)? else { return Ok(None) };
-                self.call(*function, vec![item], Vec::new()).map(Some)
+                self.call(*function, &[item], &[]).map(Some)
             }
             Iter::Filter(function, of) => loop {
                 let Some(item) = self.next(*of)? else { return Ok(None) };
                 let accepted = match function {
                     Value::None => item,
-                    _ => self.call(*function, vec![item], Vec::new())?,
+                    _ => self.call(*function, &[item], &[])?,
                 };
                 if self.truth(accepted)? {
                     return Ok(Some(item));
@@ -200,11 +230,10 @@ impl Evaluator<'_> {
 }
 
 /// How many numbers a range has.
-pub(super) fn range_length([from, to, step]: [i64; 3]) -> u64 {
-    let (from, to, step) = (i128::from(from), i128::from(to), i128::from(step));
-    let count =
-        if step > 0 { (to - from + step - 1) / step } else { (from - to - step - 1) / -step };
-    count.max(0) as u64
+pub(super) fn range_length(range: [i64; 3]) -> u64 {
+    let [from, to, step] = range;
+    let is_empty = if step > 0 { from >= to } else { from <= to };
+    if is_empty { 0 } else { from.abs_diff(to).div_ceil(step.unsigned_abs()) }
 }
 
 /// The number of a range at an index.

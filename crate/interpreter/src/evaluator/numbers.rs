@@ -52,7 +52,7 @@ impl Evaluator<'_> {
     /// The number in a value. A bool is 0 or 1.
     pub(super) fn number(&self, value: Value) -> Option<Number> {
         match value {
-            Value::Float(number) => Some(Number::Float(number)),
+            Value::Float(number) => Some(Number::Float(number.get())),
             Value::Object(handle) => match self.heap.get(handle) {
                 Object::Big(big) => Some(Number::Big(big.clone())),
                 _ => None,
@@ -77,7 +77,7 @@ impl Evaluator<'_> {
     /// stands for a comparison with NaN.
     #[allow(clippy::option_option, reason = "two numbers may have no order")]
     pub(super) fn number_order(&self, left: Value, right: Value) -> Option<Option<Ordering>> {
-        if let (Value::Int(left), Value::Int(right)) = (left, right) {
+        if let (Some(left), Some(right)) = (left.as_int(), right.as_int()) {
             return Some(Some(left.cmp(&right)));
         }
         Some(match (self.number(left)?, self.number(right)?) {
@@ -90,6 +90,11 @@ impl Evaluator<'_> {
 
     /// `-value` and the like.
     pub(super) fn unary(&mut self, kind: &ExpressionKind, value: Value) -> Result<Value> {
+        if let (ExpressionKind::Negative(_), Value::Int(int)) = (kind, value)
+            && let Some(negative) = int.checked_neg()
+        {
+            return Ok(Value::Int(negative));
+        }
         let (sign, method) = match kind {
             ExpressionKind::Negative(_) => ("-", "__neg__"),
             ExpressionKind::Positive(_) => ("+", "__pos__"),
@@ -100,7 +105,7 @@ impl Evaluator<'_> {
         }
         let value = self.plain(value);
         match (sign, self.number(value)) {
-            ("-", Some(Number::Float(number))) => Ok(Value::Float(-number)),
+            ("-", Some(Number::Float(number))) => Ok(Value::from(-number)),
             ("+", Some(Number::Float(_))) => Ok(value),
             ("~", Some(Number::Float(_))) | (_, None) => self.type_error(sign, value),
             (_, Some(number)) => {
@@ -121,21 +126,16 @@ impl Evaluator<'_> {
         left: Number,
         right: Number,
     ) -> Result<Option<Value>> {
-        if let (Number::Int(left), Number::Int(right)) = (&left, &right)
-            && let Some(result) = small(operator, *left, *right)
-        {
-            return Ok(Some(Value::Int(result)));
-        }
         let has_float = matches!((&left, &right), (Number::Float(_), _) | (_, Number::Float(_)));
         if operator == Operator::Divide && !has_float && !(left.is_exact() && right.is_exact()) {
-            return quotient(left, right).map(|number| Some(Value::Float(number)));
+            return quotient(left, right).map(|number| Some(Value::from(number)));
         }
         if has_float
             || operator == Operator::Divide
             || (operator == Operator::Power && right.float()? < 0.0)
         {
             let (left, right) = (left.float()?, right.float()?);
-            return Ok(floats(operator, left, right)?.map(Value::Float));
+            return Ok(floats(operator, left, right)?.map(Value::from));
         }
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
         self.spend((left.bits() + right.bits()) as usize / 128)?;
@@ -190,7 +190,8 @@ fn mixed_order(int: &BigInt, number: f64) -> Option<Ordering> {
 }
 
 /// The result for numbers of 64 bits; `None` if it needs more bits, and for a division by 0.
-fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
+#[inline]
+pub(super) fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
     match operator {
         Operator::Add => left.checked_add(right),
         Operator::Subtract => left.checked_sub(right),

@@ -1,5 +1,6 @@
 //! Operators with two operands.
 
+use super::numbers::small;
 use super::{Evaluator, count};
 use crate::ast::Operator;
 use crate::error::{Problem, Result};
@@ -8,23 +9,36 @@ use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
 impl Evaluator<'_> {
+    /// `left + right` and the like.
+    #[inline]
     pub(super) fn binary(
         &mut self,
         operator: Operator,
         left: Value,
         right: Value,
     ) -> Result<Value> {
-        if let (Some(one), Some(other)) = (self.number(left), self.number(right)) {
-            let truths = matches!((left, right), (Value::Bool(_), Value::Bool(_)));
-            let logical = matches!(operator, Operator::And | Operator::Or | Operator::Xor);
+        if let (Value::Int(left), Value::Int(right)) = (left, right)
+            && let Some(result) = small(operator, left, right)
+        {
+            return Ok(Value::Int(result));
+        }
+        self.general_binary(operator, left, right)
+    }
 
-            let Some(result) = self.arithmetic(operator, one, other)? else {
-                return self.operand_error(operator, left, right);
-            };
-            return Ok(match result {
-                Value::Int(truth) if truths && logical => Value::Bool(truth != 0),
-                _ => result,
-            });
+    #[inline(never)]
+    fn general_binary(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
+        if let (Some(one), Some(other)) = (left.as_int(), right.as_int())
+            && let Some(result) = small(operator, one, other)
+        {
+            let is_logical = matches!(operator, Operator::And | Operator::Or | Operator::Xor);
+            let stays_bool = is_logical && left.is_bool() && right.is_bool();
+            return Ok(if stays_bool { Value::from(result != 0) } else { Value::Int(result) });
+        }
+        if let Some(one) = self.number(left)
+            && let Some(other) = self.number(right)
+        {
+            let result = self.arithmetic(operator, one, other)?;
+            return result.map_or_else(|| self.operand_error(operator, left, right), Ok);
         }
         match operator {
             Operator::Modulo if self.type_name(left) == "str" => {
@@ -60,6 +74,9 @@ impl Evaluator<'_> {
 
     /// `old += value` and the like change a list, a set or a dictionary in place, as Python does.
     pub(super) fn in_place(&mut self, operator: Operator, old: Value, new: Value) -> Result<Value> {
+        if old.as_handle().is_none() {
+            return self.binary(operator, old, new);
+        }
         if self.instance(old).is_some() {
             match self.call_special(old, &format!("__i{}__", spelling(operator).1), &[new])? {
                 None | Some(Value::Builtin(Builtin::NotImplemented)) => {}
@@ -96,19 +113,20 @@ impl Evaluator<'_> {
     }
 
     fn concat(&mut self, left: Value, right: Value) -> Result<Value> {
-        if let (Some(one), Some(other)) = (self.as_str(left), self.as_str(right)) {
-            return self.new_str([&*one, &*other].concat());
-        }
-        let (Value::Object(one), Value::Object(other)) = (left, right) else {
-            return self.operand_error(Operator::Add, left, right);
-        };
-        let (concat, list) = match (self.heap.get(one), self.heap.get(other)) {
-            (Object::List(one), Object::List(other)) => ([&one[..], other].concat(), true),
-            (Object::Tuple(one), Object::Tuple(other)) => ([&one[..], other].concat(), false),
+        let (length, object) = match (self.object(left), self.object(right)) {
+            (Some(Object::Str(one)), Some(Object::Str(other))) => {
+                return self.new_str([&**one, other].concat());
+            }
+            (Some(Object::List(one)), Some(Object::List(other))) => {
+                (one.len() + other.len(), Object::List([&one[..], other].concat()))
+            }
+            (Some(Object::Tuple(one)), Some(Object::Tuple(other))) => {
+                (one.len() + other.len(), Object::Tuple([&one[..], other].concat()))
+            }
             _ => return self.operand_error(Operator::Add, left, right),
         };
-        self.spend(concat.len())?;
-        Ok(self.add(if list { Object::List(concat) } else { Object::Tuple(concat) }))
+        self.spend(length)?;
+        Ok(self.add(object))
     }
 
     /// A string, a list or a tuple several times.
@@ -156,7 +174,7 @@ impl Evaluator<'_> {
         let set = self.heap.add(Object::Set(Dict::default()));
         self.change_set(set, Operator::Or, left)?;
         self.change_set(set, operator, right)?;
-        self.dict(set).immutable = kinds.0 == "frozenset" && !has_view;
+        self.dict_mut(set).immutable = kinds.0 == "frozenset" && !has_view;
         Ok(Value::Object(set))
     }
 }

@@ -46,7 +46,7 @@ impl Evaluator<'_> {
         self.nested(|inner| match pattern {
             Pattern::Wildcard => Ok(true),
             Pattern::Value(Expression {
-                kind: ExpressionKind::Value(one @ (Value::None | Value::Bool(_))),
+                kind: ExpressionKind::Value(one @ (Value::None | Value::False | Value::True)),
                 ..
             }) => Ok(subject == *one),
             Pattern::Value(value) => {
@@ -117,9 +117,8 @@ impl Evaluator<'_> {
         let remaining = self.copy(dict)?;
         for (key, pattern) in entries {
             let key = self.eval(key, attempt.frame)?;
-            let key = self.key_in(remaining, key)?;
-            match self.dict(remaining).remove(&key) {
-                Some((_, value)) if self.matches(pattern, value, attempt)? => {}
+            match self.remove(remaining, key)? {
+                Some(value) if self.matches(pattern, value, attempt)? => {}
                 _ => return Ok(false),
             }
         }

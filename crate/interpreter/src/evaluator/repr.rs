@@ -196,9 +196,10 @@ impl Evaluator<'_> {
     fn atom_repr(&self, value: Value, out: &Writer) -> Result<String> {
         Ok(match (value, self.object(value)) {
             (Value::None, _) => "None".into(),
-            (Value::Bool(truth), _) => if truth { "True" } else { "False" }.into(),
+            (Value::False, _) => "False".into(),
+            (Value::True, _) => "True".into(),
             (Value::Int(int), _) => int.to_string(),
-            (Value::Float(number), _) => float_repr(number),
+            (Value::Float(number), _) => float_repr(number.get()),
             (Value::Builtin(builtin), _)
                 if out.is_preview || builtin.category() == Category::Constant =>
             {

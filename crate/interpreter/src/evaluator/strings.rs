@@ -1,20 +1,12 @@
 //! Methods of strings.
 
-use super::calls::Keywords;
 use super::{Evaluator, count};
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
 
 impl Evaluator<'_> {
-    pub(super) fn str_method(
-        &mut self,
-        text: &str,
-        name: &str,
-        args: &[Value],
-        keywords: &Keywords,
-    ) -> Result<Value> {
-        Self::no_keywords(name, keywords)?;
+    pub(super) fn str_method(&mut self, text: &str, name: &str, args: &[Value]) -> Result<Value> {
         self.spend(text.len() / 16)?;
         if name.starts_with("is") {
             Self::check_arity(name, args, 0)?;
@@ -23,7 +15,7 @@ impl Evaluator<'_> {
             }
         }
         let chars =
-            |test: fn(char) -> bool| Value::Bool(!text.is_empty() && text.chars().all(test));
+            |test: fn(char) -> bool| Value::from(!text.is_empty() && text.chars().all(test));
         let plain = match name {
             "upper" => Some(text.to_uppercase()),
             "lower" => Some(text.to_lowercase()),
@@ -141,8 +133,8 @@ impl Evaluator<'_> {
         Self::check_arity(name, args, if name == "replace" { 2 } else { 1 })?;
         let part = self.str_argument(name, args, 0)?;
         Ok(match name {
-            "startswith" => Value::Bool(text.starts_with(&*part)),
-            "endswith" => Value::Bool(text.ends_with(&*part)),
+            "startswith" => Value::from(text.starts_with(&*part)),
+            "endswith" => Value::from(text.ends_with(&*part)),
             "find" => {
                 let found = text.find(&*part);
                 Value::Int(found.map_or(-1, |at| text[..at].chars().count() as i64))

@@ -18,9 +18,10 @@ impl Evaluator<'_> {
         self.spend(1)?;
         let handle = match value {
             Value::None => return Ok(Data::None),
-            Value::Bool(truth) => return Ok(Data::Bool(truth)),
+            Value::False => return Ok(Data::Bool(false)),
+            Value::True => return Ok(Data::Bool(true)),
             Value::Int(int) => return Ok(Data::Int(int)),
-            Value::Float(number) => return Ok(Data::Float(number)),
+            Value::Float(number) => return Ok(Data::Float(number.get())),
             _ if self.native_type(value).is_some() => {
                 return self.export_class(value).map(Data::Name);
             }
@@ -167,9 +168,9 @@ impl Evaluator<'_> {
     pub(crate) fn import_data(&mut self, data: &Data) -> Result<Value> {
         let object = match data {
             Data::None => return Ok(Value::None),
-            Data::Bool(truth) => return Ok(Value::Bool(*truth)),
+            Data::Bool(truth) => return Ok(Value::from(*truth)),
             Data::Int(int) => return Ok(Value::Int(*int)),
-            Data::Float(number) => return Ok(Value::Float(*number)),
+            Data::Float(number) => return Ok(Value::from(*number)),
             Data::Text(text) => Object::Str((&**text).into()),
             Data::List(items) => Object::List(self.import_all(items)?),
             Data::Tuple(items) => Object::Tuple(self.import_all(items)?),
@@ -215,7 +216,7 @@ impl Evaluator<'_> {
 
     /// Sets a field of `me`.
     pub(crate) fn import_field(&mut self, name: &str, data: &Data) -> Result<()> {
-        self.import_data(data).map(|value| self.set_field(self.me, name, value))
+        self.import_data(data).map(|value| self.set_field(self.me, &name.into(), value))
     }
 
     fn import_all(&mut self, items: &[Data]) -> Result<Vec<Value>> {

@@ -1,12 +1,12 @@
 //! Dictionaries and sets. Entries are in the order in which their keys were added, as in Python.
 
-use super::Handle;
+use super::{Handle, same_name};
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use num_traits::ToPrimitive;
 use num_traits::float::FloatCore;
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeBounds};
 use std::sync::Arc;
 
 /// A key. `1`, `1.0` and `True` are the same key.
@@ -14,22 +14,36 @@ use std::sync::Arc;
 pub(crate) enum Key {
     None,
     Int(i64),
-    Big(BigInt),
+    Big(Arc<BigInt>),
     /// The bits of a number that is not whole.
     Float(u64),
     Str(Arc<str>),
-    Tuple(Vec<Key>),
+    Tuple(Arc<[Key]>),
     Builtin(&'static str),
     Object(Handle),
     /// The sorted keys of a `frozenset`.
-    Set(Vec<Key>),
+    Set(Arc<[Key]>),
     /// The result of a `__hash__` method. Only `__eq__` can tell whether two such values are equal.
     Hash(i64),
     /// How a dictionary stores a key that needs `__eq__`: its hash, and a serial number.
     Bucket(i64, u64),
 }
 
+/// All keys that need no `__eq__` are less than this one.
+const FIRST_BUCKET: Key = Key::Bucket(i64::MIN, 0);
+
 impl Key {
+    /// `==`, with the frequent kinds inline.
+    #[inline]
+    fn equals(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Int(one), Self::Int(other)) => one == other,
+            (Self::Str(one), Self::Str(other)) => same_name(one, other),
+            _ => self == other,
+        }
+    }
+
+    #[inline]
     pub(crate) fn needs_eq(&self) -> bool {
         match self {
             Self::Tuple(keys) | Self::Set(keys) => keys.iter().any(Self::needs_eq),
@@ -52,7 +66,7 @@ impl Key {
             Self::None | Self::Object(_) | Self::Builtin(_) => 0x2545_f491,
             Self::Hash(hash) | Self::Bucket(hash, _) => *hash,
             Self::Int(int) => int % MODULUS,
-            Self::Big(int) => (int % MODULUS).to_i64().unwrap_or_default(),
+            Self::Big(int) => (&**int % MODULUS).to_i64().unwrap_or_default(),
             Self::Float(bits) => float_hash(f64::from_bits(*bits)),
             Self::Str(text) => text.bytes().fold(0x4bf2_9ce4_8422_2325, |hash: i64, byte| {
                 (hash ^ i64::from(byte)).wrapping_mul(0x100_0000_01b3)
@@ -75,11 +89,12 @@ impl Key {
 
     /// About how much memory it takes. A string shares its memory with the value.
     fn bytes(&self) -> usize {
-        32 + match self {
-            Self::Big(int) => int.bits() as usize / 8,
-            Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::bytes).sum(),
-            _ => 0,
-        }
+        KEY_BYTES
+            + match self {
+                Self::Big(int) => int.bits() as usize / 8,
+                Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::bytes).sum(),
+                _ => 0,
+            }
     }
 }
 
@@ -116,14 +131,34 @@ impl From<Builtin> for Key {
     }
 }
 
+/// Up to this many entries, a linear scan is faster than an index.
+const SCANNED_MAX: usize = 8;
+/// So many gaps may stay, beyond one for each entry.
+const GAPS_MIN: usize = 16;
+/// Estimates of sizes. The first entry allocates room for several.
+const FIRST_ENTRY_BYTES: usize = 400;
+const ENTRY_BYTES: usize = 80;
+const KEY_BYTES: usize = 32;
+
+#[derive(Clone, Debug)]
+struct Entry {
+    key: Key,
+    /// The value from which `key` was made.
+    name: Value,
+    value: Value,
+}
+
 /// A dictionary.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dict {
     /// Removed entries leave a gap until there are many.
-    entries: Vec<Option<(Value, Value)>>,
+    entries: Vec<Option<Entry>>,
     /// How many gaps come before the first entry. A queue would pass them at each `pop`.
     first: usize,
-    indices: BTreeMap<Key, usize>,
+    len: usize,
+    /// The position of each key, once there have been more than [`SCANNED_MAX`] positions.
+    #[allow(clippy::box_collection, reason = "every object has the size of the largest kind")]
+    index: Option<Box<BTreeMap<Key, usize>>>,
     key_bytes: usize,
     /// How many keys are not sortable.
     unsortable: u32,
@@ -134,14 +169,19 @@ pub(crate) struct Dict {
 }
 
 impl Dict {
-    /// About how much memory it takes. The first entry allocates room for several.
+    /// About how much memory it takes.
+    #[inline]
     pub(crate) fn bytes(&self) -> usize {
-        if self.version == 0 { 0 } else { 400 + 80 * self.entries.len() + self.key_bytes }
+        if self.version == 0 {
+            return 0;
+        }
+        FIRST_ENTRY_BYTES + ENTRY_BYTES * self.entries.len() + self.key_bytes
     }
 
     /// Whether adding this key makes [`Self::elements`] show an order that they have hidden.
+    #[inline]
     pub(crate) fn is_unsorted_by(&self, key: &Key) -> bool {
-        !key.is_sortable() && self.unsortable == 0 && self.len() > 1
+        self.unsortable == 0 && self.len > 1 && !key.is_sortable()
     }
 
     pub(crate) fn version(&self) -> u64 {
@@ -150,27 +190,47 @@ impl Dict {
 
     pub(crate) fn clear(&mut self) {
         *self = Self {
-            version: self.version + self.len() as u64,
+            version: self.version + self.len as u64,
             immutable: self.immutable,
             ..Self::default()
         };
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.indices.len()
+        self.len
     }
 
+    #[inline]
+    fn position(&self, key: &Key) -> Option<usize> {
+        if let Some(index) = &self.index {
+            return index.get(key).copied();
+        }
+        self.entries.iter().position(|entry| entry.as_ref().is_some_and(|it| it.key.equals(key)))
+    }
+
+    #[inline]
     pub(crate) fn get(&self, key: &Key) -> Option<Value> {
-        self.entry(*self.indices.get(key)?).map(|(_, value)| value)
+        self.entry(self.position(key)?).map(|(_, value)| value)
     }
 
-    pub(crate) fn contains(&self, key: &Key) -> bool {
-        self.indices.contains_key(key)
+    /// The value for a string, without making a [`Key`]. `None` also if the dictionary has an index.
+    #[inline]
+    pub(crate) fn scan_for_str(&self, text: &str) -> Option<Value> {
+        if self.index.is_some() {
+            return None;
+        }
+        self.entries.iter().find_map(|entry| match entry {
+            Some(Entry { key: Key::Str(known), value, .. }) if same_name(known, text) => {
+                Some(*value)
+            }
+            _ => None,
+        })
     }
 
-    /// The entry at a position; `None` for a gap or the end.
-    pub(crate) fn entry(&self, index: usize) -> Option<(Value, Value)> {
-        self.entries.get(index).copied().flatten()
+    /// The key and the value at a position; `None` for a gap or the end.
+    #[inline]
+    pub(crate) fn entry(&self, position: usize) -> Option<(Value, Value)> {
+        self.entries.get(position)?.as_ref().map(|entry| (entry.name, entry.value))
     }
 
     /// The positions of all entries, and of the gaps between them.
@@ -179,84 +239,116 @@ impl Dict {
     }
 
     pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = (Value, Value)> {
-        self.entries[self.first..].iter().flatten().copied()
+        self.entries[self.first..].iter().flatten().map(|entry| (entry.name, entry.value))
     }
 
-    /// The keys with this hash that need `__eq__`, each with the value from which it was made.
+    /// The first `most` entries with keys in `range`, in ascending order of the keys.
+    fn ascending(&self, range: impl RangeBounds<Key>, most: usize) -> Vec<&Entry> {
+        if let Some(index) = &self.index {
+            let positions = index.range(range).take(most);
+            return positions.filter_map(|(_, &at)| self.entries[at].as_ref()).collect();
+        }
+        let entries = self.entries.iter().flatten();
+        let mut entries: Vec<_> = entries.filter(|entry| range.contains(&entry.key)).collect();
+        entries.sort_unstable_by_key(|entry| &entry.key);
+        entries.truncate(most);
+        entries
+    }
+
+    /// The keys in `range`, each with the value from which it was made.
+    fn keys_in(&self, range: impl RangeBounds<Key>) -> Vec<(Key, Value)> {
+        let entries = self.ascending(range, self.len);
+        entries.into_iter().map(|entry| (entry.key.clone(), entry.name)).collect()
+    }
+
+    /// The keys with this hash that need `__eq__`.
     pub(crate) fn bucket(&self, hash: i64) -> Vec<(Key, Value)> {
-        let bucket = self.indices.range(Key::Bucket(hash, 0)..=Key::Bucket(hash, u64::MAX));
-        bucket.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()
+        self.keys_in(Key::Bucket(hash, 0)..=Key::Bucket(hash, u64::MAX))
     }
 
     /// Whether any key needs `__eq__`.
+    #[inline]
     pub(crate) fn has_buckets(&self) -> bool {
-        self.unsortable > 0 && matches!(self.indices.last_key_value(), Some((Key::Bucket(..), _)))
+        self.unsortable > 0 && !self.ascending(FIRST_BUCKET.., 1).is_empty()
     }
 
-    /// The keys that need no `__eq__`, each with its Python value.
+    /// The keys that need no `__eq__`.
     pub(crate) fn plain_keys(&self) -> Vec<(Key, Value)> {
-        let plain = self.indices.range(..Key::Bucket(i64::MIN, 0));
-        plain.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()
+        self.keys_in(..FIRST_BUCKET)
     }
 
     /// The first elements of a set: ascending if all are `None`, integers, strings or tuples of
     /// these, and else in the order in which they were added.
     pub(crate) fn elements(&self, most: usize) -> Vec<Value> {
         if self.unsortable == 0 {
-            self.indices
-                .values()
-                .take(most)
-                .filter_map(|&index| Some(self.entry(index)?.0))
-                .collect()
+            self.ascending(.., most).into_iter().map(|entry| entry.name).collect()
         } else {
             self.entries().take(most).map(|(element, _)| element).collect()
         }
     }
 
-    /// Sets an entry. A key that is there keeps its position.
-    pub(crate) fn set(&mut self, key: Key, (name, value): (Value, Value)) {
-        if let Some(&index) = self.indices.get(&key) {
-            self.entries[index] = self.entry(index).map(|(name, _)| (name, value));
-        } else {
-            self.version += 1;
-            self.key_bytes += key.bytes();
-            self.unsortable += u32::from(!key.is_sortable());
-            self.indices.insert(key, self.entries.len());
-            self.entries.push(Some((name, value)));
+    /// Sets the value of `key`, which was made from `name`. A key that is there keeps its position
+    /// and its name.
+    pub(crate) fn set(&mut self, key: Key, name: Value, value: Value) {
+        if let Some(position) = self.position(&key) {
+            self.entries[position].as_mut().expect("a key is not in a gap").value = value;
+            return;
+        }
+        self.version += 1;
+        self.len += 1;
+        self.key_bytes += key.bytes();
+        self.unsortable += u32::from(!key.is_sortable());
+        if let Some(index) = &mut self.index {
+            index.insert(key.clone(), self.entries.len());
+        }
+        self.entries.push(Some(Entry { key, name, value }));
+        if self.index.is_none() && self.entries.len() > SCANNED_MAX {
+            self.build_index();
         }
     }
 
-    pub(crate) fn remove(&mut self, key: &Key) -> Option<(Value, Value)> {
-        let index = self.indices.remove(key)?;
+    #[cold]
+    fn build_index(&mut self) {
+        let mut index = BTreeMap::new();
+        for (position, entry) in self.entries.iter().enumerate() {
+            index.extend(entry.as_ref().map(|entry| (entry.key.clone(), position)));
+        }
+        self.index = Some(Box::new(index));
+    }
+
+    /// Removes an entry, and returns its value.
+    pub(crate) fn remove(&mut self, key: &Key) -> Option<Value> {
+        let position = match &mut self.index {
+            Some(index) => index.remove(key)?,
+            None => self.position(key)?,
+        };
+        let entry = self.entries[position].take()?;
         self.version += 1;
+        self.len -= 1;
         self.key_bytes -= key.bytes();
         self.unsortable -= u32::from(!key.is_sortable());
-        let entry = self.entries[index].take();
         while self.entries.last().is_some_and(Option::is_none) {
             self.entries.pop();
         }
-        self.first = self.indices().find(|&index| self.entries[index].is_some()).unwrap_or(0);
-        if self.entries.len() > 16 + 2 * self.indices.len() {
+        self.first = self.indices().find(|&at| self.entries[at].is_some()).unwrap_or(0);
+        if self.entries.len() > GAPS_MIN + 2 * self.len {
             self.close_gaps();
         }
         if self.entries.capacity() > 3 * self.entries.len() {
             self.entries.shrink_to_fit();
         }
-        entry
+        Some(entry.value)
     }
 
     fn close_gaps(&mut self) {
-        let mut before = 0;
-        let moved: Vec<usize> = self
-            .entries
-            .iter()
-            .map(|entry| {
-                before += usize::from(entry.is_some());
-                before
-            })
-            .collect();
-        for index in self.indices.values_mut() {
-            *index = moved[*index] - 1;
+        let mut new_positions = Vec::with_capacity(self.entries.len());
+        let mut next = 0;
+        for entry in &self.entries {
+            new_positions.push(next);
+            next += usize::from(entry.is_some());
+        }
+        for position in self.index.iter_mut().flat_map(|index| index.values_mut()) {
+            *position = new_positions[*position];
         }
         self.entries.retain(Option::is_some);
         self.first = 0;

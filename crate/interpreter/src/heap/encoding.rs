@@ -98,9 +98,10 @@ impl Heap {
 fn encode_scalar(value: Value, out: &mut Vec<u8>) {
     let (tag, bits) = match value {
         Value::None => return out.push(b'N'),
-        Value::Bool(truth) => return out.push(if truth { b'T' } else { b'F' }),
+        Value::False => return out.push(b'F'),
+        Value::True => return out.push(b'T'),
         Value::Int(int) => (b'i', int.cast_unsigned()),
-        Value::Float(float) => (b'f', float.to_bits()),
+        Value::Float(float) => (b'f', float.get().to_bits()),
         Value::Builtin(builtin) => (b'b', builtin as u64),
         Value::Object(_) => unreachable!("an object is no scalar"),
     };
@@ -132,8 +133,9 @@ fn encode_object(
             tagged(b'v', slots.len(), out);
             out.extend(slots.iter().map(is_bound));
         }
-        Object::Function((module, index), _, defaults, attributes) => {
-            tagged(b'p', index << 8 | usize::from(module.0), out);
+        Object::Function(id, _, defaults, attributes) => {
+            tagged(b'p', id.number, out);
+            out.push(id.module.0);
             out.extend(defaults.iter().map(is_bound));
             names(attributes, out);
         }

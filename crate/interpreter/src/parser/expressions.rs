@@ -3,7 +3,7 @@
 use super::{KEYWORDS, Parser, operator, variable};
 use crate::ast::{
     Binding, Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
-    ExpressionKind, Function, Operator, Statement, StatementKind,
+    ExpressionKind, Function, Operator, Statement, StatementKind, Storage,
 };
 use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::lexer::Token;
@@ -95,15 +95,11 @@ impl Parser {
     /// A lambda is a function that returns its expression.
     fn lambda(&mut self, location: Location) -> Result<Expression> {
         let parameters = self.parameters(":", false)?;
-        let (value, variables) = self.function_body(Self::expression)?;
-        let body = vec![Statement { location, kind: StatementKind::Return(Some(value)) }];
-        let number = self.function(Function {
-            name: "<lambda>".into(),
-            parameters,
-            body,
-            variables,
-            ..Function::default()
-        });
+        let code = self.function_body(|parser| {
+            let kind = StatementKind::Return(Some(parser.expression()?));
+            Ok(vec![Statement { location, kind }])
+        })?;
+        let number = self.function(Function { name: "<lambda>".into(), parameters, ..code });
         Expression::new(location, ExpressionKind::Lambda(number))
     }
 
@@ -222,7 +218,7 @@ impl Parser {
                 Expression::new(location, ExpressionKind::Attribute(Box::new(value), name))?
             } else if self.eat("(") {
                 let (arguments, named) = self.arguments()?;
-                let call = Call { function: value, arguments, named };
+                let call = Call::new(value, arguments, named);
                 Expression::new(call.function.location, ExpressionKind::Call(Box::new(call)))?
             } else if self.eat("[") {
                 self.subscript(value, location)?
@@ -284,8 +280,8 @@ impl Parser {
         let kind = match self.advance() {
             Token::Name(name) => match &*name {
                 "None" => ExpressionKind::Value(Value::None),
-                "True" => ExpressionKind::Value(Value::Bool(true)),
-                "False" => ExpressionKind::Value(Value::Bool(false)),
+                "True" => ExpressionKind::Value(Value::True),
+                "False" => ExpressionKind::Value(Value::False),
                 word if KEYWORDS.contains(&word) => {
                     return error(location, Problem::Unexpected { found });
                 }
@@ -295,7 +291,7 @@ impl Parser {
                 Some(small) => ExpressionKind::Value(Value::Int(small)),
                 None => self.constant(Constant::Big(int)),
             },
-            Token::Float(number) => ExpressionKind::Value(Value::Float(number)),
+            Token::Float(number) => ExpressionKind::Value(Value::from(number)),
             Token::Str(text) => self.strings(text)?,
             Token::Format(text, start) => self.formats(&text, start)?,
             Token::Symbol("(") => return self.nested(|parser| parser.parentheses(location)),
@@ -317,7 +313,7 @@ impl Parser {
         let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
         let function = Expression::new(location, ExpressionKind::Name(name.into(), binding))?;
         let arguments = vec![Expression::new(location, self.constant(Constant::Str(text)))?];
-        Ok(ExpressionKind::Call(Box::new(Call { function, arguments, named: Vec::new() })))
+        Ok(ExpressionKind::Call(Box::new(Call::new(function, arguments, Vec::new()))))
     }
 
     pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {
@@ -412,8 +408,15 @@ impl Parser {
             }
             clauses.push(Clause { target, source, conditions });
         }
-        let comprehension =
-            Comprehension { module: self.module, kind, elements, clauses, slots: 0 };
+        self.scope.has_closure |= kind == ComprehensionKind::Generator;
+        let comprehension = Comprehension {
+            module: self.module,
+            kind,
+            elements,
+            clauses,
+            slots: 0,
+            storage: Storage::default(),
+        };
         Expression::new(location, ExpressionKind::Comprehension(Arc::new(comprehension)))
     }
 }

@@ -27,12 +27,7 @@ struct Hoister {
 }
 
 fn has_yield(expression: &mut Expression) -> bool {
-    let mut found = matches!(expression.kind, ExpressionKind::Yield { .. });
-    let visited = expression.each_child(&mut |child| {
-        found = found || has_yield(child);
-        Ok(())
-    });
-    visited.is_ok() && found
+    expression.contains(|kind| matches!(kind, ExpressionKind::Yield { .. }))
 }
 
 fn negated(condition: Expression) -> Result<Expression> {
@@ -190,7 +185,7 @@ impl Hoister {
             it.out.extend(body);
             Ok(())
         })?;
-        let always = Expression::new(location, ExpressionKind::Value(Value::Bool(true)))?;
+        let always = Expression::new(location, ExpressionKind::Value(Value::True))?;
         self.push(location, StatementKind::While(always, body, Block::new()));
         self.push(location, if_done(orelse));
         Ok(())
