@@ -21,6 +21,12 @@ fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
     needed <= arguments.len() && (variadic || arguments.len() <= positional.count())
 }
 
+/// Whether the letters of `short` are in `word` in this order, as for `msg` and `message`.
+fn abbreviates(short: &str, word: &str) -> bool {
+    let mut rest = word.chars();
+    short.chars().all(|letter| rest.any(|other| other == letter))
+}
+
 impl Program {
     /// Reads a program whose host calls these handlers. Few programs have the `rare` ones, so a
     /// program may also use their names for functions that it calls itself.
@@ -156,8 +162,11 @@ impl Program {
         {
             return None;
         }
-        let first = &*function.parameters.first()?.name;
-        let looks_like = |one: &Handler| accepts(function, one) && one.1.first() == Some(&first);
+        // A helper whose only call is in a comment has other parameters, such as `term`.
+        let looks_like = |one: &Handler| {
+            let mut names = function.parameters.iter().zip(one.1);
+            accepts(function, one) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
+        };
         missing.any(looks_like).then(|| Problem::UnknownHandler {
             name: name.to_string(),
             known: handlers.iter().map(signature).collect::<Vec<_>>().join(", "),

@@ -27,6 +27,7 @@ mod lexer;
 mod library;
 mod literal;
 mod machine;
+mod method;
 mod parser;
 mod resolver;
 mod syntax;

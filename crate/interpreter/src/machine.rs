@@ -142,6 +142,8 @@ impl Machine {
             copies: self.copies.as_deref_mut(),
             budget: &self.budget,
             counted: self.counted,
+            heap_bytes_max: self.budget.heap_bytes_max(self.counted),
+            locals: Vec::new(),
             steps: STEPS_MAX,
             depth: 0,
             lines: self.lines.as_mut(),
@@ -190,9 +192,8 @@ impl Machine {
             Argument::Record(kind, fields) => evaluator.import_record(kind, fields),
             Argument::Nodes(ids) => Ok(evaluator.new_nodes(ids)),
         });
-        let arguments: Result<_> = arguments.collect();
-        let result =
-            arguments.and_then(|arguments| evaluator.call(function, arguments, Vec::new()));
+        let arguments: Result<Vec<_>> = arguments.collect();
+        let result = arguments.and_then(|arguments| evaluator.call(function, &arguments, &[]));
         let result = evaluator.finish(result)?;
         let result = evaluator.export(result).unwrap_or(Data::None);
         Ok((result, STEPS_MAX - evaluator.steps))
@@ -213,8 +214,7 @@ impl Machine {
         let mut steps = 0;
         if self.program.defines(SHOW) {
             let shown = self.on_copy(host, &mut steps, |evaluator| {
-                let me = vec![Value::Object(self.me)];
-                let result = evaluator.call(self.global(SHOW)?, me, Vec::new())?;
+                let result = evaluator.call(self.global(SHOW)?, &[Value::Object(self.me)], &[])?;
                 let Some(Object::Dict(dict)) = evaluator.object(evaluator.plain(result)) else {
                     return Err(Problem::ShowResult { found: evaluator.class_name(result) }.into());
                 };

@@ -113,7 +113,7 @@ impl Evaluator<'_> {
         };
         self.copies = Some(copies);
         let value = value?;
-        self.set_field(record, name, value);
+        self.set_field(record, &name.into(), value);
         Ok(Some(value))
     }
 
@@ -146,7 +146,7 @@ impl Evaluator<'_> {
     ) -> Result<()> {
         let full_name = self.new_str(format!("{name}.{attribute}"))?;
         let descriptor = self.call_library("_Withheld", &[full_name])?;
-        self.set_field(class, attribute, descriptor);
+        self.set_field(class, &attribute.into(), descriptor);
         Ok(())
     }
 

@@ -14,14 +14,14 @@ pub(super) struct Guard {
 
 impl Guard {
     #[inline]
-    fn covers(&self, handle: Handle) -> bool {
-        self.covers.get(handle.index()) == Some(&true)
+    fn covers(&self, index: usize) -> bool {
+        self.covers.get(index) == Some(&true)
     }
 
-    /// The object `handle` is borrowed for a change.
+    /// The object at `index` is borrowed for a change.
     #[inline]
-    pub(super) fn touch(&mut self, handle: Handle) {
-        if self.covers(handle) {
+    pub(super) fn touch(&mut self, index: usize) {
+        if self.covers(index) {
             self.is_intact = false;
         }
     }
@@ -48,7 +48,7 @@ impl Heap {
         let mut open = vec![root];
         while let Some(value) = open.pop() {
             let Some(handle) = value.as_handle() else { continue };
-            if !self.is_frozen(handle) && !self.guard.covers(handle) {
+            if !self.is_frozen(handle) && !self.guard.covers(handle.index()) {
                 self.guard.covers[handle.index()] = true;
                 trace(&self.objects[handle.index()], &mut open);
             }
@@ -56,7 +56,7 @@ impl Heap {
     }
 
     pub(crate) fn is_guarded(&self, handle: Handle) -> bool {
-        self.guard.covers(handle)
+        self.guard.covers(handle.index())
     }
 
     /// Whether a guard is set, and its objects are surely unchanged.

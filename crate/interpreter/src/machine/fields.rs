@@ -70,9 +70,11 @@ impl FieldComparison<'_> {
     fn is_same(&mut self, value: Value, data: &Data) -> bool {
         let handle = match (value, data) {
             (Value::None, Data::None) => return true,
-            (Value::Bool(one), Data::Bool(other)) => return one == *other,
+            (_, Data::Bool(truth)) => return value == Value::from(*truth),
             (Value::Int(one), Data::Int(other)) => return one == *other,
-            (Value::Float(one), Data::Float(other)) => return one.to_bits() == other.to_bits(),
+            (Value::Float(one), Data::Float(other)) => {
+                return one.get().to_bits() == other.to_bits();
+            }
             (Value::Object(handle), _) => handle,
             _ => return false,
         };
