@@ -33,7 +33,7 @@ fn each_mistake_is_named_with_its_line() {
 #[test]
 fn correct_programs_that_look_like_mistakes_run() {
     for program in [
-        "def take(me, x): pass\ndef start(me):\n pass  # take(me, 1)",
+        "def count(me, x): pass\ndef start(me):\n pass  # count(me, 1)",
         "def restart(me): pass\ndef wake(me, name, more=1): restart(me)",
         "def majority(votes): pass",
         "def start(me):\n start = wake = 1\n send = me.send\n if send: send(0, 'a')",

@@ -5,7 +5,7 @@ use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::scenario::model::with_first_line;
-use bivouac::{REGISTRY, Run};
+use bivouac::{Protocol, REGISTRY, Run, Source, preview};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -112,6 +112,19 @@ def end_round(me, round):
     ] {
         let report = search_all(&program.replace("ROUND", round));
         assert_eq!(report.property.as_deref(), Some("agreement"), "{round}");
+    }
+}
+
+#[test]
+fn a_function_that_only_a_comment_calls_is_named_and_the_library_has_none() {
+    let uncalled =
+        |text: &str| json!(preview(&REGISTRY, text, Source::File))["valid"]["uncalled"].clone();
+    let program = "def start(me): go()  # idle()\ndef go(): pass\ndef idle(): pass\n\
+        def invariant_x(nodes): return True";
+    assert_eq!(uncalled(&format!("alg=program&n=1&py={}", escape(program))), json!(["idle"]));
+    for algorithm in bivouac::programs::LIBRARY {
+        let name = algorithm.algorithm().name;
+        assert_eq!(uncalled(&format!("alg={name}&n=4")), json!([]), "{name}");
     }
 }
 

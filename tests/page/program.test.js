@@ -6,11 +6,9 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { errorText } from '../../www/i18n/core.js';
-import { LIBRARY } from '../../www/store/library.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
-import { uncalledFunctions } from '../../www/views/editor/view.js';
 import { picture } from '../../www/views/stage/view.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
@@ -71,16 +69,6 @@ test('a decision that is not valid stands beside what the nodes started with', (
   for (const text of said('inputs=a,b,a&problem=commit')) {
     assert.match(text, /decided A, which commits, but node 1 has started with B/);
   }
-});
-
-test('a function that nobody calls is named, and every one of the library is called', () => {
-  assert.deepEqual(
-    uncalledFunctions(
-      'def start(me):\n    go()\ndef go():\n    pass\n' + 'def recieve(me, message):\n    pass',
-    ),
-    ['recieve'],
-  );
-  for (const { name, program } of LIBRARY) assert.deepEqual(uncalledFunctions(program), [], name);
 });
 
 test('an error of a program names its line, and ends like a sentence', () => {

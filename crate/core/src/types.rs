@@ -29,9 +29,9 @@ pub fn declarations() -> String {
 fn parts(text: &mut Vec<String>) {
     declare!(text, om::GeneralsPreview);
     declare!(text, payments::PaymentsPart, payments::PaymentsHeader);
-    declare!(text, programs::ProgramPart, programs::ProgramHeader);
+    declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
     text.extend([
-        "export type Valid = SharedValid & Partial<GeneralsPreview>;".into(),
+        "export type Valid = SharedValid & Partial<GeneralsPreview & ProgramPreview>;".into(),
         "export type Report = SharedReport & Partial<PaymentsPart & ProgramPart>;".into(),
         "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;".into(),
     ]);

@@ -125,6 +125,14 @@ pub struct ProgramHeader {
     pub program: Handlers,
 }
 
+/// What a program adds to a preview.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ProgramPreview {
+    /// The functions that are neither handlers nor properties, and that no code names.
+    pub uncalled: Vec<String>,
+}
+
 /// The node whose value the others must decide in a broadcast.
 const SENDER: NodeId = 0;
 /// The value that a single node can forbid in an atomic commit.
@@ -187,6 +195,10 @@ impl Protocol for InPython {
         } else {
             trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
         }
+    }
+
+    fn preview_part(&self, scenario: &Scenario) -> Part {
+        Part::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
     }
 
     fn header_part(&self, scenario: &Scenario) -> Part {

@@ -1,6 +1,6 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
-use crate::python::{GIVEN, PropertyModule, is_eventual};
+use crate::python::{GIVEN, PropertyModule, WORDS, is_eventual};
 use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::model::{self, ProblemKind};
@@ -81,6 +81,14 @@ impl PartialEq for ProgramConfig {
 }
 
 impl ProgramConfig {
+    /// The names of the functions that nobody calls.
+    pub(crate) fn uncalled(&self) -> Vec<String> {
+        let is_handler = |name: &str| HANDLERS.iter().chain(RARE_HANDLERS).any(|it| it.0 == name);
+        let is_property = |name: &str| WORDS.iter().any(|word| name.starts_with(word));
+        let unused = self.program.unused_functions();
+        unused.filter(|name| !is_handler(name) && !is_property(name)).map(String::from).collect()
+    }
+
     /// Whether its nodes are told when a round ends.
     pub fn has_rounds(&self) -> bool {
         self.program.defines("end_round")

@@ -11,7 +11,6 @@ import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmPage } from '../algorithm/view.js';
 import * as spacetime from '../spacetime/view.js';
-import { API } from './api.js';
 import { assignmentCases } from './assignment.js';
 import { help } from './help.js';
 import { failure, locationOf, printed, refusal, variables } from './output.js';
@@ -24,19 +23,6 @@ import { tools } from './tools.js';
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
-
-/** The functions that are properties. */
-const PROPERTY = /^(invariant|eventually)_/;
-
-/** @param {string} program @returns {string[]} the functions that no node and no other one calls */
-export function uncalledFunctions(program) {
-  const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
-  const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
-  return names.filter(
-    (name) =>
-      !Object.hasOwn(API.handlers, name) && !PROPERTY.test(name) && count(name)?.length === 1,
-  );
-}
 
 /** What is wrong with the text, or went wrong in its run. It stands below the editor, because
  * nothing may move the text while the reader types.
@@ -57,7 +43,7 @@ function problems(store, { closeProgramDraft }, editor) {
         data-action="close-draft" @click=${closeProgramDraft}
         >${t('drafts-restored.original')}</button></p>`
       : nothing,
-    uncalledFunctions(program).map(
+    (store.state().preview?.valid?.uncalled ?? []).map(
       (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
     ),
   ];
