@@ -64,12 +64,24 @@ await compare(
   { 'a CPython event loop': flooded('heapq'), simpy: flooded('simpy') },
 );
 
-const votes = `alg=program&n=1&py=${encodeURIComponent(readFileSync('tests/bench/peers/votes.py', 'utf8'))}`;
-const [{ text }] = run(votes).report.output.printed;
-await compare(
-  { 'Handlers in Python': () => sweep(votes, 1).ms },
-  { CPython: () => peer(text, 'votes_queue.py') },
-);
+/** The scenario of a program of the folder `peers`, on one node.
+ * @param {string} name */
+const scenarioOf = (name) =>
+  `alg=program&n=1&py=${encodeURIComponent(readFileSync(`tests/bench/peers/${name}.py`, 'utf8'))}`;
+
+for (const [work, name, script] of [
+  ['Handlers that send messages', 'votes', 'votes_queue.py'],
+  ['Handlers with dictionaries', 'replica_dicts', 'replica_timers.py'],
+  ['Handlers with classes', 'replica_classes', 'replica_timers.py'],
+  ['Handlers with dataclasses', 'replica_dataclasses', 'replica_timers.py'],
+]) {
+  const scenario = scenarioOf(name);
+  const [{ text }] = run(scenario).report.output.printed;
+  await compare(
+    { [work]: () => sweep(scenario, 1).ms },
+    { CPython: () => peer(text, script, name) },
+  );
+}
 
 for (const [bench, peer] of Object.entries({
   grid: 'a plain loop in Rust',

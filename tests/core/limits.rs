@@ -3,6 +3,9 @@
 
 use bivouac_interpreter::{Budget, Error, Machine, Problem, Program};
 
+/// The limit that docs/programs.md states.
+const TOO_MANY_STEPS: Problem = Problem::TooManySteps { most: 100_000 };
+
 fn run(program: &str, calls: u32) -> Result<(), Error> {
     let mut machine =
         Machine::new(Program::parse(program)?.into(), &[], Budget::default(), &mut ())?;
@@ -40,7 +43,7 @@ fn endless_programs_are_stopped() {
         ("a = [3, 1, 2] * 100", "sorted(a)"),
         ("a = 3 ** 5000", "a * a"),
     ] {
-        ends_with(&endless(first, again), &Problem::TooManySteps);
+        ends_with(&endless(first, again), &TOO_MANY_STEPS);
     }
     for (first, again) in [
         ("a = 'ab'", "a += a"),
@@ -51,7 +54,7 @@ fn endless_programs_are_stopped() {
     }
     for value in ["[0] * 10 ** 12", "list(range(10 ** 15))", "'a' * 10 ** 9", "sum(range(10 ** 9))"]
     {
-        ends_with(&format!("def f():\n    return {value}\n"), &Problem::TooManySteps);
+        ends_with(&format!("def f():\n    return {value}\n"), &TOO_MANY_STEPS);
     }
     for value in ["10 ** 10 ** 6", "1 << 10 ** 9", "3 ** 10 ** 30", "f'{1:2000}'"] {
         let error = run(&format!("def f():\n    return {value}\n"), 1).expect_err(value);
@@ -114,7 +117,7 @@ fn limits_cannot_be_caught() {
         ("class A:\n def __getattr__(s, n): sum(range(10 ** 9))", "hasattr(A(), 'x')"),
         ("import random", "random.Random(1).sample(range(2 ** 40), 2 ** 33)"),
     ] {
-        ends_with(&guarded(setup, statement), &Problem::TooManySteps);
+        ends_with(&guarded(setup, statement), &TOO_MANY_STEPS);
     }
     ends_with(
         &guarded("class A: pass", "[setattr(A, str(i), 0) for i in range(2000)]"),

@@ -5,6 +5,7 @@ use bivouac::programs::Output;
 use bivouac::{REGISTRY, Run};
 use serde_json::{Value, json};
 
+use crate::support::command::call;
 use crate::support::program::{self, read, scenario};
 
 /// What a program prints, or the line and the problem of its error.
@@ -28,6 +29,42 @@ fn each_mistake_is_named_with_its_line() {
         }
         assert_eq!(error["line"], case["line"], "{program}");
     }
+}
+
+/// All that the command prints about a program.
+fn told(subcommand: &str, program: &str, settings: &str) -> String {
+    let answer = call(&[subcommand, &scenario(program, settings)], "");
+    answer.out + &answer.err
+}
+
+#[test]
+fn an_assert_is_told_by_its_own_text() {
+    let with_text = told("run", "def start(me): assert me.id, 'no leader'", "n=1");
+    assert!(with_text.contains("AssertionError: no leader."), "{with_text}");
+    let bare = told("run", "def start(me): assert me.id", "n=1");
+    assert!(bare.contains("AssertionError: this is not true."), "{bare}");
+}
+
+#[test]
+fn the_limit_on_the_steps_of_a_call_names_itself() {
+    let text = told("run", "def start(me): sum(range(200_000))", "n=1");
+    assert!(text.contains("the limit of 100000 steps for one call"), "{text}");
+}
+
+#[test]
+fn a_tuple_of_one_item_is_told_with_its_comma() {
+    let program = "\
+def start(me):
+    me.role = None
+    me.send(1 - me.id, kind='m', chain=(1,))
+def receive(me, m): me.role = m.chain
+def invariant_x(nodes): return nodes[0].role is None
+";
+    let settings = "n=2&f=0&faults=crash&timing=sync&problem=custom";
+    let story = told("check", program, settings);
+    assert!(story.contains("m(chain=(1,))"), "{story}");
+    let states = told("run", program, settings);
+    assert!(states.contains("role=(1,)"), "{states}");
 }
 
 #[test]

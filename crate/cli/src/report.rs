@@ -222,7 +222,11 @@ fn python(value: &Json) -> String {
         Json::Array(_) => format!("[{}]", list(value, python)),
         Json::Object(_) => {
             let form = |name| value.get(name);
-            let text = (form("tuple").map(|items| format!("({})", list(items, python))))
+            let tuple = |items: &Json| {
+                let comma = if items.as_array().is_some_and(|it| it.len() == 1) { "," } else { "" };
+                format!("({}{comma})", list(items, python))
+            };
+            let text = (form("tuple").map(tuple))
                 .or(form("set").map(|items| format!("{{{}}}", list(items, python))))
                 .or(form("dict").or(form("record")).map(|it| format!("{{{}}}", list(it, entry))));
             text.unwrap_or_else(|| value["repr"].as_str().unwrap_or_default().into())

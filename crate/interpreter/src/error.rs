@@ -235,8 +235,11 @@ pub enum Problem {
     },
     /// The number or the text is too large.
     TooLarge,
-    /// The function takes too many steps.
-    TooManySteps,
+    /// One call by the host takes too many steps.
+    TooManySteps {
+        /// The limit.
+        most: u32,
+    },
     /// The node keeps too many values.
     TooMuchMemory,
     /// An exception that no other variant describes, such as one from `raise`.
@@ -272,6 +275,8 @@ pub enum Problem {
     Assertion {
         /// What it says.
         message: String,
+        /// `message`, or `bare` if it says nothing. It selects the sentence.
+        form: &'static str,
     },
     /// The node has no such field or method.
     NoNodeAttribute {
@@ -461,7 +466,7 @@ impl Problem {
         let type_error = |message| ("TypeError", message);
         Some(match self {
             Self::Exception { name, message } => (name, message.clone()),
-            Self::Assertion { message } => ("AssertionError", message.clone()),
+            Self::Assertion { message, .. } => ("AssertionError", message.clone()),
             Self::NoValue { name } => ("UnboundLocalError", format!("'{name}' has no value")),
             Self::NoKey { key } => ("KeyError", key.clone()),
             Self::NoIndex { .. } => ("IndexError", "list index out of range".into()),

@@ -8,6 +8,7 @@ mod classes;
 mod collections;
 mod compare;
 mod convert;
+mod dataclasses;
 mod exceptions;
 mod expressions;
 mod format;
@@ -28,10 +29,12 @@ use crate::ast::{
     Statement, StatementKind,
 };
 use crate::budget::Budget;
+
 use crate::error::{At, Error, Problem, Result, error};
 use crate::heap::{Handle, Heap, Object};
 use crate::host::Host;
 use crate::library::Module;
+use crate::machine::STEPS_MAX;
 use crate::value::Value;
 
 /// A call of a function, with everything that it may use.
@@ -86,7 +89,7 @@ fn count(int: i64) -> usize {
 #[cold]
 #[inline(never)]
 fn too_many_steps() -> Box<Error> {
-    Problem::TooManySteps.into()
+    Problem::TooManySteps { most: STEPS_MAX as u32 }.into()
 }
 
 #[cold]
@@ -389,7 +392,8 @@ impl<'a> Evaluator<'a> {
         }
         let argument = message.map(|message| self.eval(message, frame)).transpose()?;
         let message = argument.map_or(Ok(String::new()), |message| self.str(message))?;
-        let mut error = Error::new(condition.location, Problem::Assertion { message });
+        let form = if message.is_empty() { "bare" } else { "message" };
+        let mut error = Error::new(condition.location, Problem::Assertion { message, form });
         error.argument = argument;
         Err(error.into())
     }

@@ -53,6 +53,37 @@ pub(crate) fn same_name(one: &str, other: &str) -> bool {
             || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
 }
 
+/// The value of the attribute `name`.
+pub(crate) fn find_attribute(attributes: &[(Arc<str>, Value)], name: &str) -> Option<Value> {
+    attributes.iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| *value)
+}
+
+/// A Bloom filter of names. Most lookups in a class are for special methods that it does not have,
+/// and the filter answers most of these without a search.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NameFilter([u64; 4]);
+
+impl NameFilter {
+    /// The word and the bit for a name. The hash skips the underscores around a special name.
+    #[inline]
+    fn bit(name: &str) -> (usize, u64) {
+        let byte = |index: usize| name.as_bytes().get(index).map_or(0, |&byte| usize::from(byte));
+        let hash = 37 * name.len() + 11 * byte(name.len() / 2) + byte(name.len().saturating_sub(3));
+        (hash / 64 % 4, 1 << (hash % 64))
+    }
+
+    pub(crate) fn insert(&mut self, name: &str) {
+        let (word, bit) = Self::bit(name);
+        self.0[word] |= bit;
+    }
+
+    #[inline]
+    fn may_contain(&self, name: &str) -> bool {
+        let (word, bit) = Self::bit(name);
+        self.0[word] & bit != 0
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Class {
     pub(crate) name: Arc<str>,
@@ -60,9 +91,17 @@ pub(crate) struct Class {
     pub(crate) ancestors: Vec<Handle>,
     /// The built-in type that it extends.
     pub(crate) native: Builtin,
-    /// Whether it has had `__setattr__`, `__slots__`, or an attribute that may be a descriptor.
-    pub(crate) has_guard: bool,
+    /// It has the names of `attributes`.
+    pub(crate) filter: NameFilter,
     pub(crate) attributes: Attributes,
+}
+
+impl Class {
+    /// An attribute of the class itself.
+    #[inline]
+    pub(crate) fn attribute(&self, name: &str) -> Option<Value> {
+        if self.filter.may_contain(name) { find_attribute(&self.attributes, name) } else { None }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -100,6 +139,8 @@ pub(crate) enum Object {
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
     BoundMethod(Value, Value),
+    /// The `__init__` of a dataclass, by the tuple that is its plan.
+    Initializer(Handle),
     /// An object of the host: its type and its fields.
     Record(&'static str, Attributes),
     Class(Box<Class>),
@@ -410,7 +451,7 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
-        Object::View(_, dict) => out.push(Value::Object(*dict)),
+        Object::View(_, of) | Object::Initializer(of) => out.push(Value::Object(*of)),
         Object::Iterator(iterator) => match iterator.inner() {
             Iter::Sequence(of, _)
             | Iter::Reversed(of, _)

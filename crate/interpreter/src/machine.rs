@@ -50,7 +50,7 @@ pub type Shown = Vec<(String, Result<Data, String>)>;
 /// The most fields that are shown.
 const SHOWN_MAX: usize = 100;
 /// The most steps of one call. Copying a value is a step, too.
-const STEPS_MAX: u64 = 100_000;
+pub(crate) const STEPS_MAX: u64 = 100_000;
 /// The most bytes that a node may keep between two calls.
 const LIVE_BYTES_MAX: usize = 4_000_000;
 /// For a run, it is a step to allocate this many bytes, as for a message that has arrived.

@@ -102,7 +102,7 @@ builtins! {
     Intrinsic {
         Annotated "_annotated", Attributes "_attributes", Bind "_bind", Clone "_clone",
         Digest "_digest",
-        Identity "_identity", Libm "_libm", New "_new", Node "_node",
+        Identity "_identity", Initializer "_initializer", Libm "_libm", New "_new", Node "_node",
         Plain "_plain", Random "_random",
         Seed "_seed", Select "_select", Send "_send", Storage "_storage",
         Store "_store", Throw "_throw",

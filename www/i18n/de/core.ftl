@@ -204,11 +204,15 @@ core-allowed =
     .not_a_number = ValueError: „{ $text }“ ist keine Zahl
     .empty = ValueError: „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
     .too_large = Diese Zahl oder dieser Text ist zu groß
-    .too_many_steps = Das braucht zu viele Schritte. Vielleicht endet eine Schleife nie
+    .too_many_steps = Dieser Aufruf erreicht die Grenze von { $most } Schritten für einen Aufruf.
+        Vielleicht endet eine Schleife nie, oder der Aufruf tut zu viel auf einmal
     .too_much_memory = Dieser Knoten merkt sich zu viel
     .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
     .changed = RuntimeError: Das hat sich geändert, während eine Schleife es durchging
-    .assertion = AssertionError: Das ist nicht wahr. { $message }
+    .assertion = AssertionError: { $form ->
+            [bare] Das ist nicht wahr
+           *[message] { $message }
+        }
     .show_acts = show(me) darf nur Variablen lesen. Es kann me.{ $name } nicht aufrufen
     .show_result = show(me) muss ein Dictionary zurückgeben, gibt aber { $found } zurück
     .no_node_attribute = AttributeError: „me.{ $name }“ gibt es nicht. Gib ihm zuerst einen Wert,

@@ -189,11 +189,15 @@ core-allowed =
     .not_a_number = ValueError: “{ $text }” is not a number
     .empty = ValueError: “{ $function }” found nothing that it could return
     .too_large = this number or text is too large
-    .too_many_steps = this takes too many steps. Perhaps a loop never ends
+    .too_many_steps = this call reaches the limit of { $most } steps for one call. Perhaps a loop
+        never ends, or the call does too much at once
     .too_much_memory = this node keeps too much
     .identity = “is” does not compare numbers and texts. Write ==
     .changed = RuntimeError: this changed while a loop was going through it
-    .assertion = AssertionError: this is not true. { $message }
+    .assertion = AssertionError: { $form ->
+            [bare] this is not true
+           *[message] { $message }
+        }
     .show_acts = show(me) may only read variables. It cannot call me.{ $name }
     .show_result = show(me) must return a dictionary, but returns { $found }
     .no_node_attribute = AttributeError: “me.{ $name }” does not exist. Give it a value first, or

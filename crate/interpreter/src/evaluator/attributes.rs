@@ -4,7 +4,7 @@
 use super::Evaluator;
 use crate::ast::InlineCache;
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, FIELD_BYTES, Handle, Instance, Object, same_name};
+use crate::heap::{Attributes, FIELD_BYTES, Handle, Instance, Object, find_attribute, same_name};
 use crate::library::{self, Module};
 use crate::method::Method;
 use crate::resolver::nearest;
@@ -63,10 +63,7 @@ impl Evaluator<'_> {
 
     #[inline]
     pub(super) fn own_attribute(&self, of: Value, name: &str) -> Option<Value> {
-        self.own_attributes(of)
-            .iter()
-            .find(|(known, _)| same_name(known, name))
-            .map(|(_, value)| *value)
+        find_attribute(self.own_attributes(of), name)
     }
 
     #[inline]
@@ -296,7 +293,7 @@ impl Evaluator<'_> {
                 (!is_guarded).then_some(attributes)
             }
             Object::Instance(Instance { class: Some(class), attributes, .. }) => {
-                let is_guarded = self.heap.is_frozen(*class) || self.guards_attributes(*class);
+                let is_guarded = self.guards_attribute(*class, name);
                 (!is_guarded).then_some(attributes)
             }
             _ => None,
@@ -376,10 +373,8 @@ impl Evaluator<'_> {
 
     /// Stores an attribute, whatever its class or the host says.
     pub(super) fn set_field(&mut self, of: Handle, name: &Arc<str>, value: Value) {
-        if self.is_guard(name, value)
-            && let Object::Class(class) = self.heap.get_mut(of)
-        {
-            class.has_guard = true;
+        if let Object::Class(class) = self.heap.get_mut(of) {
+            class.filter.insert(name);
         }
         let attributes = self.attributes_mut(of);
         match attributes.iter_mut().find(|(known, _)| same_name(known, name)) {
@@ -388,26 +383,22 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Stores an attribute that the object does not have yet.
+    /// Appends an attribute that the object does not have yet.
     fn add_attribute(&mut self, of: Handle, name: &Arc<str>, value: Value) {
         self.heap.count_growth(FIELD_BYTES + name.len());
         self.attributes_mut(of).push((name.clone(), value));
     }
 
-    /// Whether this attribute of a class may affect assignments to its instances. Any instance or
-    /// class may be a descriptor, or become one.
-    pub(super) fn is_guard(&self, name: &str, value: Value) -> bool {
-        matches!(name, "__setattr__" | "__slots__")
-            || matches!(self.object(value), Some(Object::Instance(_) | Object::Class(_)))
-    }
-
-    /// Whether a class or one of its ancestors may affect assignments to its instances.
+    /// Whether a class may affect assignments to the attribute `name` of its instances.
     #[inline]
-    fn guards_attributes(&self, class: Handle) -> bool {
-        let has_guard =
-            |&class: &Handle| self.class(Value::Object(class)).is_some_and(|it| it.has_guard);
-        self.class(Value::Object(class))
-            .is_some_and(|class| class.has_guard || class.ancestors.iter().any(has_guard))
+    fn guards_attribute(&self, handle: Handle, name: &str) -> bool {
+        let Some(class) = self.class(Value::Object(handle)) else { return true };
+        self.heap.is_frozen(handle)
+            || class.attribute("__slots__").is_some()
+            || self.class_attribute(class, "__setattr__").is_some()
+            || self
+                .class_attribute(class, name)
+                .is_some_and(|it| self.special(it, "__set__").is_some())
     }
 
     /// Refuses to change a list that is a read-only field of `me`.

@@ -114,6 +114,10 @@ impl Evaluator<'_> {
             (_, Some(&Object::BoundMethod(receiver, function))) => {
                 self.call_on(function, receiver, args, keywords)
             }
+            (_, Some(Object::Initializer(_))) => {
+                let receiver = Self::argument("__init__", args, 0)?;
+                self.call_on(callee, receiver, &args[1..], keywords)
+            }
             _ if let Some(function) = self.special(callee, "__call__") => {
                 self.call_on(function, callee, args, keywords)
             }
@@ -132,14 +136,19 @@ impl Evaluator<'_> {
         args: &[Value],
         keywords: &Keywords,
     ) -> Result<Value> {
-        if let Value::Object(handle) = function
-            && let Object::Function(..) = self.heap.get(handle)
-        {
-            return self.call_function(handle, Some(receiver), args, keywords);
+        match (function, self.object(function)) {
+            (Value::Object(handle), Some(Object::Function(..))) => {
+                self.call_function(handle, Some(receiver), args, keywords)
+            }
+            (_, Some(&Object::Initializer(plan))) => {
+                self.nested(|inner| inner.initialize(plan, receiver, args, keywords))
+            }
+            _ => {
+                self.spend(1 + args.len() / 8)?;
+                let args = [&[receiver], args].concat();
+                self.nested(|inner| inner.call(function, &args, keywords))
+            }
         }
-        self.spend(1 + args.len() / 8)?;
-        let args = [&[receiver], args].concat();
-        self.nested(|inner| inner.call(function, &args, keywords))
     }
 
     /// Calls a function of `builtins.py`.

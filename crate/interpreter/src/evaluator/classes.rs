@@ -7,7 +7,7 @@ use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::{Binding, ClassDef};
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, Class, Handle, Instance, Object, same_name};
+use crate::heap::{Attributes, Class, Handle, Instance, NameFilter, Object};
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
@@ -72,6 +72,7 @@ impl Evaluator<'_> {
             Object::Class(class) => Some(&class.name),
             Object::Function(id, ..) => Some(&self.function_code(*id).name),
             Object::Method(_, name) => Some(name),
+            Object::Initializer(_) => Some("__init__"),
             _ => None,
         }
     }
@@ -91,15 +92,22 @@ impl Evaluator<'_> {
     }
 
     /// An attribute of a class or of its ancestors.
+    #[inline]
     pub(super) fn lookup(&self, class: Value, name: &str) -> Option<Value> {
-        let mut class = self.class(class)?;
-        let mut ancestors = class.ancestors.iter();
-        loop {
-            if let Some((_, value)) = class.attributes.iter().find(|it| same_name(&it.0, name)) {
-                return Some(*value);
-            }
-            class = self.class(Value::Object(*ancestors.next()?))?;
+        self.class_attribute(self.class(class)?, name)
+    }
+
+    #[inline]
+    pub(super) fn class_attribute(&self, class: &Class, name: &str) -> Option<Value> {
+        match class.attribute(name) {
+            None if !class.ancestors.is_empty() => self.inherited_attribute(class, name),
+            found => found,
         }
+    }
+
+    #[inline(never)]
+    fn inherited_attribute(&self, class: &Class, name: &str) -> Option<Value> {
+        class.ancestors.iter().find_map(|&it| self.class(Value::Object(it))?.attribute(name))
     }
 
     /// The same for `super(class, receiver)`.
@@ -110,15 +118,25 @@ impl Evaluator<'_> {
         later.find_map(|class| self.own_attribute(class, name))
     }
 
-    /// An attribute of a value's class. In place of a metaclass, `Enum` names the class with its own
-    /// special methods in `_metaclass_`.
+    /// An attribute of a value's class.
     #[inline]
     pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
         match self.object(value)? {
-            Object::Instance(instance) => self.lookup(Value::Object(instance.class?), name),
-            Object::Class(_) => self.lookup(self.lookup(value, "_metaclass_")?, name),
+            Object::Instance(Instance { class, .. }) => self.special_of_instance((*class)?, name),
+            Object::Class(class) => self.special_of_class(class, name),
             _ => None,
         }
+    }
+
+    #[inline(never)]
+    fn special_of_instance(&self, class: Handle, name: &str) -> Option<Value> {
+        self.lookup(Value::Object(class), name)
+    }
+
+    /// In place of a metaclass, `Enum` names the class with its own special methods in `_metaclass_`.
+    #[inline(never)]
+    fn special_of_class(&self, class: &Class, name: &str) -> Option<Value> {
+        self.lookup(self.class_attribute(class, "_metaclass_")?, name)
     }
 
     /// Calls a special method, if the value has it.
@@ -137,13 +155,15 @@ impl Evaluator<'_> {
     /// comes first in comparisons, and if it overrides the reflected method.
     pub(super) fn call_operator(
         &mut self,
-        [name, reflected]: [&str; 2],
+        name: &str,
+        reflected: &str,
         left: Value,
         right: Value,
     ) -> Result<Option<Value>> {
         let mut attempts = [(left, name, right), (right, reflected, left)];
-        if let (Some(base), Some(class)) = (self.class_of(left), self.class_of(right))
-            && self.mro(class).skip(1).any(|ancestor| ancestor == base)
+        if let Some(base @ Value::Object(handle)) = self.class_of(left)
+            && let Some(class) = self.class_of(right)
+            && self.class(class).is_some_and(|class| class.ancestors.contains(&handle))
             && (!reflected.starts_with("__r")
                 || self.lookup(base, reflected) != self.lookup(class, reflected))
         {
@@ -161,7 +181,7 @@ impl Evaluator<'_> {
     /// What an attribute of a class becomes when it is read from an instance or from a class.
     pub(super) fn bind(&mut self, attribute: Value, receiver: Value, name: &str) -> Result<Value> {
         let is_class = self.native_type(receiver).is_some();
-        if let Some(Object::Function(..)) = self.object(attribute) {
+        if let Some(Object::Function(..) | Object::Initializer(_)) = self.object(attribute) {
             let binds = if is_class {
                 ["__init_subclass__", "__class_getitem__"].contains(&name)
             } else {
@@ -263,7 +283,8 @@ impl Evaluator<'_> {
         bases: Value,
         namespace: Value,
     ) -> Result<Value> {
-        let (name, bases) = (self.identifier("type", name)?, self.items(bases)?);
+        let name = self.identifier("type", name)?;
+        let bases = self.items(bases)?;
         let class = self.new_class(name, &bases, Attributes::new())?;
         for (name, value) in self.mapping_entries(namespace)? {
             self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
@@ -307,9 +328,12 @@ impl Evaluator<'_> {
         attributes: Attributes,
     ) -> Result<Handle> {
         use Builtin::{Dict, Float, Int, List, Set, Str, Tuple};
-        let has_guard = attributes.iter().any(|(name, value)| self.is_guard(name, *value));
+        let mut filter = NameFilter::default();
+        for (name, _) in &attributes {
+            filter.insert(name);
+        }
         let mut class =
-            Class { name, ancestors: Vec::new(), native: Builtin::Object, has_guard, attributes };
+            Class { name, ancestors: Vec::new(), native: Builtin::Object, filter, attributes };
         for &base in bases {
             let Some(native) = self.native_type(base) else {
                 return self.type_error("class", base);

@@ -65,7 +65,7 @@ impl Evaluator<'_> {
     fn general_compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         Ok(match sign {
             Comparison::NotEqual if self.has_instance(left, right) => {
-                match self.call_operator(["__ne__"; 2], left, right)? {
+                match self.call_operator("__ne__", "__ne__", left, right)? {
                     Some(result) => self.truth(result)?,
                     None => !self.instances_equal(left, right)?,
                 }
@@ -118,7 +118,7 @@ impl Evaluator<'_> {
     }
 
     fn instances_equal(&mut self, left: Value, right: Value) -> Result<bool> {
-        if let Some(result) = self.call_operator(["__eq__"; 2], left, right)? {
+        if let Some(result) = self.call_operator("__eq__", "__eq__", left, right)? {
             return self.truth(result);
         }
         let left = self.plain(left);
@@ -137,13 +137,15 @@ impl Evaluator<'_> {
         right: Value,
         sign: &str,
     ) -> Result<Option<Ordering>> {
-        let (names, order) = match sign {
-            "<" => (["__lt__", "__gt__"], Ordering::Less),
-            "<=" => (["__le__", "__ge__"], Ordering::Less),
-            ">" => (["__gt__", "__lt__"], Ordering::Greater),
-            _ => (["__ge__", "__le__"], Ordering::Greater),
+        let (name, reflected, order) = match sign {
+            "<" => ("__lt__", "__gt__", Ordering::Less),
+            "<=" => ("__le__", "__ge__", Ordering::Less),
+            ">" => ("__gt__", "__lt__", Ordering::Greater),
+            _ => ("__ge__", "__le__", Ordering::Greater),
         };
-        let Some(result) = self.call_operator(names, left, right)? else { return Ok(None) };
+        let Some(result) = self.call_operator(name, reflected, left, right)? else {
+            return Ok(None);
+        };
         Ok(Some(if self.truth(result)? { order } else { order.reverse() }))
     }
 

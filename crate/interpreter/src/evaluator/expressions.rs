@@ -29,8 +29,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Calls the function for the kind of an expression. Each of them is out of line, so that a
-    /// simple expression does not pay for the registers and the stack frame of a complex one.
+    /// Evaluates the frequent kinds of expressions. The others are out of line, so that these do not
+    /// pay for their stack frames.
     #[inline(never)]
     fn dispatch(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {

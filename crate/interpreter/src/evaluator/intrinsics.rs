@@ -29,6 +29,9 @@ impl Evaluator<'_> {
             (Builtin::Identity, &[value]) => Ok(self
                 .mutable_handle(value)
                 .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
+            (Builtin::Initializer, &[Value::Object(plan)]) => {
+                Ok(self.add(Object::Initializer(plan)))
+            }
             (Builtin::Libm, &[name, Value::Float(x)]) => {
                 Ok(Value::from(libm_function(&self.str(name)?)(x.get())))
             }

@@ -60,11 +60,12 @@ impl Evaluator<'_> {
     fn instance_binary(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
         let name = spelling(operator).1;
         if let Some(result) =
-            self.call_operator([&format!("__{name}__"), &format!("__r{name}__")], left, right)?
+            self.call_operator(&format!("__{name}__"), &format!("__r{name}__"), left, right)?
         {
             return Ok(result);
         }
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if self.has_instance(left, right) {
             self.operand_error(operator, left, right)
         } else {
@@ -108,7 +109,8 @@ impl Evaluator<'_> {
     }
 
     fn operand_error<T>(&self, operator: Operator, left: Value, right: Value) -> Result<T> {
-        let (left, right) = (self.class_name(left), self.class_name(right));
+        let left = self.class_name(left);
+        let right = self.class_name(right);
         Err(Problem::Operation { sign: spelling(operator).0, left, right }.into())
     }
 

@@ -154,6 +154,7 @@ fn encode_object(
         }
         Object::Method(_, name) => text(b'm', name, out),
         Object::BoundMethod(..) => out.push(b'n'),
+        Object::Initializer(_) => out.push(b'I'),
         // They depend on the history of their collection.
         Object::Iterator(Iter::Dict { .. } | Iter::Set(..)) => return false,
         // Rare objects are written with their handles. That only keeps more states apart.

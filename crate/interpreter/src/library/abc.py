@@ -1,4 +1,8 @@
-# Abstract base classes.
+"""Abstract base classes.
+
+It lacks `abstractproperty`, `abstractclassmethod` and `abstractstaticmethod`, which Python has
+deprecated, and `update_abstractmethods`. `ABCMeta` is only another name of `ABC`.
+"""
 
 
 class abstractmethod:

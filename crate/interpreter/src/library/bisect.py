@@ -1,4 +1,7 @@
-# Binary search in a sorted list.
+"""Binary search in a sorted list.
+
+It lacks no function.
+"""
 
 
 def _search(is_before, a, lo, hi, key):

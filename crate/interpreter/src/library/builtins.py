@@ -1,5 +1,11 @@
-# The built-in names that are written in Python, and the functions that the evaluator calls.
-# `_plain(x)` is the built-in value inside an instance of a subclass of dict, int and so on.
+"""The built-in names that are written in Python, and the functions that the evaluator calls.
+
+It lacks warnings, exception groups, and the exceptions for files, syntax and Unicode. `MISSING` in
+resolver.rs lists the functions that are left out, and `missing_attributes` in
+evaluator/attributes.rs the methods.
+
+`_plain(x)` is the built-in value inside an instance of a subclass of dict, int and so on.
+"""
 
 __name__ = "program"
 
@@ -241,7 +247,12 @@ class _Bytes:
 
     @classmethod
     def fromhex(cls, text):
-        return cls(int(text[i : i + 2], 16) for i in range(0, len(text), 2))
+        # White space may stand between two bytes, but not within one.
+        words = text.split()
+        if any(len(word) % 2 or word.strip("0123456789abcdefABCDEF") for word in words):
+            raise ValueError("non-hexadecimal number found in fromhex() arg")
+        digits = "".join(words)
+        return cls(int(digits[i : i + 2], 16) for i in range(0, len(digits), 2))
 
     def hex(self):
         return "".join([format(code, "02x") for code in self])

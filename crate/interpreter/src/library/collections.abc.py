@@ -1,5 +1,11 @@
-# The abstract collections. `_accepts_` tells `isinstance` what else counts as an instance, and
-# `_required_` names the abstract methods.
+"""The abstract collections.
+
+It lacks the asynchronous classes, the views, `Reversible` and `ByteString`. A program cannot
+inherit from `Set`, `MutableSet` or `MutableSequence`.
+
+`_accepts_` tells `isinstance` what else counts as an instance, and `_required_` names the abstract
+methods.
+"""
 
 from abc import _is_abstract
 

@@ -1,4 +1,7 @@
-# Counter, defaultdict, OrderedDict, deque and namedtuple.
+"""Counter, defaultdict, OrderedDict, deque and namedtuple.
+
+It lacks `ChainMap`, `UserDict`, `UserList` and `UserString`.
+"""
 
 import collections.abc as abc
 

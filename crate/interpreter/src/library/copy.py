@@ -1,4 +1,9 @@
-# Shallow and deep copies. `_identity` is None for a value that cannot change.
+"""Shallow and deep copies.
+
+It lacks `Error`, and the protocol of `pickle`, such as `__reduce__` and `__getstate__`.
+
+`_identity` is None for a value that cannot change.
+"""
 
 
 def copy(x):

@@ -1,6 +1,11 @@
-# Data classes. `_select(x, names)` is the tuple of these attributes of x.
+"""Data classes.
 
-from collections import _by_name, _missing, _NamedTuple
+It lacks `InitVar`, `KW_ONLY`, `make_dataclass`, and the `type` and `metadata` of a field.
+
+`_select(x, names)` is the tuple of these attributes of x.
+"""
+
+from collections import _NamedTuple
 
 MISSING = object()
 
@@ -50,29 +55,24 @@ def _collect_fields(cls, kw_only):
     return found
 
 
-def _initializer(cls, own, frozen):
-    names = [one.name for one in own if one.init]
+# The plan is described in evaluator/dataclasses.rs.
+def _init(cls, own, frozen):
     positional = [one for one in own if one.init and not one.kw_only]
     optional = [not (one.default is MISSING is one.default_factory) for one in positional]
     if optional != sorted(optional):
         raise TypeError("non-default argument follows default argument")
-    positional = tuple(one.name for one in positional)
-    cls.__match_args__ = _attributes(cls).get("__match_args__", positional)
-    store, has_post_init = _store if frozen else setattr, hasattr(cls, "__post_init__")
+    names = tuple(one.name for one in positional)
+    cls.__match_args__ = _attributes(cls).get("__match_args__", names)
+    plans = tuple(_field_plan(one, names) for one in own)
+    return _initializer((cls, plans, len(names), bool(frozen), hasattr(cls, "__post_init__")))
 
-    def __init__(self, /, *args, **keywords):
-        given = _by_name(cls, positional, names, args, keywords)
-        for one in own:
-            if (value := given.get(one.name, one.default)) is not MISSING:
-                store(self, one.name, value)
-            elif one.default_factory is not MISSING:
-                store(self, one.name, one.default_factory())
-            elif one.init:
-                _missing(cls, one.name)
-        if has_post_init:
-            self.__post_init__()
 
-    return __init__
+def _field_plan(one, positional):
+    position = positional.index(one.name) if one.name in positional else None
+    is_factory = one.default is MISSING
+    default = one.default_factory if is_factory else one.default
+    plan = one.name, bool(one.init), position, is_factory
+    return plan if default is MISSING else (*plan, default)
 
 
 def _comparison(compare):
@@ -128,7 +128,7 @@ def dataclass(
             if defined.get("__hash__") is None:
                 cls.__hash__ = _hash if frozen or unsafe_hash else None
         for wanted, name, method in (
-            (init, "__init__", _initializer(cls, own, frozen)),
+            (init, "__init__", _init(cls, own, frozen)),
             (frozen, "__setattr__", _refuse),
             (repr, "__repr__", _repr),
             (eq, "__eq__", _eq),

@@ -1,4 +1,8 @@
-# Enumerations.
+"""Enumerations.
+
+It lacks `EnumType`, `ReprEnum`, `verify`, `member`, `nonmember`, the boundaries of flags, and a
+`__new__` of the program.
+"""
 
 
 class auto:

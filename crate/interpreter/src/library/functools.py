@@ -1,4 +1,7 @@
-# The common parts of functools.
+"""The common parts of functools.
+
+It lacks `update_wrapper` and `partialmethod`. `total_ordering` needs `__lt__`.
+"""
 
 
 def reduce(function, iterable, *initial):

@@ -1,4 +1,7 @@
-# The hash functions of SHA-2.
+"""SHA-256 and SHA-512.
+
+It lacks all other hash functions, `pbkdf2_hmac` and `file_digest`.
+"""
 
 
 class _Hash:

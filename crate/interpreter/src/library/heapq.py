@@ -1,4 +1,9 @@
-# Binary heaps. Items move as in bottom-up heapsort, so a list has the same order as in CPython.
+"""Binary heaps.
+
+It lacks `merge`.
+
+Items move as in bottom-up heapsort, so a list has the same order as in CPython.
+"""
 
 
 def _rise(heap, index, top):

@@ -1,4 +1,7 @@
-# HMAC (RFC 2104).
+"""HMAC (RFC 2104).
+
+It lacks the hash functions that `hashlib` lacks.
+"""
 
 from hashlib import new as _named
 

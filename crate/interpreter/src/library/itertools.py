@@ -1,4 +1,7 @@
-# The common parts of itertools. Like Python's, they compute an item only when it is asked for.
+"""Iterators. Like Python's, they compute an item only when it is asked for.
+
+It lacks `tee`.
+"""
 
 _FOREVER = range(2**62)  # No run has as many steps.
 _END = object()

@@ -1,4 +1,7 @@
-# JSON (RFC 8259), with NaN and Infinity as in CPython.
+"""JSON (RFC 8259), with NaN and Infinity as in CPython.
+
+It lacks `dump`, `load`, `JSONEncoder`, `JSONDecoder`, and the rare options of `dumps` and `loads`.
+"""
 
 _CHARACTERS, _ESCAPES = '"\\\b\f\n\r\t/', '"\\bfnrt/'
 _WORDS = ("null", None), ("true", True), ("false", False)

@@ -1,4 +1,9 @@
-# Logging to the printed lines. Each node has its own loggers, in `_storage()`.
+"""Logging to the printed lines.
+
+It lacks files, filters, names for new levels, and some attributes of a `LogRecord`.
+
+Each node has its own loggers, in `_storage()`.
+"""
 
 from sys import stderr as _stderr
 from time import time as _time

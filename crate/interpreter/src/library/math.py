@@ -1,4 +1,9 @@
-# The common parts of math.
+"""The common parts of math.
+
+Of trigonometry it has only `sin` and `cos`. It also lacks the hyperbolic and special functions,
+`hypot`, `dist`, `cbrt`, `exp2`, `expm1`, `log1p`, and those for the parts of a float, such as
+`frexp`, `fmod` and `copysign`.
+"""
 
 pi, e, tau = 3.141592653589793, 2.718281828459045, 6.283185307179586
 inf, nan = float("inf"), float("nan")

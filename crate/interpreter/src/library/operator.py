@@ -1,4 +1,8 @@
-# The common parts of operator.
+"""The common parts of operator.
+
+It lacks the operators in place, those for items and identity, shifts, and `abs`, `invert`, `pos`,
+`pow` and `truth`.
+"""
 
 
 def add(a, b):

@@ -1,4 +1,7 @@
-# Queues for one thread. Nothing else could fill or empty them, so they never wait.
+"""Queues for one thread.
+
+They lack waiting, because nothing else could fill or empty them.
+"""
 
 from heapq import heappop as _heappop
 from heapq import heappush as _heappush

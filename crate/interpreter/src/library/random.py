@@ -1,6 +1,11 @@
-# Random numbers. `_random()` is 53 bits from the host, or from the state that `_seed` has set.
-# `_random(state)` is 53 bits that depend only on the state.
-# `_random(None)` always asks the host.
+"""Random numbers.
+
+It lacks `getstate`, `setstate`, `randbytes`, and the triangular, beta, gamma, log-normal, Pareto,
+von Mises and Weibull distributions.
+
+`_random()` is 53 bits from the host, or from the state that `_seed` has set. `_random(state)` is 53
+bits that depend only on the state. `_random(None)` always asks the host.
+"""
 
 import math as _math
 

@@ -1,4 +1,7 @@
-# Random numbers from the host, also after `random.seed`.
+"""Random numbers from the host, also after `random.seed`.
+
+It lacks `token_urlsafe` and `compare_digest`.
+"""
 
 from random import SystemRandom
 

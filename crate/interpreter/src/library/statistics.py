@@ -1,4 +1,8 @@
-# The common parts of statistics.
+"""The common parts of statistics.
+
+It lacks `NormalDist`, `quantiles`, `median_grouped`, the geometric and harmonic means, and the
+functions of two samples.
+"""
 
 from collections import Counter as _Counter
 from math import _exact

@@ -1,4 +1,7 @@
-# The constants of string.
+"""The constants of string.
+
+It lacks `capwords`, `Formatter` and `Template`.
+"""
 
 ascii_lowercase = "abcdefghijklmnopqrstuvwxyz"
 ascii_uppercase = ascii_lowercase.upper()

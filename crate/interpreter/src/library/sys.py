@@ -1,4 +1,7 @@
-# Both streams go to the printed lines.
+"""`maxsize`, `setrecursionlimit`, and two streams, which both go to the printed lines.
+
+It lacks all else, such as `argv`, `exit` and `stdin`.
+"""
 
 maxsize = 2**63 - 1
 

@@ -1,4 +1,7 @@
-# The clock of the simulation: `me.now`, in seconds.
+"""The clock of the simulation: `me.now`, in seconds.
+
+It lacks calendars, time zones and processor time. `sleep` is refused.
+"""
 
 
 def time():

@@ -1,4 +1,7 @@
-# A plain object with attributes.
+"""`SimpleNamespace`, a plain object with attributes.
+
+It lacks all else, such as `FunctionType` and `MappingProxyType`.
+"""
 
 
 class SimpleNamespace:

@@ -1,4 +1,8 @@
-# Annotations are never evaluated. These names serve for imports, aliases and base classes.
+"""Names for imports, aliases and base classes. Annotations are never evaluated.
+
+It lacks what inspects types, such as `get_type_hints` and `runtime_checkable`, the asynchronous
+types, and rare ones such as `Unpack` and `SupportsInt`.
+"""
 
 from collections import Counter, OrderedDict, _name_items, _NamedTuple
 from collections import defaultdict as DefaultDict

@@ -1,4 +1,7 @@
-# Random identifiers (RFC 4122, version 4).
+"""Random identifiers (RFC 4122, version 4).
+
+It lacks `uuid1`, `uuid3`, `uuid5` and the namespaces.
+"""
 
 from functools import total_ordering as _total_ordering
 from secrets import randbits as _randbits

@@ -41,6 +41,9 @@ fn literal(json: &Json) -> String {
     let pair = |pair: &Json| format!("{}: {}", literal(&pair[0]), literal(&pair[1]));
     let is_shown = |pair: &&Json| pair[0] != "round" && pair[0] != "phase" && pair[1] != json!([]);
     match tag.as_str() {
+        "tuple" if let Some([only]) = inner.as_array().map(Vec::as_slice) => {
+            format!("({},)", literal(only))
+        }
         "tuple" => format!("({})", joined(items.map(literal))),
         "set" => format!("{{{}}}", joined(items.map(literal))),
         "dict" => format!("{{{}}}", joined(items.map(pair))),

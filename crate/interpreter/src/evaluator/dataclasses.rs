@@ -1,0 +1,144 @@
+//! The `__init__` of a dataclass. `CPython` generates its source; here it follows a plan that
+//! `dataclasses.py` has made. The rest of that module is in Python.
+
+use super::Evaluator;
+use super::calls::Keywords;
+use crate::ast::InlineCache;
+use crate::error::{Result, raise};
+use crate::heap::{Handle, Object, same_name};
+use crate::value::Value;
+
+/// The parts of the tuple that `_initializer` gets.
+struct Plan {
+    class: Value,
+    /// A tuple with a [`Field`] for each field.
+    fields: Handle,
+    /// How many fields may be given by position.
+    positional: usize,
+    is_frozen: bool,
+    has_post_init: bool,
+}
+
+/// The parts of the tuple for one field.
+struct Field {
+    name: Value,
+    /// Whether `__init__` has a parameter for it.
+    is_parameter: bool,
+    /// The position of that parameter, unless it needs a keyword.
+    position: Option<usize>,
+    default: FieldDefault,
+}
+
+enum FieldDefault {
+    Missing,
+    Value(Value),
+    Factory(Value),
+}
+
+impl Evaluator<'_> {
+    /// Assigns the fields of `instance`, and calls its `__post_init__`.
+    #[inline(never)]
+    pub(super) fn initialize(
+        &mut self,
+        plan: Handle,
+        instance: Value,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        let plan = self.plan(plan);
+        let count = self.sequence(plan.fields).len();
+        self.spend(1 + count * (1 + keywords.len() / 8))?;
+        self.check_field_arguments(&plan, args, keywords)?;
+        for index in 0..count {
+            let field = self.field(&plan, index);
+            let name = self.identifier("dataclass", field.name)?;
+            let by_position = field.position.and_then(|position| args.get(position).copied());
+            let by_keyword = || keywords.iter().find(|it| same_name(&it.0, &name)).map(|it| it.1);
+            let value = match (by_position.or_else(by_keyword), field.default) {
+                (Some(value), _) | (None, FieldDefault::Value(value)) => value,
+                (None, FieldDefault::Factory(factory)) => self.call(factory, &[], &[])?,
+                (None, FieldDefault::Missing) if field.is_parameter => {
+                    return self.refuse(&plan, &format!("missing required argument: '{name}'"));
+                }
+                (None, FieldDefault::Missing) => continue,
+            };
+            if plan.is_frozen {
+                self.store_attribute(instance, &name, value)?;
+            } else {
+                self.set_attribute(instance, &name, value, &InlineCache::default())?;
+            }
+        }
+        if plan.has_post_init {
+            let post_init = self.attribute(instance, &"__post_init__".into())?;
+            self.call(post_init, &[], &[])?;
+        }
+        Ok(Value::None)
+    }
+
+    /// Refuses arguments for which there is no parameter, or whose parameter has another one.
+    fn check_field_arguments(
+        &self,
+        plan: &Plan,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<()> {
+        if args.len() > plan.positional {
+            let most = plan.positional;
+            return self.refuse(plan, &format!("takes at most {most} positional arguments"));
+        }
+        for (keyword, _) in keywords {
+            let takes_keyword = |field: Field| {
+                matches!(self.object(field.name), Some(Object::Str(name)) if same_name(name, keyword))
+                    && field.is_parameter
+                    && field.position.is_none_or(|position| position >= args.len())
+            };
+            let mut indices = 0..self.sequence(plan.fields).len();
+            if !indices.any(|index| takes_keyword(self.field(plan, index))) {
+                return self
+                    .refuse(plan, &format!("got an unexpected keyword argument '{keyword}'"));
+            }
+        }
+        Ok(())
+    }
+
+    #[cold]
+    fn refuse<T>(&self, plan: &Plan, reason: &str) -> Result<T> {
+        let class = self.defined_name(plan.class).unwrap_or_default();
+        raise("TypeError", &format!("{class}() {reason}"))
+    }
+
+    #[inline]
+    fn plan(&self, plan: Handle) -> Plan {
+        let &[class, Value::Object(fields), Value::Int(positional), is_frozen, has_post_init] =
+            self.sequence(plan)
+        else {
+            unreachable!("dataclasses.py makes the plan")
+        };
+        Plan {
+            class,
+            fields,
+            positional: positional as usize,
+            is_frozen: is_frozen == Value::True,
+            has_post_init: has_post_init == Value::True,
+        }
+    }
+
+    #[inline]
+    fn field(&self, plan: &Plan, index: usize) -> Field {
+        let Some(&[name, is_parameter, position, is_factory, ref default @ ..]) =
+            self.tuple(self.sequence(plan.fields)[index])
+        else {
+            unreachable!("dataclasses.py makes the plan")
+        };
+        Field {
+            name,
+            is_parameter: is_parameter == Value::True,
+            position: position.as_int().map(|position| position as usize),
+            default: match default.first() {
+                None => FieldDefault::Missing,
+                Some(&factory) if is_factory == Value::True => FieldDefault::Factory(factory),
+                Some(&value) => FieldDefault::Value(value),
+            },
+        }
+    }
+}
