@@ -81,6 +81,13 @@ fn correct_programs_that_look_like_mistakes_run() {
 }
 
 #[test]
+fn a_send_without_a_receiver_says_how_to_call_it() {
+    let text = scenario("def start(me): me.send(me.input)", "n=2");
+    let answer = crate::support::command::call(&["run", &text], "");
+    assert!(answer.err.contains("Write me.send(to, value), or me.broadcast(value)"), "{answer:?}");
+}
+
+#[test]
 fn a_file_may_have_a_byte_order_mark_tabs_and_any_line_ends() {
     for end in ["\n", "\r\n", "\r"] {
         let program =

@@ -21,6 +21,12 @@ fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
     needed <= arguments.len() && (variadic || arguments.len() <= positional.count())
 }
 
+/// Whether the letters of `short` are in `word` in this order, as for `msg` and `message`.
+fn abbreviates(short: &str, word: &str) -> bool {
+    let mut rest = word.chars();
+    short.chars().all(|letter| rest.any(|other| other == letter))
+}
+
 impl Program {
     /// Reads a program whose host calls these handlers. Few programs have the `rare` ones, so a
     /// program may also use their names for functions that it calls itself.
@@ -43,7 +49,7 @@ impl Program {
         for definition in &program.definitions {
             let problem = match handler_of(definition) {
                 Some(handler) => program.check_signature(definition, handler),
-                None => program.check_name(definition, handlers, rare, text),
+                None => program.check_name(definition, handlers, rare),
             };
             if let Some(problem) = problem {
                 return Err(Error::new(definition.location, problem));
@@ -134,21 +140,15 @@ impl Program {
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
-    /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
-    /// in a comment counts, because readers take out lines to see what they are for.
+    /// A function that nobody calls is a mistake if it looks like a handler that is missing.
     fn check_name(
         &self,
         found: &Definition,
         handlers: &[Handler],
         rare: &[Handler],
-        text: &str,
     ) -> Option<Problem> {
         let (name, function) = (&found.name, &self.functions[found.function?]);
-        if !function.decorators.is_empty() {
-            return None;
-        }
-        let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
-        if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
+        if !function.decorators.is_empty() || self.used.contains(name) {
             return None;
         }
         let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));
@@ -162,8 +162,11 @@ impl Program {
         {
             return None;
         }
-        let first = &*function.parameters.first()?.name;
-        let looks_like = |one: &Handler| accepts(function, one) && one.1.first() == Some(&first);
+        // A helper whose only call is in a comment has other parameters, such as `term`.
+        let looks_like = |one: &Handler| {
+            let mut names = function.parameters.iter().zip(one.1);
+            accepts(function, one) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
+        };
         missing.any(looks_like).then(|| Problem::UnknownHandler {
             name: name.to_string(),
             known: handlers.iter().map(signature).collect::<Vec<_>>().join(", "),

@@ -6,7 +6,7 @@ use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
     FunctionId, Storage,
 };
-use crate::error::{At, Problem, Result, raise};
+use crate::error::{At, Problem, Result};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
 use crate::library::Module;
 use crate::value::Value;
@@ -79,13 +79,14 @@ impl Evaluator<'_> {
                 let frame = self.frame(frame, levels);
                 match self.heap.get(frame) {
                     Object::Frame(slots, _) if let Some(value) = slots[slot as usize] => Ok(value),
-                    _ => unbound(name, frame == self.globals),
+                    _ if frame == self.globals => self.missing_global(name),
+                    _ => unbound(name),
                 }
             }
             Binding::Builtin(builtin) => Ok(Value::Builtin(builtin)),
             Binding::Library(slot) => Ok(Module::BUILTINS.value(slot as usize)),
             // `eval` has read it if it has a value.
-            Binding::Local(_) => unbound(name, false),
+            Binding::Local(_) => unbound(name),
             Binding::Unresolved => unreachable!("the resolver has run"),
         }
     }
@@ -371,12 +372,9 @@ pub(super) fn many_arguments(function: &str, most: usize) -> Result<()> {
     Err(Problem::ManyArguments { function: function.into(), most }.into())
 }
 
-/// The error for a variable without a value.
+/// The error for a local variable without a value.
 #[cold]
 #[inline(never)]
-fn unbound(name: &str, is_global: bool) -> Result<Value> {
-    if is_global {
-        return raise("NameError", &format!("name '{name}' is not defined"));
-    }
+fn unbound(name: &str) -> Result<Value> {
     Err(Problem::NoValue { name: name.into() }.into())
 }
