@@ -43,7 +43,8 @@ impl Budget {
     /// A separate budget with the same limits.
     #[must_use]
     pub fn sibling(&self) -> Self {
-        let (millions, total) = (self.0.millions, self.0.total.clone());
+        let millions = self.0.millions;
+        let total = self.0.total.clone();
         Self(Rc::new(Used { millions, total, ..Used::default() }))
     }
 

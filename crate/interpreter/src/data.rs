@@ -6,6 +6,10 @@ use crate::evaluator::{float_repr, str_repr};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
+/// Estimates of sizes: of a value, and of a name without its characters.
+const DATA_BYTES: u64 = 48;
+const NAME_BYTES: u64 = 32;
+
 /// A value that does not refer to the memory of a program. Messages contain such values, so nodes
 /// share no memory.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,25 +90,29 @@ impl Data {
 
     /// About how much memory it takes. The number is the same on every machine.
     pub fn bytes(&self) -> u64 {
-        48 + match self {
-            Self::None | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
-            Self::Text(text) | Self::Name(text) => text.len() as u64,
-            Self::Instance(class, state) => {
-                48 + class.len() as u64
-                    + state.values.iter().map(Self::bytes).sum::<u64>()
-                    + Self::bytes_of_fields(&state.named)
+        DATA_BYTES
+            + match self {
+                Self::None | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
+                Self::Text(text) | Self::Name(text) => text.len() as u64,
+                Self::Instance(class, state) => {
+                    DATA_BYTES
+                        + class.len() as u64
+                        + state.values.iter().map(Self::bytes).sum::<u64>()
+                        + Self::bytes_of_fields(&state.named)
+                }
+                Self::List(items) | Self::Tuple(items) | Self::Set(items) => {
+                    items.iter().map(Self::bytes).sum()
+                }
+                Self::Dict(pairs) => {
+                    pairs.iter().map(|(key, value)| key.bytes() + value.bytes()).sum()
+                }
+                Self::Record(_, fields) => Self::bytes_of_fields(fields),
             }
-            Self::List(items) | Self::Tuple(items) | Self::Set(items) => {
-                items.iter().map(Self::bytes).sum()
-            }
-            Self::Dict(pairs) => pairs.iter().map(|(key, value)| key.bytes() + value.bytes()).sum(),
-            Self::Record(_, fields) => Self::bytes_of_fields(fields),
-        }
     }
 
-    /// The same for values with names.
+    /// About how much memory values with names take.
     pub fn bytes_of_fields(fields: &[(String, Self)]) -> u64 {
-        fields.iter().map(|(name, data)| 32 + name.len() as u64 + data.bytes()).sum()
+        fields.iter().map(|(name, data)| NAME_BYTES + name.len() as u64 + data.bytes()).sum()
     }
 }
 

@@ -544,7 +544,7 @@ impl From<Problem> for Box<Error> {
 
 /// Gives an error its location, unless it has one.
 pub(crate) trait At {
-    /// The same result, with a location.
+    /// The result, with `location` in its error if that has none.
     #[must_use]
     fn at(self, location: Location) -> Self;
 }

@@ -20,6 +20,8 @@ mod numbers;
 mod operators;
 mod patterns;
 mod repr;
+mod slices;
+mod sorting;
 mod strings;
 mod transfer;
 

@@ -9,12 +9,13 @@ use crate::resolver::nearest;
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
 
-fn signature((name, parameters): &Handler) -> String {
+fn signature(handler: &Handler) -> String {
+    let (name, parameters) = handler;
     format!("{name}({})", parameters.join(", "))
 }
 
-/// Whether a function can be called with the arguments of a handler.
-fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
+/// Whether a function can be called with these positional arguments.
+fn accepts(function: &Function, arguments: &[&str]) -> bool {
     let positional = function.parameters.iter().filter(|one| one.kind <= ParameterKind::Positional);
     let needed = positional.clone().filter(|one| one.default.is_none()).count();
     let variadic = function.parameters.iter().any(|one| one.kind == ParameterKind::VarPositional);
@@ -74,8 +75,7 @@ impl Program {
                 Some(Problem::PropertyPlace { name })
             } else {
                 let function = definition.function.map(|number| &self.functions[number]);
-                let fits =
-                    |it: &Function| accepts(it, &("", &["nodes"])) || !it.decorators.is_empty();
+                let fits = |it: &Function| accepts(it, &["nodes"]) || !it.decorators.is_empty();
                 names.push(name.clone());
                 (!function.is_some_and(fits)).then_some(Problem::PropertyParameters { name })
             };
@@ -136,7 +136,7 @@ impl Program {
         {
             return Some(Problem::HandlerYields { wanted: signature(handler) });
         }
-        let fits = accepts(function, handler) || !function.decorators.is_empty();
+        let fits = accepts(function, handler.1) || !function.decorators.is_empty();
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
@@ -147,7 +147,8 @@ impl Program {
         handlers: &[Handler],
         rare: &[Handler],
     ) -> Option<Problem> {
-        let (name, function) = (&found.name, &self.functions[found.function?]);
+        let name = &found.name;
+        let function = &self.functions[found.function?];
         if !function.decorators.is_empty() || self.used.contains(name) {
             return None;
         }
@@ -165,7 +166,7 @@ impl Program {
         // A helper whose only call is in a comment has other parameters, such as `term`.
         let looks_like = |one: &Handler| {
             let mut names = function.parameters.iter().zip(one.1);
-            accepts(function, one) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
+            accepts(function, one.1) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
         };
         missing.any(looks_like).then(|| Problem::UnknownHandler {
             name: name.to_string(),

@@ -3,11 +3,13 @@
 //! Objects that are not reachable any more are removed between two calls, when no value is in use.
 //! So objects may contain themselves, and may be nested to any depth.
 
+mod attributes;
 mod dict;
 mod encoding;
 mod gauges;
 mod guard;
 
+pub(crate) use attributes::{Attributes, NameFilter, find_attribute, same_name};
 pub(crate) use dict::{Dict, Key};
 pub(crate) use encoding::Encoder;
 pub use encoding::{Distinctions, Revealed};
@@ -39,50 +41,6 @@ impl Handle {
 
     pub(crate) fn index(self) -> usize {
         (self.0 % (1 << Self::INDEX_BITS)) as usize
-    }
-}
-
-/// Attributes in the order of their first assignment.
-pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
-
-/// Whether two names are equal. Interned names have the same address, and most others differ in
-/// their length or their middle byte. So it seldom calls `memcmp`.
-#[inline]
-pub(crate) fn same_name(one: &str, other: &str) -> bool {
-    let middle = one.len() / 2;
-    one.len() == other.len()
-        && (one.as_ptr() == other.as_ptr()
-            || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
-}
-
-/// The value of the attribute `name`.
-pub(crate) fn find_attribute(attributes: &[(Arc<str>, Value)], name: &str) -> Option<Value> {
-    attributes.iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| *value)
-}
-
-/// A Bloom filter of names. Most lookups in a class are for special methods that it does not have,
-/// and the filter answers most of these without a search.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct NameFilter([u64; 4]);
-
-impl NameFilter {
-    /// The word and the bit for a name. The hash skips the underscores around a special name.
-    #[inline]
-    fn bit(name: &str) -> (usize, u64) {
-        let byte = |index: usize| name.as_bytes().get(index).map_or(0, |&byte| usize::from(byte));
-        let hash = 37 * name.len() + 11 * byte(name.len() / 2) + byte(name.len().saturating_sub(3));
-        (hash / 64 % 4, 1 << (hash % 64))
-    }
-
-    pub(crate) fn insert(&mut self, name: &str) {
-        let (word, bit) = Self::bit(name);
-        self.0[word] |= bit;
-    }
-
-    #[inline]
-    fn may_contain(&self, name: &str) -> bool {
-        let (word, bit) = Self::bit(name);
-        self.0[word] & bit != 0
     }
 }
 

@@ -31,13 +31,16 @@ const SYMBOLS: [&str; 47] = [
     "(", ")", "[", "]", "{", "}", ",", ":", ".", ";", "&", "|", "^", "~", "@",
 ];
 
+/// The columns from one tab stop to the next.
+const TAB_WIDTH: usize = 8;
+
 struct Lexer<'a> {
     rest: &'a str,
     location: Location,
     tokens: Vec<(Token, Location)>,
     /// The open brackets. Between them, lines and indentation mean nothing.
     open: Vec<(&'static str, Location)>,
-    /// The indentation of each open block: in columns, with a tab stop every 8, and in characters.
+    /// The indentation of each open block: in columns, and in characters.
     indents: Vec<(usize, usize)>,
     /// The names so far. They are interned, so that most comparisons need only their addresses.
     names: BTreeSet<Arc<str>>,
@@ -138,7 +141,9 @@ impl<'a> Lexer<'a> {
     fn indentation(&mut self) -> Result<()> {
         loop {
             let length = self.rest.len() - self.rest.trim_start_matches([' ', '\t']).len();
-            let after = |column, byte| if byte == b'\t' { column / 8 * 8 + 8 } else { column + 1 };
+            let after = |column, byte| {
+                if byte == b'\t' { (column / TAB_WIDTH + 1) * TAB_WIDTH } else { column + 1 }
+            };
             let width = self.rest[..length].bytes().fold(0, after);
             self.skip(length);
             let comment = self.rest.starts_with('#');
@@ -321,7 +326,8 @@ fn end_of_text(text: &str, quote: &str) -> Option<usize> {
 
 /// The text without its escapes.
 pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some(at) = rest.find('\\') {
         out.push_str(&rest[..at]);
         let mut chars = rest[at + 1..].chars();

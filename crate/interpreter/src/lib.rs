@@ -16,6 +16,7 @@
 
 mod ast;
 mod budget;
+mod cost;
 mod data;
 mod error;
 mod evaluator;

@@ -82,7 +82,9 @@ impl Module {
         slot.ok_or_else(|| {
             let mut known: Vec<&str> = self.public_names().map(|name| &**name).collect();
             known.sort_unstable();
-            let (module, name, known) = (self.name(), name.into(), known.join(", "));
+            let module = self.name();
+            let name = name.into();
+            let known = known.join(", ");
             Problem::UnknownExport { module, name, known }.into()
         })
     }

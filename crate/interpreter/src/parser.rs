@@ -105,7 +105,7 @@ impl Parser {
         self.eat(keyword).then(|| self.expression()).transpose()
     }
 
-    /// The same for a block.
+    /// Reads the block after a keyword, if that keyword comes next.
     fn block_after(&mut self, keyword: &str) -> Result<Block> {
         if self.eat(keyword) { self.nested(Self::block) } else { Ok(Block::new()) }
     }
@@ -128,7 +128,8 @@ impl Parser {
 
     /// Reads a name that gets a value.
     fn bound_name(&mut self) -> Result<Expression> {
-        let (location, name) = (self.location(), self.name()?);
+        let location = self.location();
+        let name = self.name()?;
         self.declare(location, name)
     }
 
@@ -240,7 +241,8 @@ impl Parser {
 
     /// What follows `if`.
     fn branches(&mut self) -> Result<StatementKind> {
-        let (start, condition) = (self.next, self.expression()?);
+        let start = self.next;
+        let condition = self.expression()?;
         let never_runs = match &self.tokens[start..self.next] {
             [(Token::Name(name), _), (Token::Symbol("=="), _), (Token::Str(text), _)] => {
                 (&**name, &**text) == ("__name__", "__main__")
@@ -530,7 +532,8 @@ impl Parser {
 
     /// The block of the function that gets the next number.
     fn def_block(&mut self) -> Result<Block> {
-        let (location, body) = (self.location(), self.block()?);
+        let location = self.location();
+        let body = self.block()?;
         if !self.scope.yields {
             return Ok(body);
         }
@@ -580,7 +583,8 @@ impl Parser {
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
-        let (body, mut handlers) = (self.block()?, Vec::<Except>::new());
+        let body = self.block()?;
+        let mut handlers = Vec::<Except>::new();
         while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
             if self.check("*") {
                 return error(self.location(), unsupported("except*"));
@@ -592,7 +596,8 @@ impl Parser {
         if handlers.is_empty() && !self.check("finally") {
             return self.expected("except");
         }
-        let (orelse, finally) = (self.block_after("else")?, self.block_after("finally")?);
+        let orelse = self.block_after("else")?;
+        let finally = self.block_after("finally")?;
         Ok(StatementKind::Try(Box::new(Try { body, handlers, orelse, finally })))
     }
 
@@ -622,7 +627,8 @@ impl Parser {
             let mut module = from.map_or_else(|| Module::named(&name), Ok)?;
             // `import collections.abc` binds `collections`.
             if let Some((package, _)) = name.split_once('.').filter(|_| name == alias) {
-                (module, alias) = (Module::named(package)?, package.into());
+                module = Module::named(package)?;
+                alias = package.into();
             }
             let slot = from.map(|module| module.export(&name, self.module)).transpose()?;
             Ok(Import { target: self.declare(location, alias)?, module, slot })
@@ -632,7 +638,8 @@ impl Parser {
 
     /// `a, b as c`: the imported names, each with its new name.
     fn aliases(&mut self) -> Result<Vec<(Arc<str>, Arc<str>)>> {
-        let (parenthesized, mut names) = (self.eat("("), Vec::new());
+        let parenthesized = self.eat("(");
+        let mut names = Vec::new();
         while names.is_empty() || (self.eat(",") && !self.check(")")) {
             let name = self.dotted_name()?;
             names.push((name.clone(), if self.eat("as") { self.name()? } else { name }));
@@ -651,7 +658,8 @@ impl Parser {
 
     fn parameters(&mut self, end: &'static str, annotated: bool) -> Result<Vec<Parameter>> {
         use ParameterKind::{KeywordOnly, Positional, PositionalOnly, VarKeyword, VarPositional};
-        let (mut parameters, mut next_kind) = (Vec::<Parameter>::new(), Positional);
+        let mut parameters = Vec::<Parameter>::new();
+        let mut next_kind = Positional;
         while !self.eat(end) {
             let location = self.location();
             if next_kind == VarKeyword {
@@ -659,9 +667,11 @@ impl Parser {
             }
             let mut kind = next_kind;
             if self.eat("**") {
-                (kind, next_kind) = (VarKeyword, VarKeyword);
+                kind = VarKeyword;
+                next_kind = VarKeyword;
             } else if kind == Positional && self.eat("*") {
-                (kind, next_kind) = (VarPositional, KeywordOnly);
+                kind = VarPositional;
+                next_kind = KeywordOnly;
             }
             if kind == Positional && self.eat("/") {
                 for parameter in &mut parameters {
@@ -696,7 +706,9 @@ impl Parser {
 
     /// Skips a type, and returns its tokens as a string.
     fn annotation(&mut self) -> Result<String> {
-        let (start, functions, constants) = (self.next, self.functions.len(), self.constants.len());
+        let start = self.next;
+        let functions = self.functions.len();
+        let constants = self.constants.len();
         self.expression()?;
         self.functions.truncate(functions);
         self.constants.truncate(constants);

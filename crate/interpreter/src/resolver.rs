@@ -62,7 +62,7 @@ struct Resolver {
     used: BTreeSet<Arc<str>>,
 }
 
-/// The same program with resolved names.
+/// Gives each name of a program its [`Binding`].
 pub(crate) fn resolve(program: Program) -> Result<Program> {
     let Program { functions, constants, module, .. } = program;
     let mut resolver = Resolver { module, functions, ..Resolver::default() };
@@ -208,7 +208,7 @@ impl Resolver {
         Ok(())
     }
 
-    /// The same for an assignment or a definition, which may be that of a handler.
+    /// Resolves the target of an assignment or a definition, and notes it if it may be a handler.
     fn define(
         &mut self,
         target: &mut Expression,
@@ -224,7 +224,8 @@ impl Resolver {
             if let ExpressionKind::Name(name, _) = &part.kind
                 && (global || (function.is_some() && !self.scope().is_class))
             {
-                let (name, location) = (name.clone(), part.location);
+                let name = name.clone();
+                let location = part.location;
                 self.definitions.push(Definition { name, location, function, global, is_data });
             }
         }

@@ -3,6 +3,7 @@
 
 use super::Evaluator;
 use crate::ast::InlineCache;
+use crate::cost;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Attributes, FIELD_BYTES, Handle, Instance, Object, find_attribute, same_name};
 use crate::library::{self, Module};
@@ -142,7 +143,7 @@ impl Evaluator<'_> {
         self.find_attribute(of, name)?.map_or_else(|| self.attribute_error(of, name), Ok)
     }
 
-    /// The same, with `None` in place of an `AttributeError`.
+    /// `of.name`, with `None` in place of an `AttributeError`.
     pub(super) fn optional_attribute(
         &mut self,
         of: Value,
@@ -425,7 +426,7 @@ impl Evaluator<'_> {
     pub(super) fn attribute_error<T>(&mut self, value: Value, name: &str) -> Result<T> {
         // The search for a similar name takes time, and a program can repeat it.
         let bytes: usize = self.attribute_names(value).map(str::len).sum();
-        self.spend((bytes / 64).saturating_mul(name.len()))?;
+        self.spend((bytes / cost::COMPARED_BYTES_PER_STEP).saturating_mul(name.len()))?;
         let of = self.defined_name(value).map_or_else(|| self.class_name(value), str::to_owned);
         let name = name.to_owned();
         Err(match nearest(&name, self.attribute_names(value)) {

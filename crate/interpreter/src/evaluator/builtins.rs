@@ -5,6 +5,7 @@ use super::calls::{Keywords, wrong_argument};
 use super::iterate::range_length;
 use super::numbers::Number;
 use crate::ast::{InlineCache, Operator};
+use crate::cost;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Iter, Object};
 use crate::library;
@@ -55,7 +56,7 @@ impl Evaluator<'_> {
                 return Ok(self.add(Object::List(sorted)));
             }
             Builtin::Round
-                if let ([number], [(name, digits)]) = (args, &keywords[..])
+                if let ([number], [(name, digits)]) = (args, keywords)
                     && **name == *"ndigits" =>
             {
                 return self.variadic_builtin(function, &[*number, *digits]);
@@ -422,7 +423,9 @@ impl Evaluator<'_> {
                 _ => return wrong_argument("print", name),
             }
         }
-        self.spend(between.len() / 16 * args.len() + end.len() / 16)?;
+        self.spend(
+            between.len() / cost::BYTES_PER_STEP * args.len() + end.len() / cost::BYTES_PER_STEP,
+        )?;
         let words = args.iter().map(|&value| self.str(value));
         let line = words.collect::<Result<Vec<_>>>()?.join(&between);
         self.output.extend([line, end]);

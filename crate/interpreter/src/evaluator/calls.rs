@@ -3,6 +3,7 @@
 use super::expressions::many_arguments;
 use super::{Evaluator, Flow};
 use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind, Storage};
+use crate::cost;
 use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object, same_name};
@@ -144,7 +145,7 @@ impl Evaluator<'_> {
                 self.nested(|inner| inner.initialize(plan, receiver, args, keywords))
             }
             _ => {
-                self.spend(1 + args.len() / 8)?;
+                self.spend(1 + args.len() / cost::SLOTS_PER_STEP)?;
                 let args = [&[receiver], args].concat();
                 self.nested(|inner| inner.call(function, &args, keywords))
             }
@@ -200,7 +201,7 @@ impl Evaluator<'_> {
             unreachable!("the type was checked")
         };
         let code = self.function_code(id);
-        self.spend(1 + code.variables.len() / 8)?;
+        self.spend(1 + code.variables.len() / cost::SLOTS_PER_STEP)?;
         let base = self.locals.len();
         if receiver.is_some() {
             self.locals.push(receiver);

@@ -6,6 +6,7 @@
 use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::{Binding, ClassDef};
+use crate::cost;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Attributes, Class, Handle, Instance, NameFilter, Object};
 use crate::value::{Builtin, Value};
@@ -110,7 +111,7 @@ impl Evaluator<'_> {
         class.ancestors.iter().find_map(|&it| self.class(Value::Object(it))?.attribute(name))
     }
 
-    /// The same for `super(class, receiver)`.
+    /// An attribute of `super(class, receiver)`: of an ancestor of `receiver` that follows `class`.
     pub(super) fn lookup_after(&self, class: Handle, receiver: Value, name: &str) -> Option<Value> {
         let start =
             if self.class(receiver).is_some() { receiver } else { self.class_of(receiver)? };
@@ -312,7 +313,7 @@ impl Evaluator<'_> {
             if order.len() == ANCESTORS_MAX {
                 return Err(Problem::TooDeep.into());
             }
-            self.spend(lists.len() / 4)?;
+            self.spend(lists.len() / cost::LEVELS_PER_STEP)?;
             order.push(next);
             for list in &mut lists {
                 list.retain(|&one| one != next);
@@ -404,7 +405,7 @@ impl Evaluator<'_> {
             |name| self.lookup(class, name).or_else(|| self.library_method(native?.name(), name));
         let new = find("__new__");
         let mut init = find("__init__");
-        self.spend(1 + (args.len() + keywords.len()) / 8)?;
+        self.spend(1 + (args.len() + keywords.len()) / cost::SLOTS_PER_STEP)?;
         let instance = if let Some(new) = new {
             let instance = self.call_on(new, class, args, keywords)?;
             if !self.is_instance(instance, class)? {

@@ -1,17 +1,13 @@
-//! Entries, slices and methods of lists, tuples, dictionaries and sets.
+//! Entries and methods of lists, tuples, dictionaries and sets.
 
 use super::Evaluator;
 use super::calls::Keywords;
-use super::iterate::range_length;
 use crate::ast::Operator;
-use crate::error::{Problem, Result, raise, unsupported};
+use crate::cost;
+use crate::error::{Problem, Result, raise};
 use crate::heap::{Dict, Handle, Object, VALUE_BYTES, View};
-use crate::library;
 use crate::method::Method;
 use crate::value::Value;
-
-/// The start, the stop and the step of a slice. One that is left out is `None`.
-pub(super) type SliceEnds = [Value; 3];
 
 impl Evaluator<'_> {
     /// `of[index]`.
@@ -54,7 +50,7 @@ impl Evaluator<'_> {
             Object::Str(text) => {
                 let text = text.clone();
                 let position = self.index(index, length as usize)?;
-                self.spend(position / 16)?;
+                self.spend(position / cost::BYTES_PER_STEP)?;
                 self.new_str(text.chars().nth(position).map(String::from).unwrap_or_default())
             }
             Object::List(_) | Object::Tuple(_) | Object::Range(_) => {
@@ -72,7 +68,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The same in a list or a string. Only a range can be longer than a `usize` counts.
+    /// [`Self::position`] in a list or a string. Only a range can be longer than a `usize` counts.
     fn index(&self, index: Value, length: usize) -> Result<usize> {
         self.position(index, length as u64).map(|position| position as usize)
     }
@@ -100,7 +96,7 @@ impl Evaluator<'_> {
         if let Some(Object::Str(text)) = self.object(key)
             && let Some(value) = self.dict(dict).scan_for_str(text)
         {
-            self.spend(1 + text.len() / 64)?;
+            self.spend(1 + text.len() / cost::COMPARED_BYTES_PER_STEP)?;
             return Ok(Some(value));
         }
         let key = self.key_in(dict, key)?;
@@ -117,7 +113,7 @@ impl Evaluator<'_> {
     }
 
     #[inline]
-    fn sequence_mut(&mut self, list: Handle) -> &mut Vec<Value> {
+    pub(super) fn sequence_mut(&mut self, list: Handle) -> &mut Vec<Value> {
         match self.heap.get_mut(list) {
             Object::List(items) => items,
             _ => unreachable!("the type was checked"),
@@ -195,7 +191,7 @@ impl Evaluator<'_> {
                 self.check_mutable(of)?;
                 let length = items.len();
                 let position = self.index(index, length)?;
-                self.spend((length - position) / 16)?;
+                self.spend((length - position) / cost::ITEMS_PER_STEP)?;
                 self.sequence_mut(handle).remove(position);
                 Ok(())
             }
@@ -233,13 +229,13 @@ impl Evaluator<'_> {
                 let position =
                     if position < 0 { position.saturating_add(length as i64) } else { position };
                 let item = Self::argument(name, args, 1)?;
-                self.spend(length / 16)?;
+                self.spend(length / cost::ITEMS_PER_STEP)?;
                 self.heap.count_growth(2 * VALUE_BYTES);
                 self.sequence_mut(list).insert(position.clamp(0, length as i64) as usize, item);
             }
             Method::Remove => {
                 let position = self.index_of(list, first()?)?;
-                self.spend(length / 16)?;
+                self.spend(length / cost::ITEMS_PER_STEP)?;
                 // An `__eq__` method may have shortened the list.
                 if position < self.sequence(list).len() {
                     self.sequence_mut(list).remove(position);
@@ -250,12 +246,12 @@ impl Evaluator<'_> {
                     return raise("IndexError", "pop from empty list");
                 }
                 let position = args.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
-                self.spend((length - position) / 16)?;
+                self.spend((length - position) / cost::ITEMS_PER_STEP)?;
                 return Ok(self.sequence_mut(list).remove(position));
             }
             Method::Clear => self.sequence_mut(list).clear(),
             Method::Reverse => {
-                self.spend(length / 16)?;
+                self.spend(length / cost::ITEMS_PER_STEP)?;
                 self.sequence_mut(list).reverse();
             }
             Method::Copy => {
@@ -516,124 +512,6 @@ impl Evaluator<'_> {
             return Err(self.key_error(item));
         }
         Ok(())
-    }
-}
-
-/// The positions that a slice selects.
-#[derive(Clone, Copy)]
-struct Slice {
-    first: usize,
-    step: i64,
-    count: usize,
-}
-
-impl Slice {
-    fn positions(self) -> impl Iterator<Item = usize> {
-        (0..self.count).map(move |index| (self.first as i64 + index as i64 * self.step) as usize)
-    }
-}
-
-impl Evaluator<'_> {
-    /// `of[first:end:step]`.
-    pub(super) fn slice(&mut self, of: Value, ends: SliceEnds) -> Result<Value> {
-        if self.special(of, "__getitem__").is_some() {
-            let slice = self.call_library("slice", &ends)?;
-            return self.get_item(of, slice);
-        }
-        let of = self.plain(of);
-        let Some(length) = self.length(of) else { return self.type_error("[:]", of) };
-        if let Some(Object::Range(_)) = self.object(of) {
-            return Err(unsupported("range(…)[:]").into());
-        }
-        let slice = self.resolve_slice(ends, length)?;
-        self.spend(slice.count)?;
-        let object = match self.object(of) {
-            Some(Object::Str(text)) => {
-                let chars: Vec<char> = text.chars().collect();
-                self.spend(chars.len() / 8)?;
-                return self.new_str(slice.positions().map(|at| chars[at]).collect::<String>());
-            }
-            Some(Object::List(items)) => {
-                Object::List(slice.positions().map(|at| items[at]).collect())
-            }
-            Some(Object::Tuple(items)) => {
-                Object::Tuple(slice.positions().map(|at| items[at]).collect())
-            }
-            _ => return self.type_error("[:]", of),
-        };
-        Ok(self.add(object))
-    }
-
-    /// The start, stop and step of a `slice` object.
-    #[inline]
-    fn as_slice(&self, value: Value) -> Option<SliceEnds> {
-        self.instance(value)?
-            .class
-            .filter(|&class| Value::Object(class) == library::builtin("slice"))?;
-        let end = |name| self.own_attribute(value, name);
-        Some([end("start")?, end("stop")?, end("step")?])
-    }
-
-    /// `of[first:end:step] = value`, or `del` without a value.
-    pub(super) fn set_slice(
-        &mut self,
-        of: Value,
-        ends: SliceEnds,
-        value: Option<Value>,
-    ) -> Result<()> {
-        let method = if value.is_some() { "__setitem__" } else { "__delitem__" };
-        if self.special(of, method).is_some() {
-            let slice = self.call_library("slice", &ends)?;
-            return self.call_special(of, method, &[&[slice], value.as_slice()].concat()).map(drop);
-        }
-        let of = self.plain(of);
-        let (Value::Object(list), Some(Object::List(_))) = (of, self.object(of)) else {
-            return self.type_error("[:] =", of);
-        };
-        self.check_mutable(of)?;
-        let new = value.map_or(Ok(Vec::new()), |value| self.items(value))?;
-        let length = self.sequence(list).len();
-        self.spend(length / 16)?;
-        self.heap.count_growth(2 * VALUE_BYTES * new.len());
-        let slice = self.resolve_slice(ends, length as u64)?;
-        let items = self.sequence_mut(list);
-        if slice.step == 1 {
-            items.splice(slice.first..slice.first + slice.count, new);
-        } else if value.is_none() {
-            let mut removed: Vec<usize> = slice.positions().collect();
-            removed.sort_unstable();
-            let remaining = (0..length).filter(|index| removed.binary_search(index).is_err());
-            *items = remaining.map(|index| items[index]).collect();
-        } else if slice.count == new.len() {
-            slice.positions().zip(new).for_each(|(index, item)| items[index] = item);
-        } else {
-            return raise("ValueError", "the sequence and the extended slice differ in size");
-        }
-        Ok(())
-    }
-
-    /// The positions that a slice selects in a sequence of `length` items.
-    fn resolve_slice(&self, ends: SliceEnds, length: u64) -> Result<Slice> {
-        let int = |end: Value| match self.plain(end).as_int() {
-            None if end != Value::None => self.type_error("[:]", end),
-            int => Ok(int),
-        };
-        let start = int(ends[0])?;
-        let stop = int(ends[1])?;
-        let step = int(ends[2])?.unwrap_or(1);
-        if step == 0 {
-            return raise("ValueError", "slice step cannot be zero");
-        }
-        let length = length as i64;
-        let bounds = if step > 0 { 0..=length } else { -1..=length - 1 };
-        let clamped = |index: i64| {
-            let position = if index < 0 { index + length } else { index };
-            position.clamp(*bounds.start(), *bounds.end())
-        };
-        let first = clamped(start.unwrap_or(if step > 0 { i64::MIN } else { i64::MAX }));
-        let end = clamped(stop.unwrap_or(if step > 0 { i64::MAX } else { i64::MIN }));
-        let count = range_length([first, end, step]) as usize;
-        Ok(Slice { first: first.max(0) as usize, step, count })
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Evaluator;
 use super::iterate::range_length;
 
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Handle, Key, Object, View};
 use crate::value::{Builtin, Category, Value};
@@ -11,7 +12,7 @@ use num_traits::{FromPrimitive, ToPrimitive};
 use std::sync::Arc;
 
 /// The longest text, in bytes.
-const STR_BYTES_MAX: usize = 65_536;
+pub(super) const STR_BYTES_MAX: usize = 65_536;
 
 impl Evaluator<'_> {
     /// The built-in type of a value, if a program can name it. It is `object` for every instance.
@@ -171,7 +172,7 @@ impl Evaluator<'_> {
             (Value::Int(int), _) => Ok(Key::Int(int)),
             (_, Some(Object::Str(text))) => {
                 let text = text.clone();
-                self.spend(text.len() / 64)?;
+                self.spend(text.len() / cost::COMPARED_BYTES_PER_STEP)?;
                 Ok(Key::Str(text))
             }
             _ => self.other_key(value),
@@ -195,7 +196,7 @@ impl Evaluator<'_> {
         match self.heap.get(handle) {
             Object::Big(int) => {
                 let int = int.clone();
-                self.spend(int.bits() as usize / 128)?;
+                self.spend(int.bits() as usize / cost::BITS_PER_STEP)?;
                 Ok(Key::Big(int.into()))
             }
             Object::Tuple(_) => Ok(Key::Tuple(self.keys_of_items(handle)?.into())),
@@ -225,7 +226,7 @@ impl Evaluator<'_> {
     fn keys_of_items(&mut self, tuple: Handle) -> Result<Vec<Key>> {
         let length = self.sequence(tuple).len();
         // A deep tuple may be long at each level, so its steps are checked before its memory is taken.
-        self.spend(length / 16)?;
+        self.spend(length / cost::ITEMS_PER_STEP)?;
         let mut keys = Vec::with_capacity(length);
         for index in 0..length {
             let item = self.sequence(tuple)[index];
@@ -240,7 +241,7 @@ impl Evaluator<'_> {
         if length > STR_BYTES_MAX {
             return Err(Problem::TooLarge.into());
         }
-        self.spend(1 + length / 16)?;
+        self.spend(1 + length / cost::BYTES_PER_STEP)?;
         Ok(self.add(Object::Str(text.into())))
     }
 

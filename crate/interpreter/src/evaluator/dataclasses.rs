@@ -4,6 +4,7 @@
 use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::InlineCache;
+use crate::cost;
 use crate::error::{Result, raise};
 use crate::heap::{Handle, Object, same_name};
 use crate::value::Value;
@@ -47,7 +48,7 @@ impl Evaluator<'_> {
     ) -> Result<Value> {
         let plan = self.plan(plan);
         let count = self.sequence(plan.fields).len();
-        self.spend(1 + count * (1 + keywords.len() / 8))?;
+        self.spend(1 + count * (1 + keywords.len() / cost::SLOTS_PER_STEP))?;
         self.check_field_arguments(&plan, args, keywords)?;
         for index in 0..count {
             let field = self.field(&plan, index);

@@ -1,11 +1,12 @@
 //! Evaluates expressions.
 
 use super::Evaluator;
-use super::collections::SliceEnds;
+use super::slices::SliceEnds;
 use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
     FunctionId, Storage,
 };
+use crate::cost;
 use crate::error::{At, Problem, Result};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
 use crate::library::Module;
@@ -181,7 +182,7 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn eval_all(&mut self, parts: &[Expression], frame: Handle) -> Result<Vec<Value>> {
-        self.spend(parts.len() / 8)?;
+        self.spend(parts.len() / cost::SLOTS_PER_STEP)?;
         let mut values = Vec::with_capacity(parts.len());
         for part in parts {
             if let ExpressionKind::Starred(inner) = &part.kind {
@@ -275,7 +276,7 @@ impl Evaluator<'_> {
         let open = vec![self.eval_iterator(&code.clauses[0].source, outer)?];
         if code.storage == Storage::Stack {
             let base = self.locals.len();
-            self.spend(code.slots / 8)?;
+            self.spend(code.slots / cost::SLOTS_PER_STEP)?;
             self.locals.resize(base + code.slots, None);
             let result = self.collect_elements(code, outer, open);
             self.locals.truncate(base);

@@ -2,9 +2,15 @@
 
 use super::numbers::Number;
 use super::{Evaluator, float_repr};
+use crate::cost;
 use crate::error::{Result, raise, unsupported};
 use crate::value::Value;
 use num_traits::Signed;
+
+const WIDTH_MAX: usize = 1_000;
+const PRECISION_MAX: usize = 100;
+/// The decimals of a float, as in Python.
+const DEFAULT_PRECISION: usize = 6;
 
 /// `[[fill]align][sign][#][0][width][grouping][.precision][type]`.
 struct Spec {
@@ -44,7 +50,7 @@ impl Evaluator<'_> {
         let Some(text) = text else {
             return raise("ValueError", &format!("Invalid format specifier '{format}'"));
         };
-        self.spend(text.len() / 16).map(|()| text)
+        self.spend(text.len() / cost::BYTES_PER_STEP).map(|()| text)
     }
 }
 
@@ -75,7 +81,10 @@ impl Spec {
         } else {
             spec.alternate || (spec.grouping.is_some() && spec.fill == '0')
         };
-        (rest.is_empty() && !is_rare && spec.width <= 1_000 && spec.precision.unwrap_or(0) <= 100)
+        (rest.is_empty()
+            && !is_rare
+            && spec.width <= WIDTH_MAX
+            && spec.precision.unwrap_or(0) <= PRECISION_MAX)
             .then_some(spec)
     }
 
@@ -109,7 +118,8 @@ impl Spec {
     }
 
     fn float(&self, number: f64) -> Option<String> {
-        let (size, precision) = (number.abs(), self.precision.unwrap_or(6));
+        let size = number.abs();
+        let precision = self.precision.unwrap_or(DEFAULT_PRECISION);
         let digits = match self.kind {
             _ if self.is_any_of("bdoxXs") => return None,
             Some('%') => format!("{:.precision$}%", size * 100.0).to_lowercase(),

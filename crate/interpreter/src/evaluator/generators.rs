@@ -7,6 +7,7 @@ use super::{Evaluator, Flow};
 use crate::ast::{
     Except, Expression, ExpressionKind, FunctionId, Statement, StatementKind, Try, Yield,
 };
+use crate::cost;
 use crate::error::{At, Error, Problem, Result, raise, unsupported};
 use crate::heap::{Handle, Iter, Object};
 use crate::library;
@@ -118,7 +119,7 @@ impl Evaluator<'_> {
         let StatementKind::Generator(_, body) = &function.body[0].kind else {
             unreachable!("this statement made the generator")
         };
-        self.spend(1 + path.len() / 4)?;
+        self.spend(1 + path.len() / cost::LEVELS_PER_STEP)?;
         path.pop();
         let mut at =
             Resumption { frame, path, sent, paused: false, has_cleanup: false, cleanup_line: None };
@@ -164,7 +165,8 @@ impl Evaluator<'_> {
 
     fn resume_statement(&mut self, statement: &Statement, at: &mut Resumption) -> Result<Flow> {
         use StatementKind::{For, If, Match, Try, While, With};
-        let (frame, note) = (at.frame, at.path.pop());
+        let frame = at.frame;
+        let note = at.path.pop();
         if !matches!(
             statement.kind,
             If(..) | Match(..) | While(..) | For(..) | Try(_) | With(..) | StatementKind::Yield(_)
@@ -196,7 +198,7 @@ impl Evaluator<'_> {
                 self.resume_block(LOOP_ELSE, orelse, at)
             }
             While(condition, body, orelse) => {
-                self.resume_loop(Value::None, [body, orelse], at, |inner| {
+                self.resume_loop(Value::None, body, orelse, at, |inner| {
                     inner.advance_while(condition, frame)
                 })
             }
@@ -205,7 +207,7 @@ impl Evaluator<'_> {
                     Some(Value::Object(items)) => items,
                     _ => self.eval(source, frame).and_then(|items| self.iterator(items))?,
                 };
-                self.resume_loop(Value::Object(items), [body, orelse], at, |inner| {
+                self.resume_loop(Value::Object(items), body, orelse, at, |inner| {
                     inner.advance_for(target, items, frame)
                 })
             }
@@ -327,7 +329,8 @@ impl Evaluator<'_> {
     fn resume_loop(
         &mut self,
         note: Value,
-        [body, orelse]: [&[Statement]; 2],
+        body: &[Statement],
+        orelse: &[Statement],
         at: &mut Resumption,
         advance: impl Fn(&mut Self) -> Result<bool>,
     ) -> Result<Flow> {

@@ -2,6 +2,7 @@
 //! a program, so they are checked.
 
 use super::Evaluator;
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
@@ -22,16 +23,7 @@ impl Evaluator<'_> {
                 Err(Problem::ChangedByHandler { name: self.str(name)? }.into())
             }
             (Builtin::Clone, &[value]) => self.shallow_copy(value),
-            (Builtin::Digest, &[name, text]) => {
-                let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
-                self.spend(bytes.len() / 16)?;
-                match digest(&self.str(name)?, &bytes) {
-                    Some(hash) => {
-                        self.new_str(hash.into_iter().map(char::from).collect::<String>())
-                    }
-                    None => self.type_error("hashlib", name),
-                }
-            }
+            (Builtin::Digest, &[name, text]) => self.hash_bytes(name, text),
             (Builtin::Identity, &[value]) => Ok(self
                 .mutable_handle(value)
                 .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
@@ -82,6 +74,16 @@ impl Evaluator<'_> {
                 self.new_str(bytes)
             }
             _ => self.type_error(function.name(), args.last().copied().unwrap_or(Value::None)),
+        }
+    }
+
+    /// The hash `name` of `text`. In `text` and in the result, each character stands for a byte.
+    fn hash_bytes(&mut self, name: Value, text: Value) -> Result<Value> {
+        let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
+        self.spend(bytes.len() / cost::BYTES_PER_STEP)?;
+        match digest(&self.str(name)?, &bytes) {
+            Some(hash) => self.new_str(hash.into_iter().map(char::from).collect::<String>()),
+            None => self.type_error("hashlib", name),
         }
     }
 

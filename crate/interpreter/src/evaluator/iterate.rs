@@ -1,6 +1,7 @@
 //! Iterates over values.
 
 use super::Evaluator;
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Handle, Iter, Object, View};
 use crate::value::Value;
@@ -29,7 +30,7 @@ impl Evaluator<'_> {
             Object::Set(set) => {
                 let version = set.version();
                 let mut elements = set.elements(set.len());
-                self.spend(elements.len() / 16)?;
+                self.spend(elements.len() / cost::ITEMS_PER_STEP)?;
                 elements.reverse();
                 Iter::Set(handle, version, elements)
             }
@@ -162,7 +163,7 @@ impl Evaluator<'_> {
                 let mut entries = indices.filter_map(|index| dict.entry(index));
                 let entry = if *reversed { entries.next_back() } else { entries.next() };
                 // It takes time to pass the gaps that removed entries have left.
-                self.spend((left - indices.len()) / 16)?;
+                self.spend((left - indices.len()) / cost::ITEMS_PER_STEP)?;
                 Ok(entry.map(|(key, value)| match view {
                     View::Keys => key,
                     View::Values => value,

@@ -2,6 +2,7 @@
 
 use super::Evaluator;
 use crate::ast::{ExpressionKind, Operator};
+use crate::cost;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
@@ -69,7 +70,7 @@ impl Evaluator<'_> {
         if number.bits() > BITS_MAX {
             return Err(Problem::TooLarge.into());
         }
-        self.spend(1 + number.bits() as usize / 64)?;
+        self.spend(1 + number.bits() as usize / cost::NEW_BITS_PER_STEP)?;
         Ok(self.add(Object::Big(number)))
     }
 
@@ -134,11 +135,12 @@ impl Evaluator<'_> {
             || operator == Operator::Divide
             || (operator == Operator::Power && right.float()? < 0.0)
         {
-            let (left, right) = (left.float()?, right.float()?);
+            let left = left.float()?;
+            let right = right.float()?;
             return Ok(floats(operator, left, right)?.map(Value::from));
         }
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
-        self.spend((left.bits() + right.bits()) as usize / 128)?;
+        self.spend((left.bits() + right.bits()) as usize / cost::BITS_PER_STEP)?;
         let result = large(operator, &left, &right)?;
         result.map(|result| self.new_int(result)).transpose()
     }
@@ -157,7 +159,8 @@ impl Evaluator<'_> {
 /// The quotient of large integers, rounded only once.
 fn quotient(left: Number, right: Number) -> Result<f64> {
     let negative = (left.float()? < 0.0) != (right.float()? < 0.0);
-    let [left, right] = [left, right].map(|number| number.big().unwrap_or_default().abs());
+    let left = left.big().unwrap_or_default().abs();
+    let right = right.big().unwrap_or_default().abs();
     if right.is_zero() {
         return Err(Problem::Division.into());
     }
@@ -223,7 +226,8 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<Big
             return Err(Problem::Division.into());
         }
         Operator::FloorDivide | Operator::Modulo => {
-            let (quotient, rest) = (left / right, left % right);
+            let quotient = left / right;
+            let rest = left % right;
             let rounds = !rest.is_zero() && rest.is_negative() != right.is_negative();
             match operator {
                 Operator::FloorDivide => quotient - i32::from(rounds),

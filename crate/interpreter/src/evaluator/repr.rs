@@ -1,6 +1,8 @@
 //! Values as strings: `str`, `repr`, and previews, for which no code of the program runs.
 
 use super::Evaluator;
+use super::convert::STR_BYTES_MAX;
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Object, View};
 use crate::library::Module;
@@ -20,7 +22,8 @@ struct Writer {
 
 impl Writer {
     fn is_full(&self) -> bool {
-        self.text.len() > if self.is_preview { 4 * PREVIEW_MAX } else { 65_536 }
+        self.text.len()
+            > if self.is_preview { char::MAX_LEN_UTF8 * PREVIEW_MAX } else { STR_BYTES_MAX }
     }
 
     /// How many items of a collection can matter.
@@ -36,7 +39,7 @@ impl Evaluator<'_> {
             return Ok(text);
         }
         match self.as_str(value) {
-            Some(text) => self.spend(text.len() / 16).map(|()| text.to_string()),
+            Some(text) => self.spend(text.len() / cost::BYTES_PER_STEP).map(|()| text.to_string()),
             None => self.repr(value),
         }
     }
@@ -45,7 +48,7 @@ impl Evaluator<'_> {
     pub(super) fn repr(&mut self, value: Value) -> Result<String> {
         let mut out = Writer::default();
         self.write(value, &mut out)?;
-        self.spend(out.text.len() / 16)?;
+        self.spend(out.text.len() / cost::BYTES_PER_STEP)?;
         Ok(out.text)
     }
 
@@ -142,14 +145,15 @@ impl Evaluator<'_> {
     fn write_each<T>(
         &mut self,
         items: Vec<T>,
-        [open, close]: [&str; 2],
+        brackets: [&str; 2],
         out: &mut Writer,
         write: impl Fn(&mut Self, T, &mut Writer) -> Result<()>,
     ) -> Result<()> {
         // An item's `__repr__` may ask for the whole collection again, and each copy takes memory.
         if !out.is_preview {
-            self.spend(items.len() / 16)?;
+            self.spend(items.len() / cost::ITEMS_PER_STEP)?;
         }
+        let [open, close] = brackets;
         out.text += open;
         for (index, item) in items.into_iter().enumerate() {
             out.text += if index > 0 { ", " } else { "" };
@@ -163,9 +167,10 @@ impl Evaluator<'_> {
         &mut self,
         pairs: Vec<(Value, Value)>,
         ends: [&str; 2],
-        [before, between, after]: [&str; 3],
+        punctuation: [&str; 3],
         out: &mut Writer,
     ) -> Result<()> {
+        let [before, between, after] = punctuation;
         self.write_each(pairs, ends, out, |inner, (key, value), out| {
             out.text += before;
             inner.write(key, out)?;
@@ -212,9 +217,10 @@ impl Evaluator<'_> {
                 Module::BUILTINS => format!("<class '{}'>", class.name),
                 module => format!("<class '{}.{}'>", module.name(), class.name),
             },
-            (_, Some(Object::Str(text))) => {
-                str_repr(&text[..text.floor_char_boundary(out.items_max().saturating_mul(4))])
-            }
+            (_, Some(Object::Str(text))) => str_repr(
+                &text[..text
+                    .floor_char_boundary(out.items_max().saturating_mul(char::MAX_LEN_UTF8))],
+            ),
             (_, Some(Object::Big(int))) => int.to_string(),
             (_, Some(Object::Set(_))) => format!("{}()", self.type_name(value)),
             (_, Some(Object::Range([from, to, 1]))) => format!("range({from}, {to})"),

@@ -1,13 +1,14 @@
 //! Methods of strings.
 
 use super::{Evaluator, count};
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
 
 impl Evaluator<'_> {
     pub(super) fn str_method(&mut self, text: &str, name: &str, args: &[Value]) -> Result<Value> {
-        self.spend(text.len() / 16)?;
+        self.spend(text.len() / cost::BYTES_PER_STEP)?;
         if name.starts_with("is") {
             Self::check_arity(name, args, 0)?;
             if !text.is_ascii() {
@@ -62,7 +63,7 @@ impl Evaluator<'_> {
             let Some(text) = self.as_str(part) else { return self.type_error("join", part) };
             concat.push_str(if index > 0 { between } else { "" });
             concat.push_str(&text);
-            self.spend((between.len() + text.len()) / 16)?;
+            self.spend((between.len() + text.len()) / cost::BYTES_PER_STEP)?;
         }
         self.new_str(concat)
     }
@@ -90,7 +91,9 @@ impl Evaluator<'_> {
         } else {
             Some(self.str_argument(name, args, 0)?)
         };
-        self.spend(text.len() * (chars.as_ref().map_or(0, String::len) / 256))?;
+        self.spend(
+            text.len() * (chars.as_ref().map_or(0, String::len) / cost::STRIPPED_PAIRS_PER_STEP),
+        )?;
         let strips = |ch: char| match &chars {
             Some(chars) => chars.contains(ch),
             None => is_space(ch),
@@ -142,7 +145,11 @@ impl Evaluator<'_> {
             "count" => Value::Int(text.matches(&*part).count() as i64),
             _ => {
                 let new = self.str_argument(name, args, 1)?;
-                self.spend(text.matches(&*part).count().saturating_mul(1 + new.len() / 16))?;
+                self.spend(
+                    text.matches(&*part)
+                        .count()
+                        .saturating_mul(1 + new.len() / cost::BYTES_PER_STEP),
+                )?;
                 return self.new_str(text.replace(&*part, &new));
             }
         })

@@ -1,6 +1,7 @@
 //! Dictionaries and sets. Entries are in the order in which their keys were added, as in Python.
 
 use super::{Handle, same_name};
+use crate::cost;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use num_traits::ToPrimitive;
@@ -80,8 +81,8 @@ impl Key {
     /// The steps that its hash takes.
     pub(crate) fn steps(&self) -> usize {
         1 + match self {
-            Self::Str(text) => text.len() / 64,
-            Self::Big(int) => int.bits() as usize / 128,
+            Self::Str(text) => text.len() / cost::COMPARED_BYTES_PER_STEP,
+            Self::Big(int) => int.bits() as usize / cost::BITS_PER_STEP,
             Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::steps).sum(),
             _ => 0,
         }

@@ -244,7 +244,8 @@ impl Parser {
 
     #[allow(clippy::type_complexity, reason = "the two kinds of arguments of a call")]
     pub(super) fn arguments(&mut self) -> Result<(Vec<Expression>, Vec<(Arc<str>, Expression)>)> {
-        let (mut arguments, mut named) = (Vec::new(), Vec::new());
+        let mut arguments = Vec::new();
+        let mut named = Vec::new();
         while !self.eat(")") {
             let location = self.location();
             let is_mapping = self.eat("**");
@@ -355,7 +356,8 @@ impl Parser {
 
     /// A dictionary or a set.
     fn braces(&mut self, location: Location) -> Result<Expression> {
-        let (mut parts, mut dict) = (Vec::new(), self.check("}"));
+        let mut parts = Vec::new();
+        let mut dict = self.check("}");
         while !self.eat("}") {
             let first = parts.is_empty();
             if (first || dict) && self.eat("**") {

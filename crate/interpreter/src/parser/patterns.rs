@@ -50,7 +50,8 @@ impl Parser {
 
     /// Patterns up to `end`. One without a comma is a sequence only in square brackets.
     fn sequence_pattern(&mut self, end: &str) -> Result<Pattern> {
-        let (mut items, mut star) = (Vec::new(), None);
+        let mut items = Vec::new();
+        let mut star = None;
         while !self.check(end) && !self.check("if") {
             if star.is_none() && self.eat("*") {
                 star = Some(items.len());
@@ -139,7 +140,8 @@ impl Parser {
     }
 
     fn mapping_pattern(&mut self) -> Result<Pattern> {
-        let (mut entries, mut rest) = (Vec::new(), None);
+        let mut entries = Vec::new();
+        let mut rest = None;
         while rest.is_none() && !self.check("}") {
             if self.eat("**") {
                 rest = Some(self.bound_name()?);

@@ -109,7 +109,8 @@ impl Parser {
             Token::End => Ok(value),
             _ => error(self.location(), Problem::Unexpected { found: self.found() }),
         });
-        (self.tokens, self.next) = (tokens, next);
+        self.tokens = tokens;
+        self.next = next;
         value
     }
 }
@@ -127,7 +128,8 @@ fn moved(start: Location, text: &str) -> Location {
 
 /// Where a sign is outside all brackets and quotes. `!=` does not count as `!`.
 fn top_level(text: &str, sign: char) -> Option<usize> {
-    let (mut depth, mut quote) = (0_u32, None);
+    let mut depth = 0_u32;
+    let mut quote = None;
     for (at, ch) in text.char_indices() {
         match (quote, ch) {
             (Some(open), _) => quote = quote.filter(|_| ch != open),

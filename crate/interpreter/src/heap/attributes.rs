@@ -1,0 +1,52 @@
+//! The attributes of an object, and the ways to find one by its name.
+
+use crate::value::Value;
+use std::sync::Arc;
+
+/// Attributes in the order of their first assignment.
+pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
+
+/// Whether two names are equal. Interned names have the same address, and most others differ in
+/// their length or their middle byte. So it seldom calls `memcmp`.
+#[inline]
+pub(crate) fn same_name(one: &str, other: &str) -> bool {
+    let middle = one.len() / 2;
+    one.len() == other.len()
+        && (one.as_ptr() == other.as_ptr()
+            || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
+}
+
+/// The value of the attribute `name`.
+pub(crate) fn find_attribute(attributes: &[(Arc<str>, Value)], name: &str) -> Option<Value> {
+    attributes.iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| *value)
+}
+
+const FILTER_WORDS: usize = 4;
+const WORD_BITS: usize = u64::BITS as usize;
+
+/// A Bloom filter of names. Most lookups in a class are for special methods that it does not have,
+/// and the filter answers most of these without a search.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NameFilter([u64; FILTER_WORDS]);
+
+impl NameFilter {
+    /// The word and the bit for a name. The hash mixes its length with two bytes that lie between
+    /// the underscores of a special name. Its factors are arbitrary primes.
+    #[inline]
+    fn bit(name: &str) -> (usize, u64) {
+        let byte = |index: usize| name.as_bytes().get(index).map_or(0, |&byte| usize::from(byte));
+        let hash = 37 * name.len() + 11 * byte(name.len() / 2) + byte(name.len().saturating_sub(3));
+        (hash / WORD_BITS % FILTER_WORDS, 1 << (hash % WORD_BITS))
+    }
+
+    pub(crate) fn insert(&mut self, name: &str) {
+        let (word, bit) = Self::bit(name);
+        self.0[word] |= bit;
+    }
+
+    #[inline]
+    pub(super) fn may_contain(&self, name: &str) -> bool {
+        let (word, bit) = Self::bit(name);
+        self.0[word] & bit != 0
+    }
+}
