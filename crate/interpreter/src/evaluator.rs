@@ -9,6 +9,7 @@ mod collections;
 mod compare;
 mod convert;
 mod copies;
+mod dataclasses;
 mod exceptions;
 mod expressions;
 mod format;
@@ -19,6 +20,8 @@ mod numbers;
 mod operators;
 mod patterns;
 mod repr;
+mod slices;
+mod sorting;
 mod strings;
 mod transfer;
 
@@ -30,10 +33,12 @@ use crate::ast::{
     Statement, StatementKind,
 };
 use crate::budget::Budget;
+
 use crate::error::{At, Error, Problem, Result, error};
 use crate::heap::{Handle, Heap, Object};
 use crate::host::Host;
 use crate::library::Module;
+use crate::machine::STEPS_MAX;
 use crate::value::Value;
 
 /// A call of a function, with everything that it may use.
@@ -90,7 +95,7 @@ fn count(int: i64) -> usize {
 #[cold]
 #[inline(never)]
 fn too_many_steps() -> Box<Error> {
-    Problem::TooManySteps.into()
+    Problem::TooManySteps { most: STEPS_MAX as u32 }.into()
 }
 
 #[cold]
@@ -393,7 +398,8 @@ impl<'a> Evaluator<'a> {
         }
         let argument = message.map(|message| self.eval(message, frame)).transpose()?;
         let message = argument.map_or(Ok(String::new()), |message| self.str(message))?;
-        let mut error = Error::new(condition.location, Problem::Assertion { message });
+        let form = if message.is_empty() { "bare" } else { "message" };
+        let mut error = Error::new(condition.location, Problem::Assertion { message, form });
         error.argument = argument;
         Err(error.into())
     }

@@ -3,11 +3,13 @@
 //! Objects that are not reachable any more are removed between two calls, when no value is in use.
 //! So objects may contain themselves, and may be nested to any depth.
 
+mod attributes;
 mod dict;
 mod encoding;
 mod gauges;
 mod guard;
 
+pub(crate) use attributes::{Attributes, NameFilter, find_attribute, same_name};
 pub(crate) use dict::{Dict, Key};
 pub(crate) use encoding::Encoder;
 pub use encoding::{Distinctions, Revealed};
@@ -42,19 +44,6 @@ impl Handle {
     }
 }
 
-/// Attributes in the order of their first assignment.
-pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
-
-/// Whether two names are equal. Interned names have the same address, and most others differ in
-/// their length or their middle byte. So it seldom calls `memcmp`.
-#[inline]
-pub(crate) fn same_name(one: &str, other: &str) -> bool {
-    let middle = one.len() / 2;
-    one.len() == other.len()
-        && (one.as_ptr() == other.as_ptr()
-            || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
-}
-
 #[derive(Clone, Debug)]
 pub(crate) struct Class {
     pub(crate) name: Arc<str>,
@@ -62,9 +51,17 @@ pub(crate) struct Class {
     pub(crate) ancestors: Vec<Handle>,
     /// The built-in type that it extends.
     pub(crate) native: Builtin,
-    /// Whether it has had `__setattr__`, `__slots__`, or an attribute that may be a descriptor.
-    pub(crate) has_guard: bool,
+    /// It has the names of `attributes`.
+    pub(crate) filter: NameFilter,
     pub(crate) attributes: Attributes,
+}
+
+impl Class {
+    /// An attribute of the class itself.
+    #[inline]
+    pub(crate) fn attribute(&self, name: &str) -> Option<Value> {
+        if self.filter.may_contain(name) { find_attribute(&self.attributes, name) } else { None }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -102,6 +99,8 @@ pub(crate) enum Object {
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
     BoundMethod(Value, Value),
+    /// The `__init__` of a dataclass, by the tuple that is its plan.
+    Initializer(Handle),
     /// An object of the host: its type and its fields.
     Record(&'static str, Attributes),
     Class(Box<Class>),
@@ -381,7 +380,7 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
-        Object::View(_, dict) => out.push(Value::Object(*dict)),
+        Object::View(_, of) | Object::Initializer(of) => out.push(Value::Object(*of)),
         Object::Iterator(iterator) => match iterator.inner() {
             Iter::Sequence(of, _)
             | Iter::Reversed(of, _)

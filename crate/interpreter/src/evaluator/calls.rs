@@ -3,6 +3,7 @@
 use super::expressions::many_arguments;
 use super::{Evaluator, Flow};
 use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind, Storage};
+use crate::cost;
 use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object, same_name};
@@ -114,6 +115,10 @@ impl Evaluator<'_> {
             (_, Some(&Object::BoundMethod(receiver, function))) => {
                 self.call_on(function, receiver, args, keywords)
             }
+            (_, Some(Object::Initializer(_))) => {
+                let receiver = Self::argument("__init__", args, 0)?;
+                self.call_on(callee, receiver, &args[1..], keywords)
+            }
             _ if let Some(function) = self.special(callee, "__call__") => {
                 self.call_on(function, callee, args, keywords)
             }
@@ -132,14 +137,19 @@ impl Evaluator<'_> {
         args: &[Value],
         keywords: &Keywords,
     ) -> Result<Value> {
-        if let Value::Object(handle) = function
-            && let Object::Function(..) = self.heap.get(handle)
-        {
-            return self.call_function(handle, Some(receiver), args, keywords);
+        match (function, self.object(function)) {
+            (Value::Object(handle), Some(Object::Function(..))) => {
+                self.call_function(handle, Some(receiver), args, keywords)
+            }
+            (_, Some(&Object::Initializer(plan))) => {
+                self.nested(|inner| inner.initialize(plan, receiver, args, keywords))
+            }
+            _ => {
+                self.spend(1 + args.len() / cost::SLOTS_PER_STEP)?;
+                let args = [&[receiver], args].concat();
+                self.nested(|inner| inner.call(function, &args, keywords))
+            }
         }
-        self.spend(1 + args.len() / 8)?;
-        let args = [&[receiver], args].concat();
-        self.nested(|inner| inner.call(function, &args, keywords))
     }
 
     /// Calls a function of `builtins.py`.
@@ -191,7 +201,7 @@ impl Evaluator<'_> {
             unreachable!("the type was checked")
         };
         let code = self.function_code(id);
-        self.spend(1 + code.variables.len() / 8)?;
+        self.spend(1 + code.variables.len() / cost::SLOTS_PER_STEP)?;
         let base = self.locals.len();
         if receiver.is_some() {
             self.locals.push(receiver);
