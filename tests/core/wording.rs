@@ -5,7 +5,7 @@ use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::scenario::model::with_first_line;
-use bivouac::{Protocol, REGISTRY, Run, Source, preview};
+use bivouac::{REGISTRY, Run, Source, preview};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -122,8 +122,8 @@ fn a_function_that_only_a_comment_calls_is_named_and_the_library_has_none() {
     let program = "def start(me): go()  # idle()\ndef go(): pass\ndef idle(): pass\n\
         def invariant_x(nodes): return True";
     assert_eq!(uncalled(&format!("alg=program&n=1&py={}", escape(program))), json!(["idle"]));
-    for algorithm in bivouac::programs::LIBRARY {
-        let name = algorithm.algorithm().name;
+    for folder in fs::read_dir(path("www/content/programs")).unwrap() {
+        let name = folder.unwrap().file_name().into_string().unwrap();
         assert_eq!(uncalled(&format!("alg={name}&n=4")), json!([]), "{name}");
     }
 }

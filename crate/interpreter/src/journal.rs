@@ -29,7 +29,8 @@ pub struct Effects {
     pub lines: BTreeSet<u32>,
     /// The numbers of the calls that have last changed what it tests or sends.
     pub causes: BTreeSet<usize>,
-    /// The same for what only its changes use. They less often explain what it does.
+    /// The numbers of the calls that have last changed what it uses only to change variables. They
+    /// less often explain what it does.
     pub sources: BTreeSet<usize>,
 }
 

@@ -335,7 +335,7 @@ impl Machine {
 
     /// Appends a gauge for each small part of the node's fields.
     pub fn gauges(&self, out: &mut Vec<Gauge>) {
-        self.heap.gauges(Value::Object(self.me), 0, 0, out);
+        self.heap.gauges(Value::Object(self.me), out);
     }
 
     /// The distinctions that the program has observed so far.

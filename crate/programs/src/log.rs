@@ -8,6 +8,7 @@ use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::{Draws, below};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
+use std::collections::BTreeMap;
 
 /// The RNG stream for when and where the client of a replicated log makes a request.
 const CLIENT_DRAWS: Purpose = Purpose(40);
@@ -116,7 +117,13 @@ pub(crate) struct LogHistory {
 
 impl LogHistory {
     /// A node has run a handler.
-    pub(crate) fn update(&mut self, node: NodeId, log: &mut NodeLog, engine: &Engine) {
+    pub(crate) fn update(
+        &mut self,
+        node: NodeId,
+        log: &mut NodeLog,
+        commands: &mut Commands,
+        engine: &Engine,
+    ) {
         if !std::mem::take(&mut log.is_new) {
             return;
         }
@@ -145,7 +152,7 @@ impl LogHistory {
                 }
                 Some(_) => {}
                 None => {
-                    if self.unrequested.is_none() && !is_requested(entry, engine) {
+                    if self.unrequested.is_none() && !is_requested(entry, commands, engine) {
                         self.unrequested =
                             Some(violation(ViolationReason::Unrequested, vec![node], &[entry]));
                     }
@@ -156,16 +163,33 @@ impl LogHistory {
     }
 }
 
-/// The command of an entry of the schedule, if it is a request.
-pub(crate) fn command_in(entry: &ScheduleEntry) -> Option<Data> {
-    let ScheduleEntry::At(_, Action::Request(_, command)) = entry else { return None };
-    Arguments::parse(command)?.values.pop()
+/// The commands of a run's requests. A client repeats them, so each text is parsed only once.
+#[derive(Debug, Default)]
+pub(crate) struct Commands(BTreeMap<String, Option<Data>>);
+
+impl Commands {
+    /// The value of a command such as `'x'`; `None` if it is no literal.
+    pub(crate) fn parse(&mut self, text: &str) -> Option<Data> {
+        if let Some(known) = self.0.get(text) {
+            return known.clone();
+        }
+        let command = Arguments::parse(text).and_then(|mut given| given.values.pop());
+        self.0.insert(text.into(), command.clone());
+        command
+    }
+
+    /// The command of an entry of the schedule, if it is a request.
+    pub(crate) fn of_entry(&mut self, entry: &ScheduleEntry) -> Option<Data> {
+        let ScheduleEntry::At(_, Action::Request(_, text)) = entry else { return None };
+        self.parse(text)
+    }
 }
 
 /// Whether an entry has no command, or one that the schedule has requested by now.
-fn is_requested(entry: &Data, engine: &Engine) -> bool {
+fn is_requested(entry: &Data, commands: &mut Commands, engine: &Engine) -> bool {
     let entries = engine.faults().outcomes().map(|(entry, _)| entry);
-    let mut requested = entries.filter(|it| it.order().1 <= engine.now()).filter_map(command_in);
+    let due = entries.filter(|it| it.order().1 <= engine.now());
+    let mut requested = due.filter_map(|it| commands.of_entry(it));
     let command = command_of(entry);
     *command == Data::None || requested.any(|it| it == *command || it == *entry)
 }

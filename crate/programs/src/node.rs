@@ -7,7 +7,7 @@ use crate::host::{NodeHost, OWN_FIELDS, Outbox, RoundProgress, names_of};
 use crate::run::{Shared, without_location};
 use crate::signatures::{Signatures, Signers, signers_of};
 use crate::{ProgramConfig, Stop};
-use bivouac_interpreter::{Argument, Arguments, Budget, Data, Error, FieldCopy, Machine, Problem};
+use bivouac_interpreter::{Argument, Budget, Data, Error, FieldCopy, Machine, Problem};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::properties::{FaultStatus, Nodes};
 use bivouac_scenario::ValueTable;
@@ -72,7 +72,7 @@ pub(crate) struct ProgramMessage {
     pub(crate) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
     pub(crate) forged: bool,
-    /// The same for a signed value or a message within its fields.
+    /// Whether a signed value or a message within its fields is forged.
     pub(crate) forged_field: bool,
 }
 
@@ -394,8 +394,8 @@ impl Node for ProgramNode {
     }
 
     fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
-        let command = Arguments::parse(command).and_then(|mut given| given.values.pop());
-        self.call("request", vec![Argument::Data(command.unwrap_or(Data::None))], cx);
+        let command = self.shared.borrow_mut().commands.parse(command).unwrap_or(Data::None);
+        self.call("request", vec![Argument::Data(command)], cx);
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {

@@ -36,13 +36,14 @@ impl RunState {
     /// The state before the first event of a run.
     pub(crate) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Self {
         let config: &ProgramConfig = scenario.config();
+        let command_of = |entry| shared.borrow_mut().commands.of_entry(entry);
         Self {
             decisions: Nodes {
                 has_commander: config.problem == ProblemKind::Generals,
                 ..Nodes::of(scenario)
             },
             inputs: scenario.inputs.clone(),
-            proposed: scenario.schedule.iter().filter_map(log::command_in).collect(),
+            proposed: scenario.schedule.iter().filter_map(command_of).collect(),
             crashed: vec![false; scenario.n as usize],
             is_disturbed: false,
             log: LogHistory::default(),

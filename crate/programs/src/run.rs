@@ -2,7 +2,7 @@
 
 use crate::copies::SharedMachine;
 use crate::details::Details;
-use crate::log::NodeLog;
+use crate::log::{Commands, NodeLog};
 use crate::node::{ProgramNode, nodes};
 use crate::output::{Output, Printed, ProgramPart};
 use crate::params::{KEY, ProgramConfig, Stop};
@@ -47,6 +47,7 @@ pub(crate) struct Shared {
     pub(crate) last: Option<NodeId>,
     /// The log of each node; empty if logs are not judged.
     pub(crate) logs: Vec<NodeLog>,
+    pub(crate) commands: Commands,
     /// The properties in Python, if there are any.
     pub(crate) python: Option<PythonProperties>,
     /// Whether something that properties read has changed since the monitor saw it.
@@ -87,6 +88,7 @@ impl Shared {
             config,
             values,
             logs: Vec::new(),
+            commands: Commands::default(),
             python: None,
             has_changed: false,
             details: Details::default(),

@@ -126,7 +126,8 @@ impl Judge {
             && decisions.roles[id] != FaultStatus::Byzantine
             && !crashed[id]
         {
-            log.update(id as NodeId, &mut shared.borrow_mut().logs[id], engine);
+            let Shared { logs, commands, .. } = &mut *shared.borrow_mut();
+            log.update(id as NodeId, &mut logs[id], commands, engine);
         }
         has_changed
     }

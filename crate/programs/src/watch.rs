@@ -162,7 +162,7 @@ impl Recorder {
     }
 }
 
-/// The same run, with these calls recorded. `None` if no program runs.
+/// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program runs.
 fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
     let program = scenario.config.get::<ProgramConfig>()?.clone();

@@ -343,7 +343,8 @@ impl Evaluator<'_> {
     /// `del of.name`.
     pub(super) fn del_attribute(&mut self, of: Value, name: &str) -> Result<()> {
         let handle = self.check_writable(of, name)?;
-        if self.own_attribute(of, name).is_none() && self.missing_field(of, name)?.is_none() {
+        if self.own_attribute(of, name).is_none() && self.missing_field(of, &name.into())?.is_none()
+        {
             return self.attribute_error(of, name);
         }
         self.attributes_mut(handle).retain(|(known, _)| **known != *name);

@@ -12,15 +12,22 @@ use crate::machine::{FIELD_NAMES, FieldCopy, NODE, STEPS_MAX};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::sync::Arc;
+
+/// A field of a node in the heap. It serves as long as the host gives the same `copy`.
+#[derive(Clone, Debug)]
+pub(crate) struct ImportedField {
+    copy: Rc<FieldCopy>,
+    value: Value,
+}
 
 /// What the machine of the properties has of the nodes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Copies {
     /// The records of the running call, each with the id of its node.
     pub(crate) records: BTreeMap<Handle, usize>,
-    /// The fields in the heap, by the id of the node and by name. One serves as long as the host
-    /// gives the same copy.
-    pub(crate) imported: BTreeMap<usize, BTreeMap<String, (Rc<FieldCopy>, Value)>>,
+    /// The fields in the heap, by the id of the node and by name.
+    pub(crate) imported: BTreeMap<usize, BTreeMap<Arc<str>, ImportedField>>,
     /// The global variables that have no value because a handler has changed them.
     pub(crate) withheld: BTreeSet<String>,
 }
@@ -28,7 +35,7 @@ pub(crate) struct Copies {
 impl Copies {
     /// The values that a collection must keep.
     pub(crate) fn roots(&self) -> impl Iterator<Item = Value> {
-        self.imported.values().flat_map(BTreeMap::values).map(|&(_, value)| value)
+        self.imported.values().flat_map(BTreeMap::values).map(|field| field.value)
     }
 }
 
@@ -58,7 +65,7 @@ impl Evaluator<'_> {
     }
 
     /// `of` has no attribute `name`. Returns the field, if `of` stands for a node that has it.
-    pub(super) fn missing_field(&mut self, of: Value, name: &str) -> Result<Option<Value>> {
+    pub(super) fn missing_field(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
         let Some((record, kind)) = self.record(of) else { return Ok(None) };
         if let Some(node) = self.node_of(record) {
             return self.copy_field(record, node, name);
@@ -84,7 +91,7 @@ impl Evaluator<'_> {
         self.spend(names.len())?;
         for name in &names {
             if !self.own_attributes(of).iter().any(|(known, _)| **known == **name) {
-                self.copy_field(record, node, name)?;
+                self.copy_field(record, node, &name.as_str().into())?;
             }
         }
         // The order must not depend on which fields the property has read before.
@@ -95,25 +102,32 @@ impl Evaluator<'_> {
     }
 
     /// Gives `record` the field `name` of the node with the id `node`, if that has it.
-    fn copy_field(&mut self, record: Handle, node: usize, name: &str) -> Result<Option<Value>> {
+    fn copy_field(
+        &mut self,
+        record: Handle,
+        node: usize,
+        name: &Arc<str>,
+    ) -> Result<Option<Value>> {
         let copy = self.host.field(node, name)?;
         let data = match &*copy {
             FieldCopy::Absent => return Ok(None),
-            FieldCopy::Impossible => return Err(Problem::NotCopyable { name: name.into() }.into()),
+            FieldCopy::Impossible => {
+                return Err(Problem::NotCopyable { name: name.to_string() }.into());
+            }
             FieldCopy::Value(data) => data,
         };
         // Without `self.copies`, the import may build a set of instances that have no `__hash__`.
         let copies = self.copies.take().expect("only a property gets nodes");
         let imported = copies.imported.entry(node).or_default();
         let value = match imported.get(name) {
-            Some((known, value)) if Rc::ptr_eq(known, &copy) => Ok(*value),
+            Some(known) if Rc::ptr_eq(&known.copy, &copy) => Ok(known.value),
             _ => self.import_copy(data).inspect(|&value| {
-                imported.insert(name.into(), (copy.clone(), value));
+                imported.insert(name.clone(), ImportedField { copy: copy.clone(), value });
             }),
         };
         self.copies = Some(copies);
         let value = value?;
-        self.set_field(record, &name.into(), value);
+        self.set_field(record, name, value);
         Ok(Some(value))
     }
 

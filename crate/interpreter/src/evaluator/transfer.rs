@@ -50,7 +50,8 @@ impl Evaluator<'_> {
             Object::Instance(_) => self.nested(|inner| inner.export_instance(value)),
             Object::Dict(dict) => {
                 let (keys, values) = dict.entries().unzip();
-                let (keys, values) = (self.export_all(keys)?, self.export_all(values)?);
+                let keys = self.export_all(keys)?;
+                let values = self.export_all(values)?;
                 Ok(Data::Dict(keys.into_iter().zip(values).collect()))
             }
             Object::Record(kind, fields) if handle != self.me => {
@@ -180,7 +181,8 @@ impl Evaluator<'_> {
             Data::Dict(pairs) => {
                 let dict = self.heap.add(Object::Dict(Dict::default()));
                 for (key, value) in pairs {
-                    let (key, value) = (self.import_data(key)?, self.import_data(value)?);
+                    let key = self.import_data(key)?;
+                    let value = self.import_data(value)?;
                     self.insert(dict, key, value)?;
                 }
                 return Ok(Value::Object(dict));
@@ -237,8 +239,8 @@ impl Evaluator<'_> {
 
     fn import_instance(&mut self, name: &str, state: &Arguments) -> Result<Value> {
         let class = self.find_class(name)?;
-        let (mut values, mut attributes) =
-            (self.import_all(&state.values)?, self.import_attributes(&state.named)?);
+        let mut values = self.import_all(&state.values)?;
+        let mut attributes = self.import_attributes(&state.named)?;
         if let Value::Builtin(builtin) = class {
             return self.builtin(builtin, &values, &attributes);
         }

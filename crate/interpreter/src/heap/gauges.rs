@@ -27,8 +27,14 @@ fn hashed(start: u64, bytes: &[u8]) -> u64 {
 }
 
 impl Heap {
+    /// Appends the gauges of `root`.
+    pub(crate) fn gauges(&self, root: Value, out: &mut Vec<Gauge>) {
+        out.reserve(GAUGES_MAX);
+        self.add_gauges(root, 0, 0, out);
+    }
+
     /// Appends the gauges of a value that has this path and depth.
-    pub(crate) fn gauges(&self, value: Value, path: u64, depth: u32, out: &mut Vec<Gauge>) {
+    fn add_gauges(&self, value: Value, path: u64, depth: u32, out: &mut Vec<Gauge>) {
         if depth > DEPTH_MAX || out.len() >= GAUGES_MAX {
             return;
         }
@@ -41,7 +47,7 @@ impl Heap {
             None => value.as_int().unwrap_or(i64::MIN),
         };
         out.push(Gauge { path, level });
-        let mut part = |name: &[u8], it| self.gauges(it, hashed(path, name), depth + 1, out);
+        let mut part = |name: &[u8], it| self.add_gauges(it, hashed(path, name), depth + 1, out);
         match object {
             Some(Object::Instance(Instance { plain: Some(plain), .. })) => part(&[], *plain),
             // The only record that counts is the node. The others are messages.

@@ -53,9 +53,9 @@ impl PropertyMachine {
     /// # Errors
     /// Those of [`Machine::new`].
     pub fn new(program: Arc<Program>, budget: Budget, host: &mut dyn Host) -> Result<Self, Error> {
-        let mut machine = Machine::new(program, &[], budget.clone(), host)?;
+        let mut machine = Machine::new(program, &[], budget, host)?;
         machine.copies = Some(Box::default());
-        let loaded = machine.guard_globals(&budget);
+        let loaded = machine.guard_globals(&machine.budget.clone());
         let current = GlobalState(loaded.0.clone());
         Ok(Self { machine, loaded, current, changed: BTreeSet::new(), writes: 0 })
     }
@@ -183,12 +183,12 @@ impl Machine {
         }
         // With one buffer, the encoder's limit is one for all places.
         let mut bytes = Vec::new();
-        let encoded = places.into_iter().map(|(place, value)| {
+        let entries = places.into_iter().map(|(place, value)| {
             let start = bytes.len();
             let is_whole = encoder.write(&[value], &mut bytes);
             (place, is_whole.then(|| bytes[start..].to_vec()))
         });
-        GlobalState(encoded.collect())
+        GlobalState(entries.collect())
     }
 
     /// Makes it an error to read `place`.
