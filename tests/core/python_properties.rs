@@ -187,6 +187,12 @@ fn a_field_of_a_crashed_node_can_be_read_for_the_first_time() {
     assert_eq!(outcome(&run), "violated");
 }
 
+#[test]
+fn a_property_runs_again_when_a_node_decides() {
+    let invariant = "return nodes[0].decision is None";
+    expect(&program("", "pass", "me.decide('a')", invariant), "violated");
+}
+
 /// A node counts to 100 in `ticks`, and changes `rare` once. One call of the invariant takes at
 /// least `WORK` steps, and far fewer than ten times as many.
 #[test]

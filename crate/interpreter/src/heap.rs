@@ -207,7 +207,7 @@ impl Heap {
     }
 
     /// The objects that can be reached from `roots`, for other heaps to share.
-    pub(crate) fn freeze(mut self, roots: impl Iterator<Item = Value>) -> Vec<Object> {
+    pub(crate) fn freeze(mut self, roots: Vec<Value>) -> Vec<Object> {
         self.mark_and_sweep(roots);
         let mutable = |object: &Object| {
             matches!(
@@ -264,19 +264,20 @@ impl Heap {
         self.bytes
     }
 
-    /// Removes objects that cannot be reached from `roots`, if much was allocated. Returns how many
-    /// bytes were left after the last collection.
-    pub(crate) fn collect(&mut self, roots: impl Iterator<Item = Value>) -> usize {
+    /// How many bytes were left after the last collection.
+    pub(crate) fn live_bytes(&self) -> usize {
+        self.live
+    }
+
+    /// Whether so much was allocated that [`Self::mark_and_sweep`] is worth its time.
+    pub(crate) fn needs_collection(&self) -> bool {
         let before = self.live + self.gaps;
-        if self.bytes < (before + COLLECT_BYTES_MIN.max(before)) as u64 {
-            return self.live;
-        }
-        self.mark_and_sweep(roots)
+        self.bytes >= (before + COLLECT_BYTES_MIN.max(before)) as u64
     }
 
     /// Removes all objects that cannot be reached from `roots`. If closing a generator among them
     /// would run code, it returns the line of that code.
-    pub(crate) fn dropped_cleanup(&mut self, roots: impl Iterator<Item = Value>) -> Option<u32> {
+    pub(crate) fn dropped_cleanup(&mut self, roots: Vec<Value>) -> Option<u32> {
         let line = |object: &Object| match object {
             Object::Iterator(iterator) => iterator.cleanup_line(),
             _ => None,
@@ -289,9 +290,10 @@ impl Heap {
         lines.into_iter().filter(|&(index, _)| is_dropped(index)).map(|(_, line)| line).min()
     }
 
-    fn mark_and_sweep(&mut self, roots: impl Iterator<Item = Value>) -> usize {
+    /// Removes the objects that cannot be reached from `roots`.
+    pub(crate) fn mark_and_sweep(&mut self, roots: Vec<Value>) {
         let mut marked = vec![false; self.objects.len()];
-        let mut open: Vec<Value> = roots.collect();
+        let mut open = roots;
         self.live = 0;
         while let Some(value) = open.pop() {
             let Value::Object(handle) = value else { continue };
@@ -315,7 +317,6 @@ impl Heap {
         }
         self.gaps = self.free.len() * OBJECT_BYTES;
         self.bytes = (self.live + self.gaps) as u64;
-        self.live
     }
 }
 

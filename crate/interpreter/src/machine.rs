@@ -120,12 +120,12 @@ impl Machine {
         Ok((machine.heap.freeze(roots), machine.globals))
     }
 
-    fn roots(&self) -> impl Iterator<Item = Value> + use<> {
+    /// The values that a collection must keep.
+    fn roots(&self) -> Vec<Value> {
         let module = self.program.module;
-        let constants =
-            (0..self.program.constants.len()).map(move |index| Handle::new(module, index));
-        let copies: Vec<Value> = self.copies.iter().flat_map(|copies| copies.roots()).collect();
-        constants.chain([self.globals, self.me]).map(Value::Object).chain(copies)
+        let constants = (0..self.program.constants.len()).map(|index| Handle::new(module, index));
+        let own = constants.chain([self.globals, self.me]).map(Value::Object);
+        own.chain(self.copies.iter().flat_map(|copies| copies.roots())).collect()
     }
 
     fn evaluator<'a>(&'a mut self, program: &'a Program, host: &'a mut dyn Host) -> Evaluator<'a> {
@@ -260,7 +260,10 @@ impl Machine {
         if self.heap.has_cleanup {
             self.refuse_dropped_cleanup()?;
         }
-        if self.heap.collect(self.roots()) > LIVE_BYTES_MAX {
+        if self.heap.needs_collection() {
+            self.heap.mark_and_sweep(self.roots());
+        }
+        if self.heap.live_bytes() > LIVE_BYTES_MAX {
             return Err(Problem::TooMuchMemory.into());
         }
         self.budget.free(self.counted);

@@ -36,6 +36,8 @@ const EVENT_BYTES: u64 = 64;
 const OWN_EVENT_STEPS: u64 = 100;
 /// It is a step to search this many events of the queue.
 const EVENTS_A_STEP: u64 = 32;
+/// Up to so many names of timers are searched one by one.
+const FEW_TIMERS: usize = 8;
 /// It is a step to compare this many bytes of the name of a timer.
 const NAME_BYTES_A_STEP: u64 = 100;
 /// About how much memory a signer takes in a message, and in the table of signatures.
@@ -457,6 +459,10 @@ impl NodeHost<'_> {
     /// The number of the timer with a name, if it was ever set.
     fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
         self.budget().spend(OWN_EVENT_STEPS + name.bytes() / NAME_BYTES_A_STEP)?;
+        // Most programs have a few timers whose names are strings, which need no formatting.
+        if matches!(name, Data::Text(_)) && self.outbox.timers.len() <= FEW_TIMERS {
+            return Ok(self.outbox.timers.iter().position(|known| known == name));
+        }
         Ok(self.outbox.timer_numbers.get(&name.to_string()).copied())
     }
 

@@ -395,7 +395,7 @@ impl Node for ProgramNode {
 
     fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
         let command = self.shared.borrow_mut().commands.parse(command).unwrap_or(Data::None);
-        self.call("request", vec![Argument::Data(command)], cx);
+        self.call("request", Some(Argument::Data(command)), cx);
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
@@ -454,7 +454,7 @@ impl Node for ProgramNode {
         for (to, message) in std::mem::take(&mut self.outbox.waiting) {
             self.outbox.send(to, message, cx);
         }
-        self.call("end_round", vec![Argument::Data(Data::from(u32::from(round)))], cx);
+        self.call("end_round", Some(Argument::Data(Data::from(u32::from(round)))), cx);
         self.outbox.ending = None;
         self.outbox.holds_back = false;
     }
@@ -489,7 +489,7 @@ impl ProgramNode {
             Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
         }
         self.end_call(Ok(()), cx.now);
-        self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
+        self.call(if recovers { "recover" } else { "start" }, None, cx);
     }
 
     /// The node crashes before it starts. Properties still see the variables that `start` gives it.
@@ -515,7 +515,7 @@ impl ProgramNode {
         cx: &mut Context<ProgramMessage>,
     ) {
         self.outbox.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
-        self.call(name, vec![argument], cx);
+        self.call(name, Some(argument), cx);
         self.outbox.holds_back = false;
     }
 
@@ -542,8 +542,9 @@ impl ProgramNode {
         fields
     }
 
-    /// Calls a function of the program, if it has it. After an error no node does anything.
-    fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
+    /// Calls the handler `name` with `me` and `argument`, if the program has it. After an error no
+    /// node does anything.
+    fn call(&mut self, name: &str, argument: Option<Argument>, cx: &mut Context<ProgramMessage>) {
         if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
             return;
         }
@@ -553,12 +554,13 @@ impl ProgramNode {
             machine.set_field("now", &milliseconds(cx.now));
         }
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
-        let begun = self.shared.borrow().recorder.begin(self.outbox.me, cx.now, name, &arguments);
+        let begun =
+            self.shared.borrow().recorder.begin(self.outbox.me, cx.now, name, argument.as_ref());
         let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
         machine.lines = wants_lines.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
         self.has_run.set(true);
-        arguments.insert(0, Argument::Me);
+        let arguments = std::iter::once(Argument::Me).chain(argument).collect();
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         let result = machine.call(name, arguments, &mut host);
         let mut shared = self.shared.borrow_mut();

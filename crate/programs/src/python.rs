@@ -27,6 +27,8 @@ pub(crate) const WORDS: [&str; 2] = ["invariant", "eventually"];
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
 pub(crate) const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
+/// A call of a property seldom reads more fields.
+const USUAL_READS: usize = 16;
 /// The most characters of a field or a result in a violation.
 const TEXT_MAX: usize = 120;
 
@@ -124,6 +126,14 @@ impl NodeStatus {
     }
 }
 
+/// What a call of a property has read.
+#[derive(Debug, Default)]
+struct PropertyReads {
+    fields: Vec<FieldRead>,
+    /// Whether it has read one of [`OF_THE_ENGINE`].
+    status: bool,
+}
+
 /// The host during a call of a property.
 struct PropertyHost<'a> {
     /// The nodes that the property gets, by ascending id.
@@ -131,7 +141,7 @@ struct PropertyHost<'a> {
     copies: &'a mut NodeCopies,
     details: &'a mut Details,
     is_given: bool,
-    reads: Vec<FieldRead>,
+    reads: PropertyReads,
 }
 
 impl PropertyHost<'_> {
@@ -140,7 +150,7 @@ impl PropertyHost<'_> {
         let read = self.copies.read(node, name);
         let read = read.ok_or_else(|| Problem::NotCopyable { name: name.into() })?;
         let copy = read.copy.clone();
-        self.reads.push(read);
+        self.reads.fields.push(read);
         Ok(copy)
     }
 }
@@ -151,6 +161,7 @@ impl Host for PropertyHost<'_> {
     fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
         let status = &self.nodes[self.nodes.partition_point(|other| other.id < node)];
         if let Some(data) = status.field(name) {
+            self.reads.status = true;
             let own = if self.is_given { None } else { Some(self.own_field(node, name)?) };
             let own = own.filter(|own| **own != FieldCopy::Absent);
             return Ok(own.unwrap_or_else(|| Rc::new(FieldCopy::Value(data))));
@@ -182,7 +193,7 @@ impl Host for PropertyHost<'_> {
 #[derive(Debug)]
 struct PropertyCall {
     nodes: Vec<NodeStatus>,
-    reads: Vec<FieldRead>,
+    reads: PropertyReads,
     /// [`PropertyMachine::writes`] before the call.
     writes: u64,
     result: Result<bool, Error>,
@@ -257,7 +268,7 @@ impl PythonProperties {
     pub(crate) fn fields_read_by(&self, name: &str) -> BTreeSet<String> {
         let index = self.module.names.iter().position(|known| known == name);
         let call = index.and_then(|index| self.calls[index].as_ref());
-        call.iter().flat_map(|call| &call.reads).map(|read| read.name().into()).collect()
+        call.iter().flat_map(|call| &call.reads.fields).map(|read| read.name().into()).collect()
     }
 
     /// Judges `nodes` by the property at `index` of the module. Before the run is over, one that must
@@ -273,7 +284,10 @@ impl PythonProperties {
             return Finding::Open;
         }
         let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes));
-        let call = last.unwrap_or_else(|| self.call(index, nodes, details));
+        let call = match last {
+            Some(last) => PropertyCall { nodes, ..last },
+            None => self.call(index, nodes, details),
+        };
         let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
         let finding = match call.result {
             Ok(true) => Finding::Held,
@@ -287,8 +301,9 @@ impl PythonProperties {
     /// Whether a call with `nodes` would read what `last` has read.
     fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus]) -> bool {
         self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
-            && last.nodes == nodes
-            && last.reads.iter().all(|read| self.copies.is_current(read))
+            && last.nodes.iter().map(|node| node.id).eq(nodes.iter().map(|node| node.id))
+            && (!last.reads.status || last.nodes == nodes)
+            && last.reads.fields.iter().all(|read| self.copies.is_current(read))
             && !self.is_exhausted()
     }
 
@@ -302,7 +317,7 @@ impl PythonProperties {
             Ok(machine) => machine,
             Err(error) => {
                 let result = Err(error.clone());
-                return PropertyCall { nodes, reads: Vec::new(), writes: 0, result };
+                return PropertyCall { nodes, reads: PropertyReads::default(), writes: 0, result };
             }
         };
         let name = &self.module.names[index];
@@ -313,7 +328,7 @@ impl PythonProperties {
             copies: &mut self.copies,
             details,
             is_given: self.module.is_given(),
-            reads: Vec::new(),
+            reads: PropertyReads { fields: Vec::with_capacity(USUAL_READS), status: false },
         };
         let result = if is_eventual(name) {
             machine.try_out(name, &ids, &mut host)

@@ -101,10 +101,10 @@ impl Recorder {
         node: NodeId,
         tick: Tick,
         function: &str,
-        arguments: &[Argument],
+        argument: Option<&Argument>,
     ) -> Option<HandlerCall> {
         let Some(Watched::All) = self.watched else { return None };
-        let argument = match arguments.first() {
+        let argument = match argument {
             Some(Argument::Data(data)) => Some(data.clone()),
             Some(Argument::Record(_, fields)) => Some(fields[0].1.clone()),
             _ => None,

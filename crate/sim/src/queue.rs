@@ -111,10 +111,16 @@ impl<E> Queue<E> {
     /// Removes the events for which `unwanted` is true.
     pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) {
         self.due.retain(|event| !unwanted(self.now, event));
-        for (index, list) in self.later.iter_mut().enumerate().filter(|(_, it)| !it.is_empty()) {
-            list.retain(|(tick, event)| !unwanted(*tick, event));
-            if list.is_empty() {
-                self.filled[index >> BITS] &= !(1 << (index % (1 << BITS)));
+        for (wheel, filled) in self.filled.iter_mut().enumerate() {
+            let mut left = *filled;
+            while left != 0 {
+                let digit = left.trailing_zeros();
+                left &= left - 1;
+                let list = &mut self.later[wheel << BITS | digit as usize];
+                list.retain(|(tick, event)| !unwanted(*tick, event));
+                if list.is_empty() {
+                    *filled &= !(1 << digit);
+                }
             }
         }
     }
