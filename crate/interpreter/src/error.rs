@@ -96,7 +96,7 @@ pub enum Problem {
     Lookalike {
         /// Its code point, such as `U+00A0`.
         code: String,
-        /// What it looks like: `space`, `quote` or `minus`.
+        /// What it looks like: `space`, `quote`, `minus`, or `invisible` if it has no width.
         like: String,
     },
     /// The line is indented differently from those above it.
@@ -235,8 +235,11 @@ pub enum Problem {
     },
     /// The number or the text is too large.
     TooLarge,
-    /// The function takes too many steps.
-    TooManySteps,
+    /// One call by the host takes too many steps.
+    TooManySteps {
+        /// The limit.
+        most: u32,
+    },
     /// The node keeps too many values.
     TooMuchMemory,
     /// An exception that no other variant describes, such as one from `raise`.
@@ -272,6 +275,8 @@ pub enum Problem {
     Assertion {
         /// What it says.
         message: String,
+        /// `message`, or `bare` if it says nothing. It selects the sentence.
+        form: &'static str,
     },
     /// The node has no such field or method.
     NoNodeAttribute {
@@ -352,6 +357,21 @@ pub enum Problem {
         /// Its name.
         name: String,
         /// What it returns.
+        found: String,
+    },
+    /// A property reads a field of a node that cannot be copied.
+    NotCopyable {
+        /// The field.
+        name: String,
+    },
+    /// A property reads a global variable or a class attribute that a handler has changed.
+    ChangedByHandler {
+        /// The variable, or the class and its attribute.
+        name: String,
+    },
+    /// A property compares objects by their identity, which a copy does not keep.
+    CopyIdentity {
+        /// Their type.
         found: String,
     },
     /// The scenario forbids something.
@@ -461,7 +481,7 @@ impl Problem {
         let type_error = |message| ("TypeError", message);
         Some(match self {
             Self::Exception { name, message } => (name, message.clone()),
-            Self::Assertion { message } => ("AssertionError", message.clone()),
+            Self::Assertion { message, .. } => ("AssertionError", message.clone()),
             Self::NoValue { name } => ("UnboundLocalError", format!("'{name}' has no value")),
             Self::NoKey { key } => ("KeyError", key.clone()),
             Self::NoIndex { .. } => ("IndexError", "list index out of range".into()),
@@ -524,24 +544,28 @@ impl From<Problem> for Box<Error> {
 
 /// Gives an error its location, unless it has one.
 pub(crate) trait At {
-    /// The same result, with a location.
+    /// The result, with `location` in its error if that has none.
     #[must_use]
     fn at(self, location: Location) -> Self;
 }
 
 impl<T> At for Result<T> {
     #[inline]
-    fn at(mut self, location: Location) -> Self {
-        if let Err(error) = &mut self
-            && error.line == 0
-        {
-            error.line = location.line;
-            if error.location.line == 0 {
-                error.location = location;
-            }
-        }
-        self
+    fn at(self, location: Location) -> Self {
+        self.map_err(|error| located(error, location))
     }
+}
+
+#[cold]
+#[inline(never)]
+fn located(mut error: Box<Error>, location: Location) -> Box<Error> {
+    if error.line == 0 {
+        error.line = location.line;
+        if error.location.line == 0 {
+            error.location = location;
+        }
+    }
+    error
 }
 
 /// An error at a location.

@@ -9,16 +9,23 @@ use crate::resolver::nearest;
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
 
-fn signature((name, parameters): &Handler) -> String {
+fn signature(handler: &Handler) -> String {
+    let (name, parameters) = handler;
     format!("{name}({})", parameters.join(", "))
 }
 
-/// Whether a function can be called with the arguments of a handler.
-fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
+/// Whether a function can be called with these positional arguments.
+fn accepts(function: &Function, arguments: &[&str]) -> bool {
     let positional = function.parameters.iter().filter(|one| one.kind <= ParameterKind::Positional);
     let needed = positional.clone().filter(|one| one.default.is_none()).count();
     let variadic = function.parameters.iter().any(|one| one.kind == ParameterKind::VarPositional);
     needed <= arguments.len() && (variadic || arguments.len() <= positional.count())
+}
+
+/// Whether the letters of `short` are in `word` in this order, as for `msg` and `message`.
+fn abbreviates(short: &str, word: &str) -> bool {
+    let mut rest = word.chars();
+    short.chars().all(|letter| rest.any(|other| other == letter))
 }
 
 impl Program {
@@ -43,7 +50,7 @@ impl Program {
         for definition in &program.definitions {
             let problem = match handler_of(definition) {
                 Some(handler) => program.check_signature(definition, handler),
-                None => program.check_name(definition, handlers, rare, text),
+                None => program.check_name(definition, handlers, rare),
             };
             if let Some(problem) = problem {
                 return Err(Error::new(definition.location, problem));
@@ -68,8 +75,7 @@ impl Program {
                 Some(Problem::PropertyPlace { name })
             } else {
                 let function = definition.function.map(|number| &self.functions[number]);
-                let fits =
-                    |it: &Function| accepts(it, &("", &["nodes"])) || !it.decorators.is_empty();
+                let fits = |it: &Function| accepts(it, &["nodes"]) || !it.decorators.is_empty();
                 names.push(name.clone());
                 (!function.is_some_and(fits)).then_some(Problem::PropertyParameters { name })
             };
@@ -130,25 +136,20 @@ impl Program {
         {
             return Some(Problem::HandlerYields { wanted: signature(handler) });
         }
-        let fits = accepts(function, handler) || !function.decorators.is_empty();
+        let fits = accepts(function, handler.1) || !function.decorators.is_empty();
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
-    /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
-    /// in a comment counts, because readers take out lines to see what they are for.
+    /// A function that nobody calls is a mistake if it looks like a handler that is missing.
     fn check_name(
         &self,
         found: &Definition,
         handlers: &[Handler],
         rare: &[Handler],
-        text: &str,
     ) -> Option<Problem> {
-        let (name, function) = (&found.name, &self.functions[found.function?]);
-        if !function.decorators.is_empty() {
-            return None;
-        }
-        let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
-        if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
+        let name = &found.name;
+        let function = &self.functions[found.function?];
+        if !function.decorators.is_empty() || self.used.contains(name) {
             return None;
         }
         let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));
@@ -162,8 +163,11 @@ impl Program {
         {
             return None;
         }
-        let first = &*function.parameters.first()?.name;
-        let looks_like = |one: &Handler| accepts(function, one) && one.1.first() == Some(&first);
+        // A helper whose only call is in a comment has other parameters, such as `term`.
+        let looks_like = |one: &Handler| {
+            let mut names = function.parameters.iter().zip(one.1);
+            accepts(function, one.1) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
+        };
         missing.any(looks_like).then(|| Problem::UnknownHandler {
             name: name.to_string(),
             known: handlers.iter().map(signature).collect::<Vec<_>>().join(", "),

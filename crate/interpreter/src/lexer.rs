@@ -3,6 +3,7 @@
 use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::parser::LINE_END;
 use num_bigint::BigInt;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -30,14 +31,19 @@ const SYMBOLS: [&str; 47] = [
     "(", ")", "[", "]", "{", "}", ",", ":", ".", ";", "&", "|", "^", "~", "@",
 ];
 
+/// The columns from one tab stop to the next.
+const TAB_WIDTH: usize = 8;
+
 struct Lexer<'a> {
     rest: &'a str,
     location: Location,
     tokens: Vec<(Token, Location)>,
     /// The open brackets. Between them, lines and indentation mean nothing.
     open: Vec<(&'static str, Location)>,
-    /// The indentation of each open block: in columns, with a tab stop every 8, and in characters.
+    /// The indentation of each open block: in columns, and in characters.
     indents: Vec<(usize, usize)>,
+    /// The names so far. They are interned, so that most comparisons need only their addresses.
+    names: BTreeSet<Arc<str>>,
 }
 
 /// A program as Python reads it from a file: without a byte order mark, and with `\n` for every
@@ -80,6 +86,7 @@ fn unknown_character(found: char) -> Problem {
     let like = match found {
         '\u{2018}'..='\u{201f}' | '\u{b4}' => "quote",
         '\u{2010}'..='\u{2015}' | '\u{2212}' => "minus",
+        '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{2060}' | '\u{feff}' => "invisible",
         _ if found.is_whitespace() => "space",
         _ => return Problem::Unexpected { found: found.into() },
     };
@@ -96,7 +103,14 @@ fn closing(bracket: &str) -> &'static str {
 
 impl<'a> Lexer<'a> {
     fn new(rest: &'a str, location: Location) -> Self {
-        Self { rest, location, tokens: Vec::new(), open: Vec::new(), indents: vec![(0, 0)] }
+        Self {
+            rest,
+            location,
+            tokens: Vec::new(),
+            open: Vec::new(),
+            indents: vec![(0, 0)],
+            names: BTreeSet::new(),
+        }
     }
 
     fn push(&mut self, token: Token) {
@@ -127,7 +141,9 @@ impl<'a> Lexer<'a> {
     fn indentation(&mut self) -> Result<()> {
         loop {
             let length = self.rest.len() - self.rest.trim_start_matches([' ', '\t']).len();
-            let after = |column, byte| if byte == b'\t' { column / 8 * 8 + 8 } else { column + 1 };
+            let after = |column, byte| {
+                if byte == b'\t' { (column / TAB_WIDTH + 1) * TAB_WIDTH } else { column + 1 }
+            };
             let width = self.rest[..length].bytes().fold(0, after);
             self.skip(length);
             let comment = self.rest.starts_with('#');
@@ -192,7 +208,9 @@ impl<'a> Lexer<'a> {
         {
             return self.text(word);
         }
-        self.push(Token::Name(word.into()));
+        let name = self.names.get(word).cloned().unwrap_or_else(|| word.into());
+        self.names.insert(name.clone());
+        self.push(Token::Name(name));
         self.skip(end);
         Ok(())
     }
@@ -308,7 +326,8 @@ fn end_of_text(text: &str, quote: &str) -> Option<usize> {
 
 /// The text without its escapes.
 pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some(at) = rest.find('\\') {
         out.push_str(&rest[..at]);
         let mut chars = rest[at + 1..].chars();

@@ -7,7 +7,7 @@ mod yields;
 
 use crate::ast::{
     Block, ClassDef, Comparison, Constant, Except, Expression, ExpressionKind, Function, Import,
-    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try,
+    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Storage, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens};
@@ -40,6 +40,8 @@ struct Scope {
     is_function: bool,
     loops: u32,
     yields: bool,
+    /// Whether it defines a function, a class or a generator expression.
+    has_closure: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
     variables: Vec<Arc<str>>,
@@ -103,7 +105,7 @@ impl Parser {
         self.eat(keyword).then(|| self.expression()).transpose()
     }
 
-    /// The same for a block.
+    /// Reads the block after a keyword, if that keyword comes next.
     fn block_after(&mut self, keyword: &str) -> Result<Block> {
         if self.eat(keyword) { self.nested(Self::block) } else { Ok(Block::new()) }
     }
@@ -126,7 +128,8 @@ impl Parser {
 
     /// Reads a name that gets a value.
     fn bound_name(&mut self) -> Result<Expression> {
-        let (location, name) = (self.location(), self.name()?);
+        let location = self.location();
+        let name = self.name()?;
         self.declare(location, name)
     }
 
@@ -238,7 +241,8 @@ impl Parser {
 
     /// What follows `if`.
     fn branches(&mut self) -> Result<StatementKind> {
-        let (start, condition) = (self.next, self.expression()?);
+        let start = self.next;
+        let condition = self.expression()?;
         let never_runs = match &self.tokens[start..self.next] {
             [(Token::Name(name), _), (Token::Symbol("=="), _), (Token::Str(text), _)] => {
                 (&**name, &**text) == ("__name__", "__main__")
@@ -521,15 +525,15 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let (body, variables) = self.function_body(Self::def_block)?;
-        let number =
-            self.function(Function { name: name.clone(), parameters, body, decorators, variables });
+        let code = self.function_body(Self::def_block)?;
+        let number = self.function(Function { name: name.clone(), parameters, decorators, ..code });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
     /// The block of the function that gets the next number.
     fn def_block(&mut self) -> Result<Block> {
-        let (location, body) = (self.location(), self.block()?);
+        let location = self.location();
+        let body = self.block()?;
         if !self.scope.yields {
             return Ok(body);
         }
@@ -537,18 +541,18 @@ impl Parser {
         Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
-    /// Reads the body of a function in a scope of its own. Returns it with the declared variables.
-    fn function_body<T>(
-        &mut self,
-        read: impl FnOnce(&mut Self) -> Result<T>,
-    ) -> Result<(T, Vec<Arc<str>>)> {
+    /// Reads the body of a function in a scope of its own. The result has no name or parameters yet.
+    fn function_body(&mut self, read: impl FnOnce(&mut Self) -> Result<Block>) -> Result<Function> {
         let inner =
             Scope { is_function: true, class: self.scope.class.clone(), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
         self.inside += 1;
         let body = read(self)?;
         self.inside -= 1;
-        Ok((body, std::mem::replace(&mut self.scope, outer).variables))
+        let inner = std::mem::replace(&mut self.scope, outer);
+        let storage =
+            if inner.has_closure || inner.yields { Storage::Frame } else { Storage::Stack };
+        Ok(Function { body, variables: inner.variables, storage, ..Function::default() })
     }
 
     fn class(&mut self, location: Location, decorators: Vec<Expression>) -> Result<StatementKind> {
@@ -579,7 +583,8 @@ impl Parser {
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
-        let (body, mut handlers) = (self.block()?, Vec::<Except>::new());
+        let body = self.block()?;
+        let mut handlers = Vec::<Except>::new();
         while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
             if self.check("*") {
                 return error(self.location(), unsupported("except*"));
@@ -591,7 +596,8 @@ impl Parser {
         if handlers.is_empty() && !self.check("finally") {
             return self.expected("except");
         }
-        let (orelse, finally) = (self.block_after("else")?, self.block_after("finally")?);
+        let orelse = self.block_after("else")?;
+        let finally = self.block_after("finally")?;
         Ok(StatementKind::Try(Box::new(Try { body, handlers, orelse, finally })))
     }
 
@@ -621,7 +627,8 @@ impl Parser {
             let mut module = from.map_or_else(|| Module::named(&name), Ok)?;
             // `import collections.abc` binds `collections`.
             if let Some((package, _)) = name.split_once('.').filter(|_| name == alias) {
-                (module, alias) = (Module::named(package)?, package.into());
+                module = Module::named(package)?;
+                alias = package.into();
             }
             let slot = from.map(|module| module.export(&name, self.module)).transpose()?;
             Ok(Import { target: self.declare(location, alias)?, module, slot })
@@ -631,7 +638,8 @@ impl Parser {
 
     /// `a, b as c`: the imported names, each with its new name.
     fn aliases(&mut self) -> Result<Vec<(Arc<str>, Arc<str>)>> {
-        let (parenthesized, mut names) = (self.eat("("), Vec::new());
+        let parenthesized = self.eat("(");
+        let mut names = Vec::new();
         while names.is_empty() || (self.eat(",") && !self.check(")")) {
             let name = self.dotted_name()?;
             names.push((name.clone(), if self.eat("as") { self.name()? } else { name }));
@@ -643,13 +651,15 @@ impl Parser {
     }
 
     fn function(&mut self, function: Function) -> usize {
+        self.scope.has_closure = true;
         self.functions.push(function);
         self.functions.len() - 1
     }
 
     fn parameters(&mut self, end: &'static str, annotated: bool) -> Result<Vec<Parameter>> {
         use ParameterKind::{KeywordOnly, Positional, PositionalOnly, VarKeyword, VarPositional};
-        let (mut parameters, mut next_kind) = (Vec::<Parameter>::new(), Positional);
+        let mut parameters = Vec::<Parameter>::new();
+        let mut next_kind = Positional;
         while !self.eat(end) {
             let location = self.location();
             if next_kind == VarKeyword {
@@ -657,9 +667,11 @@ impl Parser {
             }
             let mut kind = next_kind;
             if self.eat("**") {
-                (kind, next_kind) = (VarKeyword, VarKeyword);
+                kind = VarKeyword;
+                next_kind = VarKeyword;
             } else if kind == Positional && self.eat("*") {
-                (kind, next_kind) = (VarPositional, KeywordOnly);
+                kind = VarPositional;
+                next_kind = KeywordOnly;
             }
             if kind == Positional && self.eat("/") {
                 for parameter in &mut parameters {
@@ -694,7 +706,9 @@ impl Parser {
 
     /// Skips a type, and returns its tokens as a string.
     fn annotation(&mut self) -> Result<String> {
-        let (start, functions, constants) = (self.next, self.functions.len(), self.constants.len());
+        let start = self.next;
+        let functions = self.functions.len();
+        let constants = self.constants.len();
         self.expression()?;
         self.functions.truncate(functions);
         self.constants.truncate(constants);

@@ -22,6 +22,8 @@
 //! ```
 
 mod content;
+mod copies;
+mod details;
 mod host;
 mod log;
 mod node;
@@ -37,12 +39,12 @@ mod supervisor;
 mod table;
 mod watch;
 
-pub use content::{Content, write_fields};
+pub use content::{MessageContent, write_fields};
 pub use output::{Output, Printed, ProgramPart};
 pub use params::{ProgramConfig, Stop};
 pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
-pub use table::Table;
-pub use watch::{Handler, History, ProgramCall, Variable, history, last_call};
+pub use table::InternTable;
+pub use watch::{CallHistory, HandlerCall, ProgramCall, Variable, history, last_call};
 
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
@@ -123,6 +125,14 @@ pub struct ProgramHeader {
     pub program: Handlers,
 }
 
+/// What a program adds to a preview.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ProgramPreview {
+    /// The functions that are neither handlers nor properties, and that no code names.
+    pub uncalled: Vec<String>,
+}
+
 /// The node whose value the others must decide in a broadcast.
 const SENDER: NodeId = 0;
 /// The value that a single node can forbid in an atomic commit.
@@ -185,6 +195,10 @@ impl Protocol for InPython {
         } else {
             trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
         }
+    }
+
+    fn preview_part(&self, scenario: &Scenario) -> Part {
+        Part::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
     }
 
     fn header_part(&self, scenario: &Scenario) -> Part {

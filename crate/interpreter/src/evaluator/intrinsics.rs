@@ -2,7 +2,8 @@
 //! a program, so they are checked.
 
 use super::Evaluator;
-use crate::error::{Result, unsupported};
+use crate::cost;
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
 use sha2::{Digest, Sha256, Sha512};
@@ -11,26 +12,26 @@ impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         match (function, args) {
             (Builtin::Annotated, &[function]) => self.annotated_class(function),
-            (Builtin::Attributes, &[of]) => self.new_namespace(self.own_attributes(of).to_vec()),
+            (Builtin::Attributes, &[of]) => {
+                self.complete_fields(of)?;
+                self.new_namespace(self.own_attributes(of).to_vec())
+            }
             (Builtin::Bind, &[function, receiver]) => {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
             }
-            (Builtin::Clone, &[value]) => self.shallow_copy(value),
-            (Builtin::Digest, &[name, text]) => {
-                let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
-                self.spend(bytes.len() / 16)?;
-                match digest(&self.str(name)?, &bytes) {
-                    Some(hash) => {
-                        self.new_str(hash.into_iter().map(char::from).collect::<String>())
-                    }
-                    None => self.type_error("hashlib", name),
-                }
+            (Builtin::ChangedByHandler, &[name]) => {
+                Err(Problem::ChangedByHandler { name: self.str(name)? }.into())
             }
+            (Builtin::Clone, &[value]) => self.shallow_copy(value),
+            (Builtin::Digest, &[name, text]) => self.hash_bytes(name, text),
             (Builtin::Identity, &[value]) => Ok(self
                 .mutable_handle(value)
                 .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
+            (Builtin::Initializer, &[Value::Object(plan)]) => {
+                Ok(self.add(Object::Initializer(plan)))
+            }
             (Builtin::Libm, &[name, Value::Float(x)]) => {
-                Ok(Value::Float(libm_function(&self.str(name)?)(x)))
+                Ok(Value::from(libm_function(&self.str(name)?)(x.get())))
             }
             (Builtin::New, &[class, ref plain @ ..]) => {
                 self.new_instance(class, plain.first().copied())
@@ -76,6 +77,16 @@ impl Evaluator<'_> {
         }
     }
 
+    /// The hash `name` of `text`. In `text` and in the result, each character stands for a byte.
+    fn hash_bytes(&mut self, name: Value, text: Value) -> Result<Value> {
+        let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
+        self.spend(bytes.len() / cost::BYTES_PER_STEP)?;
+        match digest(&self.str(name)?, &bytes) {
+            Some(hash) => self.new_str(hash.into_iter().map(char::from).collect::<String>()),
+            None => self.type_error("hashlib", name),
+        }
+    }
+
     /// A dictionary for the library's state on this node. It follows the program's global variables.
     fn storage(&mut self) -> Value {
         if let Object::Frame(slots, _) = self.heap.get(self.globals)
@@ -92,16 +103,16 @@ impl Evaluator<'_> {
 
     /// The class that the first annotation of a function names, for `singledispatch`.
     fn annotated_class(&self, function: Value) -> Result<Value> {
-        let Some(&Object::Function((module, number), ..)) = self.object(function) else {
+        let Some(&Object::Function(id, ..)) = self.object(function) else {
             return self.type_error("register", function);
         };
-        let parameters = &self.code(module).functions[number].parameters;
+        let parameters = &self.function_code(id).parameters;
         let name = parameters.iter().find_map(|one| one.annotation.as_deref()).unwrap_or_default();
         self.find_class(name).map_err(|_| unsupported("register").into())
     }
 
     /// The handle of a value that can change.
-    fn mutable_handle(&self, value: Value) -> Option<Handle> {
+    pub(super) fn mutable_handle(&self, value: Value) -> Option<Handle> {
         let mutable = matches!(
             self.object(value)?,
             Object::List(_)
@@ -115,6 +126,7 @@ impl Evaluator<'_> {
 
     fn shallow_copy(&mut self, value: Value) -> Result<Value> {
         let Some(handle) = self.mutable_handle(value) else { return Ok(value) };
+        self.complete_fields(value)?;
         self.spend(self.length(value).unwrap_or(0) as usize + self.own_attributes(value).len())?;
         let mut copy = self.heap.get(handle).clone();
         if let Object::Instance(Instance { plain: Some(plain), .. }) = &mut copy {
