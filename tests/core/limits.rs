@@ -71,6 +71,8 @@ fn programs_that_are_nested_too_deeply_are_refused() {
         "def g(x):\n    return g(x + 1)\ndef f():\n    g(1)\n".into(),
         "g = lambda x: [g(y) for y in [x]]\ndef f():\n    g(1)\n".into(),
         "def g(x):\n    return max([x], key=g)\ndef f():\n    g(1)\n".into(),
+        "from dataclasses import *\n@dataclass\nclass A:\n x: int = field(default_factory=lambda: A())\nA()\n"
+            .into(),
         format!("def f():\n    {nested}    return a == b\n"),
         format!("def f():\n    {nested}    return a < b\n"),
         format!("def f():\n    {nested}    return str(a)\n"),
@@ -148,6 +150,7 @@ fn recursion_through_special_methods_is_stopped() {
         ("call", "A()()"),
         ("format", "format(A())"),
         ("contains", "1 in A()"),
+        ("eq", "A() in (1, 2)"),
     ] {
         let class = format!("class A:\n def __{method}__(*args): return {expression}");
         ends_with(&guarded(&class, expression), &Problem::TooDeep);

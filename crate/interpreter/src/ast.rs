@@ -213,8 +213,36 @@ pub(crate) struct Expression {
     pub(crate) kind: ExpressionKind,
     /// How many levels it has.
     height: u8,
+    pub(crate) operand: Operand,
     /// Only an attribute uses it.
     pub(crate) cache: InlineCache,
+}
+
+/// A form of an expression that the evaluator reads without recursion. The resolver finds it.
+#[derive(Clone, Copy, Debug)]
+#[repr(u8)]
+pub(crate) enum Operand {
+    /// Any other form.
+    Computed,
+    Constant(Value),
+    /// As [`Binding::Local`].
+    Local(u32),
+    /// As [`Binding::Variable`].
+    Variable {
+        levels: u32,
+        slot: u32,
+    },
+    /// An attribute of an atom.
+    Attribute,
+    /// An atom with an atom as its subscript.
+    Item,
+}
+
+impl Operand {
+    /// Whether it is a constant or a variable.
+    pub(crate) fn is_atom(self) -> bool {
+        matches!(self, Self::Constant(_) | Self::Local(_) | Self::Variable { .. })
+    }
 }
 
 /// The position at which an expression last found its attribute. It is checked before each use, so
@@ -384,13 +412,21 @@ pub(crate) enum Comparison {
     IsNot,
 }
 
+/// So many arguments or items are evaluated without an allocation.
+pub(crate) const FEW: usize = 4;
 /// The most levels of an expression.
 const HEIGHT_MAX: u8 = 60;
 
 impl Expression {
     /// An expression, unless it has too many levels.
     pub(crate) fn new(location: Location, kind: ExpressionKind) -> Result<Self> {
-        let mut expression = Self { location, kind, height: 1, cache: InlineCache::default() };
+        let mut expression = Self {
+            location,
+            kind,
+            height: 1,
+            operand: Operand::Computed,
+            cache: InlineCache::default(),
+        };
         let mut height = 0;
         expression.each_child(&mut |child| {
             height = height.max(child.height);
@@ -406,6 +442,19 @@ impl Expression {
     #[inline]
     pub(crate) fn is_starred(&self) -> bool {
         matches!(self.kind, ExpressionKind::Starred(_))
+    }
+
+    /// The items, if it is a tuple of at most [`FEW`] items without a star, such as `a, b`.
+    #[inline]
+    pub(crate) fn few_items(&self) -> Option<&[Expression]> {
+        match &self.kind {
+            ExpressionKind::Tuple(items)
+                if items.len() <= FEW && !items.iter().any(Self::is_starred) =>
+            {
+                Some(items)
+            }
+            _ => None,
+        }
     }
 
     /// Whether it or any expression within it passes `test`.

@@ -17,6 +17,7 @@ mod generators;
 mod intrinsics;
 mod iterate;
 mod numbers;
+mod operands;
 mod operators;
 mod patterns;
 mod repr;
@@ -29,7 +30,7 @@ pub(crate) use copies::Copies;
 pub(crate) use repr::{float_repr, str_repr};
 
 use crate::ast::{
-    Binding, Expression, ExpressionKind, Function, FunctionId, Import, Operator, Program,
+    Binding, Expression, ExpressionKind, FEW, Function, FunctionId, Import, Operator, Program,
     Statement, StatementKind,
 };
 use crate::budget::Budget;
@@ -137,7 +138,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Counts steps, and checks the memory of the run.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
         let Some(left) = self.steps.checked_sub(steps as u64) else {
             return Err(too_many_steps());
@@ -149,8 +150,15 @@ impl<'a> Evaluator<'a> {
         Ok(())
     }
 
+    /// Counts the step of an operation that allocates nothing itself.
+    #[inline(always)]
+    fn spend_one(&mut self) -> Result<()> {
+        self.steps = self.steps.checked_sub(1).ok_or_else(too_many_steps)?;
+        Ok(())
+    }
+
     /// Does something nested, unless it is nested too deeply.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
             return Err(too_deep());
@@ -175,7 +183,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Counts a statement that begins, and records its line.
-    #[inline]
+    #[inline(always)]
     fn enter(&mut self, statement: &Statement) -> Result<()> {
         self.spend(1).at(statement.location)?;
         if let Some(lines) = &mut self.lines
@@ -189,10 +197,18 @@ impl<'a> Evaluator<'a> {
 
     /// Runs the frequent kinds of statements. The others are out of line, which keeps the stack
     /// frame of [`Self::block`] small.
-    #[inline]
+    #[inline(always)]
     fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
         match statement {
             StatementKind::Expression(value) => self.discard(value, frame)?,
+            StatementKind::Assign(targets, value)
+                if let Some(values) = value.few_items()
+                    && let [target] = &targets[..]
+                    && let Some(targets) = target.few_items()
+                    && targets.len() == values.len() =>
+            {
+                self.assign_pairwise(targets, values, frame)?;
+            }
             StatementKind::Assign(targets, value) => {
                 let value = self.eval(value, frame)?;
                 for target in targets {
@@ -333,7 +349,24 @@ impl<'a> Evaluator<'a> {
         self.assign(&import.target, value, frame)
     }
 
+    /// `a, b = b, a`, without making the tuple.
+    #[inline(never)]
+    fn assign_pairwise(
+        &mut self,
+        targets: &[Expression],
+        values: &[Expression],
+        frame: Handle,
+    ) -> Result<()> {
+        self.spend(values.len())?;
+        let mut buffer = [Value::None; FEW];
+        for (target, &value) in targets.iter().zip(self.eval_few(values, &mut buffer, frame)?) {
+            self.assign(target, value, frame)?;
+        }
+        Ok(())
+    }
+
     /// `first, *rest = value`.
+    #[inline(never)]
     fn unpack(&mut self, targets: &[Expression], value: Value, frame: Handle) -> Result<()> {
         let star = targets.iter().position(Expression::is_starred);
         // No assignment can change a tuple, so its items need no copy.
@@ -405,14 +438,22 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Whether a condition is true.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn test(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
+        match &condition.kind {
+            ExpressionKind::Compare(..) => self.eval_comparison(condition, frame),
+            _ => self.test_value(condition, frame),
+        }
+    }
+
+    #[inline(never)]
+    fn test_value(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
         let value = self.condition(condition, frame)?;
         self.truth(value)
     }
 
     /// Assigns a value to a variable, a field or an entry, or its items to several of them.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn assign(
         &mut self,
         target: &Expression,
@@ -424,10 +465,6 @@ impl<'a> Evaluator<'a> {
                 *self.variable(*binding, frame) = Some(value);
                 Ok(())
             }
-            ExpressionKind::Attribute(of, name) => {
-                let of = self.eval(of, frame)?;
-                self.set_attribute(of, name, value, &target.cache).at(target.location)
-            }
             _ => self.assign_compound(target, value, frame).at(target.location),
         }
     }
@@ -435,6 +472,10 @@ impl<'a> Evaluator<'a> {
     #[inline(never)]
     fn assign_compound(&mut self, target: &Expression, value: Value, frame: Handle) -> Result<()> {
         match &target.kind {
+            ExpressionKind::Attribute(of, name) => {
+                let of = self.eval(of, frame)?;
+                self.set_attribute(of, name, value, &target.cache)
+            }
             ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
                 let index = self.eval(&two[1], frame)?;
@@ -512,7 +553,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// The variable of a binding.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn variable(&mut self, binding: Binding, frame: Handle) -> &mut Option<Value> {
         match binding {
             Binding::Local(distance) => {
@@ -524,6 +565,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
+    #[inline(never)]
     fn frame_variable(&mut self, frame: Handle, levels: u32, slot: u32) -> &mut Option<Value> {
         let frame = self.frame(frame, levels);
         match self.heap.get_mut(frame) {
@@ -533,7 +575,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// The frame this many levels out.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn frame(&self, mut frame: Handle, levels: u32) -> Handle {
         for _ in 0..levels {
             if let Object::Frame(_, Some(parent)) = self.heap.get(frame) {

@@ -58,7 +58,7 @@ pub(crate) struct Class {
 
 impl Class {
     /// An attribute of the class itself.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn attribute(&self, name: &str) -> Option<Value> {
         if self.filter.may_contain(name) { find_attribute(&self.attributes, name) } else { None }
     }
@@ -119,6 +119,7 @@ pub(crate) enum View {
 
 /// An iterator.
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum Iter {
     /// A list or a tuple, and the next index.
     Sequence(Handle, usize),
@@ -224,7 +225,8 @@ impl Heap {
         shrink(&mut object);
         self.count_growth(size(&object));
         if let Some(number) = self.free.pop() {
-            self.objects[number as usize] = object;
+            // The slot is free, so there is nothing to drop.
+            std::mem::forget(std::mem::replace(&mut self.objects[number as usize], object));
             return Handle(self.first.0 + u64::from(number));
         }
         self.objects.push(object);
@@ -237,15 +239,18 @@ impl Heap {
         (handle.0 ^ self.first.0) as usize
     }
 
-    #[inline]
-    pub(crate) fn get(&self, handle: Handle) -> &Object {
-        match self.objects.get(self.own_index(handle)) {
-            Some(object) => object,
-            None => frozen_object(handle),
-        }
+    /// An object, unless it is frozen.
+    #[inline(always)]
+    pub(crate) fn get_own(&self, handle: Handle) -> Option<&Object> {
+        self.objects.get(self.own_index(handle))
     }
 
-    #[inline]
+    #[inline(always)]
+    pub(crate) fn get(&self, handle: Handle) -> &Object {
+        self.get_own(handle).unwrap_or_else(|| frozen_object(handle))
+    }
+
+    #[inline(always)]
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
         let index = self.own_index(handle);
         self.guard.touch(index);

@@ -13,6 +13,10 @@
 //! ```
 
 #![allow(clippy::cast_possible_wrap, reason = "no length comes near 2^63")]
+#![allow(
+    clippy::inline_always,
+    reason = "measured; WebAssembly is optimised for size, and ignores hints"
+)]
 
 mod ast;
 mod budget;

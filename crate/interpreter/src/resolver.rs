@@ -3,12 +3,13 @@
 
 use crate::ast::{
     Binding, Call, Case, ClassDef, Clause, Comprehension, ComprehensionKind, Definition,
-    Expression, ExpressionKind, Function, Import, Pattern, Program, Statement, StatementKind,
-    Storage, Try,
+    Expression, ExpressionKind, Function, Import, Operand, Pattern, Program, Statement,
+    StatementKind, Storage, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
+use crate::heap::Handle;
 use crate::library::{Module, is_private};
-use crate::value::Builtin;
+use crate::value::{Builtin, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -205,6 +206,7 @@ impl Resolver {
         };
         self.scope().modules.remove(name);
         *binding = self.binding(name, target.location)?;
+        target.operand = self.operand(&target.kind);
         Ok(())
     }
 
@@ -303,6 +305,34 @@ impl Resolver {
     }
 
     fn expression(&mut self, expression: &mut Expression) -> Result<()> {
+        self.names_in(expression)?;
+        expression.operand = self.operand(&expression.kind);
+        Ok(())
+    }
+
+    /// The form of an expression whose parts are resolved.
+    fn operand(&self, kind: &ExpressionKind) -> Operand {
+        match *kind {
+            ExpressionKind::Value(value) => Operand::Constant(value),
+            ExpressionKind::Constant(number) => {
+                Operand::Constant(Value::Object(Handle::new(self.module, number)))
+            }
+            ExpressionKind::Name(_, Binding::Builtin(builtin)) => {
+                Operand::Constant(Value::Builtin(builtin))
+            }
+            ExpressionKind::Name(_, Binding::Local(distance)) => Operand::Local(distance),
+            ExpressionKind::Name(_, Binding::Variable(levels, slot)) => {
+                Operand::Variable { levels, slot }
+            }
+            ExpressionKind::Attribute(ref of, _) if of.operand.is_atom() => Operand::Attribute,
+            ExpressionKind::Subscript(ref two) if two.iter().all(|one| one.operand.is_atom()) => {
+                Operand::Item
+            }
+            _ => Operand::Computed,
+        }
+    }
+
+    fn names_in(&mut self, expression: &mut Expression) -> Result<()> {
         let location = expression.location;
         match &mut expression.kind {
             ExpressionKind::Name(name, binding @ Binding::Unresolved) => {

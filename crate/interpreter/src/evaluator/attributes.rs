@@ -34,7 +34,7 @@ fn missing_attributes(type_name: &str) -> &'static [&'static str] {
 }
 
 /// The position of the attribute `name`. It first tries the one in `cache`, and leaves it there.
-#[inline]
+#[inline(always)]
 fn cached_position(attributes: &Attributes, name: &str, cache: &InlineCache) -> Option<usize> {
     let cached = cache.get();
     match attributes.get(cached) {
@@ -67,7 +67,7 @@ impl Evaluator<'_> {
         find_attribute(self.own_attributes(of), name)
     }
 
-    #[inline]
+    #[inline(always)]
     fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
         match self.heap.get_mut(of) {
             Object::Record(_, attributes) | Object::Function(.., attributes) => attributes,
@@ -84,12 +84,12 @@ impl Evaluator<'_> {
     }
 
     /// The function that `of.name` would bind to the instance `of`, if there is one.
-    pub(super) fn instance_method(&self, of: Value, name: &str) -> Option<Value> {
-        let class = self.instance(of)?.class?;
-        let function = self.lookup(Value::Object(class), name)?;
-        let binds = matches!(self.object(function), Some(Object::Function(..)))
+    pub(super) fn instance_method(&self, of: Value, name: &str) -> Option<Handle> {
+        let instance = self.instance(of)?;
+        let function = self.lookup(Value::Object(instance.class?), name)?.as_handle()?;
+        let binds = matches!(self.heap.get(function), Object::Function(..))
             && name != "__new__"
-            && self.own_attribute(of, name).is_none();
+            && find_attribute(&instance.attributes, name).is_none();
         binds.then_some(function)
     }
 
@@ -121,7 +121,7 @@ impl Evaluator<'_> {
     }
 
     /// `of.name`, for an expression that has this cache.
-    #[inline]
+    #[inline(always)]
     pub(super) fn cached_attribute(
         &mut self,
         of: Value,
@@ -259,6 +259,7 @@ impl Evaluator<'_> {
     }
 
     /// `of.name = value`, for an expression that has this cache.
+    #[inline]
     pub(super) fn set_attribute(
         &mut self,
         of: Value,
@@ -274,13 +275,21 @@ impl Evaluator<'_> {
                     self.attributes_mut(handle)[position].1 = value;
                     return Ok(());
                 }
-                None if handle != self.me && !name.starts_with("__") => {
+                None if handle != self.me
+                    && attributes.len() < ATTRIBUTES_MAX
+                    && !name.starts_with("__") =>
+                {
                     self.add_attribute(handle, name, value);
-                    return self.check_attribute_count(of);
+                    return Ok(());
                 }
                 None => {}
             }
         }
+        self.set_guarded_attribute(of, name, value)
+    }
+
+    #[inline(never)]
+    fn set_guarded_attribute(&mut self, of: Value, name: &Arc<str>, value: Value) -> Result<()> {
         if self.special(of, "__setattr__").is_none() {
             return self.store_attribute(of, name, value);
         }
@@ -289,7 +298,7 @@ impl Evaluator<'_> {
     }
 
     /// The attributes of an object, if neither its class nor the host has a say in assigning `name`.
-    #[inline]
+    #[inline(always)]
     fn unguarded_attributes(&self, of: Handle, name: &str) -> Option<&Attributes> {
         match self.heap.get(of) {
             Object::Record(_, attributes) => {
@@ -329,11 +338,6 @@ impl Evaluator<'_> {
             self.call_library("_check_slot", &[of, name])?;
         }
         self.set_field(handle, name, value);
-        self.check_attribute_count(of)
-    }
-
-    #[inline]
-    fn check_attribute_count(&self, of: Value) -> Result<()> {
         if self.own_attributes(of).len() > ATTRIBUTES_MAX {
             return Err(Problem::TooLarge.into());
         }
@@ -396,7 +400,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether a class may affect assignments to the attribute `name` of its instances.
-    #[inline]
+    #[inline(always)]
     fn guards_attribute(&self, handle: Handle, name: &str) -> bool {
         let Some(class) = self.class(Value::Object(handle)) else { return true };
         self.heap.is_frozen(handle)

@@ -2,7 +2,7 @@
 
 use super::expressions::many_arguments;
 use super::{Evaluator, Flow};
-use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind, Storage};
+use crate::ast::{Call, Expression, ExpressionKind, FEW, Function, ParameterKind, Storage};
 use crate::cost;
 use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
@@ -17,16 +17,14 @@ use std::sync::Arc;
 /// Arguments with names.
 pub(super) type Keywords = [(Arc<str>, Value)];
 
-/// So many positional arguments need no allocation.
-const INLINE_ARGUMENTS: usize = 4;
-
 /// What a call expression calls. A method that is called at once needs no object of its own.
 #[derive(Clone, Copy)]
+#[repr(u8)]
 enum Callee<'c> {
     Value(Value),
     /// A function of a class, and the instance from which it was read.
     Bound {
-        function: Value,
+        function: Handle,
         receiver: Value,
     },
     /// A method of a built-in value.
@@ -40,16 +38,13 @@ impl Evaluator<'_> {
     #[inline(never)]
     pub(super) fn eval_call(&mut self, call: &Call, frame: Handle) -> Result<Value> {
         let callee = self.callee(call, frame)?;
-        let mut inline = [Value::None; INLINE_ARGUMENTS];
+        let mut inline = [Value::None; FEW];
         let allocated;
-        let args = if call.has_star || call.arguments.len() > INLINE_ARGUMENTS {
+        let args = if call.has_star || call.arguments.len() > FEW {
             allocated = self.eval_all(&call.arguments, frame)?;
             &allocated
         } else {
-            for (value, argument) in inline.iter_mut().zip(&call.arguments) {
-                *value = self.eval(argument, frame)?;
-            }
-            &inline[..call.arguments.len()]
+            self.eval_few(&call.arguments, &mut inline, frame)?
         };
         let named;
         let keywords: &Keywords = if call.named.is_empty() {
@@ -61,7 +56,7 @@ impl Evaluator<'_> {
         match callee {
             Callee::Value(function) => self.call(function, args, keywords),
             Callee::Bound { function, receiver } => {
-                self.call_on(function, receiver, args, keywords)
+                self.call_function(function, Some(receiver), args, keywords)
             }
             Callee::Native(of, method) => self.call_native(of, method, args, keywords),
             Callee::Host(name) => self.call_host(name, args, keywords),
@@ -89,7 +84,7 @@ impl Evaluator<'_> {
     }
 
     /// Calls a value.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn call(
         &mut self,
         function: Value,
@@ -106,6 +101,7 @@ impl Evaluator<'_> {
     }
 
     /// Calls a method object, a class, or an instance with `__call__`.
+    #[inline(never)]
     fn call_object(&mut self, callee: Value, args: &[Value], keywords: &Keywords) -> Result<Value> {
         match (callee, self.object(callee)) {
             (_, Some(&Object::Method(Value::Object(of), ref name))) => match Method::named(name) {
@@ -206,7 +202,9 @@ impl Evaluator<'_> {
         if receiver.is_some() {
             self.locals.push(receiver);
         }
-        self.locals.extend(args.iter().copied().map(Some));
+        for &value in args {
+            self.locals.push(Some(value));
+        }
         let is_bound = keywords.is_empty() && code.takes_exactly(self.locals.len() - base);
         let bound =
             if is_bound { Ok(()) } else { self.bind_arguments(function, code, base, keywords) };
@@ -219,7 +217,9 @@ impl Evaluator<'_> {
     /// Runs a function whose parameters are the locals from `base` on. It was defined in `outer`.
     #[inline]
     fn run_body(&mut self, code: &Function, base: usize, outer: Handle) -> Result<Value> {
-        self.locals.resize(base + code.variables.len(), None);
+        for _ in code.parameters.len()..code.variables.len() {
+            self.locals.push(None);
+        }
         let frame = match code.storage {
             Storage::Stack => outer,
             Storage::Frame => {
@@ -291,6 +291,7 @@ impl Evaluator<'_> {
     }
 
     /// Calls a method of a built-in value that has it.
+    #[inline(never)]
     fn call_native(
         &mut self,
         of: Handle,

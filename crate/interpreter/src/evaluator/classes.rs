@@ -15,12 +15,12 @@ use std::sync::Arc;
 const ANCESTORS_MAX: usize = 16;
 
 impl Evaluator<'_> {
-    #[inline]
+    #[inline(always)]
     pub(super) fn class(&self, value: Value) -> Option<&Class> {
         if let Object::Class(class) = self.object(value)? { Some(class) } else { None }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn instance(&self, value: Value) -> Option<&Instance> {
         if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
     }
@@ -98,7 +98,7 @@ impl Evaluator<'_> {
         self.class_attribute(self.class(class)?, name)
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn class_attribute(&self, class: &Class, name: &str) -> Option<Value> {
         match class.attribute(name) {
             None if !class.ancestors.is_empty() => self.inherited_attribute(class, name),
@@ -120,7 +120,7 @@ impl Evaluator<'_> {
     }
 
     /// An attribute of a value's class.
-    #[inline]
+    #[inline(always)]
     pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
         match self.object(value)? {
             Object::Instance(Instance { class, .. }) => self.special_of_instance((*class)?, name),
@@ -141,7 +141,7 @@ impl Evaluator<'_> {
     }
 
     /// Calls a special method, if the value has it.
-    #[inline]
+    #[inline(always)]
     pub(super) fn call_special(
         &mut self,
         value: Value,

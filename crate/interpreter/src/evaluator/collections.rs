@@ -74,7 +74,7 @@ impl Evaluator<'_> {
     }
 
     /// The entries of a dictionary or a set.
-    #[inline]
+    #[inline(always)]
     pub(super) fn dict(&self, handle: Handle) -> &Dict {
         match self.heap.get(handle) {
             Object::Dict(dict) | Object::Set(dict) => dict,
@@ -82,7 +82,7 @@ impl Evaluator<'_> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn dict_mut(&mut self, handle: Handle) -> &mut Dict {
         match self.heap.get_mut(handle) {
             Object::Dict(dict) | Object::Set(dict) => dict,
@@ -93,10 +93,8 @@ impl Evaluator<'_> {
     /// The value that a dictionary has for `key`. For an element of a set, it is Python's `None`.
     #[inline]
     pub(super) fn value_of(&mut self, dict: Handle, key: Value) -> Result<Option<Value>> {
-        if let Some(Object::Str(text)) = self.object(key)
-            && let Some(value) = self.dict(dict).scan_for_str(text)
-        {
-            self.spend(1 + text.len() / cost::COMPARED_BYTES_PER_STEP)?;
+        if let Some(value) = self.dict(dict).get_identical(key) {
+            self.spend_one()?;
             return Ok(Some(value));
         }
         let key = self.key_in(dict, key)?;
@@ -104,7 +102,7 @@ impl Evaluator<'_> {
     }
 
     /// The items of a list or a tuple.
-    #[inline]
+    #[inline(always)]
     pub(super) fn sequence(&self, handle: Handle) -> &[Value] {
         match self.heap.get(handle) {
             Object::List(items) | Object::Tuple(items) => items,
@@ -112,7 +110,7 @@ impl Evaluator<'_> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn sequence_mut(&mut self, list: Handle) -> &mut Vec<Value> {
         match self.heap.get_mut(list) {
             Object::List(items) => items,
@@ -141,12 +139,16 @@ impl Evaluator<'_> {
 
     pub(super) fn insert(&mut self, dict: Handle, name: Value, value: Value) -> Result<()> {
         let key = self.key_in(dict, name)?;
-        self.heap.revealed.set_order |=
-            matches!(self.heap.get(dict), Object::Set(set) if set.is_unsorted_by(&key));
-        let dict = self.dict_mut(dict);
-        let before = dict.bytes();
-        dict.set(key, name, value);
-        let added = dict.bytes() - before;
+        let (dict, reveals_order) = match self.heap.get_mut(dict) {
+            Object::Dict(dict) => (dict, false),
+            Object::Set(set) => {
+                let reveals_order = set.is_unsorted_by(&key);
+                (set, reveals_order)
+            }
+            _ => unreachable!("the type was checked"),
+        };
+        let added = dict.set(key, name, value);
+        self.heap.revealed.set_order |= reveals_order;
         self.heap.count_growth(added);
         Ok(())
     }

@@ -5,16 +5,17 @@ use super::Evaluator;
 use crate::ast::Comparison;
 use crate::cost;
 use crate::error::{Problem, Result, unsupported};
-use crate::heap::{Handle, Object, View, same_name};
+use crate::heap::{Handle, Object, View};
 use crate::value::{Builtin, Value};
 use std::cmp::Ordering;
+use std::sync::Arc;
 
 fn is_nan(value: Value) -> bool {
     matches!(value, Value::Float(number) if number.get().is_nan())
 }
 
 /// The result of a comparison of integers, unless it is `in` or `is`.
-#[inline]
+#[inline(always)]
 fn compare_ints(sign: Comparison, left: i64, right: i64) -> Option<bool> {
     Some(match sign {
         Comparison::Equal => left == right,
@@ -29,25 +30,25 @@ fn compare_ints(sign: Comparison, left: i64, right: i64) -> Option<bool> {
 
 impl Evaluator<'_> {
     /// `left < right` and the like.
-    #[inline]
+    #[inline(always)]
     pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         if let (Value::Int(left), Value::Int(right)) = (left, right)
             && let Some(holds) = compare_ints(sign, left, right)
         {
-            self.spend(1)?;
+            self.spend_one()?;
             return Ok(holds);
         }
         if let Comparison::Equal | Comparison::NotEqual = sign
             && let Some(is_equal) = self.scalars_equal(left, right)
         {
-            self.spend(1)?;
+            self.spend_one()?;
             return Ok(is_equal == (sign == Comparison::Equal));
         }
         self.general_compare(sign, left, right)
     }
 
     /// Whether two values are equal, if each is `None`, a small integer or a string.
-    #[inline]
+    #[inline(always)]
     fn scalars_equal(&self, left: Value, right: Value) -> Option<bool> {
         let text = |value| match self.object(value)? {
             Object::Str(text) => Some(text),
@@ -55,7 +56,7 @@ impl Evaluator<'_> {
         };
         let is_scalar = |value| matches!(value, Value::None | Value::Int(_));
         match (text(left), text(right)) {
-            (Some(left), Some(right)) => Some(same_name(left, right)),
+            (Some(left), Some(right)) => Some(Arc::ptr_eq(left, right) || left == right),
             (None, _) if !is_scalar(left) => None,
             (_, None) if !is_scalar(right) => None,
             _ => Some(left == right),
@@ -167,7 +168,7 @@ impl Evaluator<'_> {
 
     /// Whether two values are the same or equal, as collections compare their items.
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
-        self.spend(1)?;
+        self.spend_one()?;
         match self.scalars_equal(left, right) {
             Some(is_equal) => Ok(is_equal),
             None => self.general_equal(left, right),
@@ -249,7 +250,7 @@ impl Evaluator<'_> {
         right: Value,
         sign: &'static str,
     ) -> Result<Option<Ordering>> {
-        self.spend(1)?;
+        self.spend_one()?;
         match (left, right) {
             (Value::Int(left), Value::Int(right)) => Ok(Some(left.cmp(&right))),
             _ => self.general_order(left, right, sign),

@@ -61,7 +61,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether a condition with this value holds.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn truth(&mut self, value: Value) -> Result<bool> {
         match value {
             Value::True => Ok(true),
@@ -114,7 +114,7 @@ impl Evaluator<'_> {
     }
 
     /// The key under which a dictionary or a set has a value, or would add it.
-    #[inline]
+    #[inline(always)]
     pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
         let key = self.key(value)?;
         if key.needs_eq() || self.dict(dict).has_buckets() {
@@ -165,14 +165,13 @@ impl Evaluator<'_> {
     }
 
     /// The key of a hashable value.
-    #[inline]
+    #[inline(always)]
     pub(super) fn key(&mut self, value: Value) -> Result<Key> {
-        self.spend(1)?;
         match (value, self.object(value)) {
-            (Value::Int(int), _) => Ok(Key::Int(int)),
+            (Value::Int(int), _) => self.spend(1).map(|()| Key::Int(int)),
             (_, Some(Object::Str(text))) => {
                 let text = text.clone();
-                self.spend(text.len() / cost::COMPARED_BYTES_PER_STEP)?;
+                self.spend(1 + text.len() / cost::COMPARED_BYTES_PER_STEP)?;
                 Ok(Key::Str(text))
             }
             _ => self.other_key(value),
@@ -181,6 +180,7 @@ impl Evaluator<'_> {
 
     #[inline(never)]
     fn other_key(&mut self, value: Value) -> Result<Key> {
+        self.spend(1)?;
         let handle = match value {
             Value::None => return Ok(Key::None),
             Value::False | Value::True | Value::Int(_) => {

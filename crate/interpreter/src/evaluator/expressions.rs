@@ -3,30 +3,24 @@
 use super::Evaluator;
 use super::slices::SliceEnds;
 use crate::ast::{
-    Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
-    FunctionId, Storage,
+    Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FEW,
+    FormatPart, FunctionId, Storage,
 };
 use crate::cost;
 use crate::error::{At, Problem, Result};
 use crate::heap::{Attributes, Dict, Handle, Iter, Object};
+
 use crate::library::Module;
 use crate::value::Value;
 use std::sync::Arc;
 
 impl Evaluator<'_> {
     /// The value of an expression, whose variables are in `frame` and on the stack of locals.
-    /// Constants and locals are half of all expressions, and need no call.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
-        match expression.kind {
-            ExpressionKind::Value(value) => Ok(value),
-            ExpressionKind::Constant(number) => Ok(Value::Object(Handle::new(self.module, number))),
-            ExpressionKind::Name(_, Binding::Local(distance))
-                if let Some(value) = self.locals[self.locals.len() - distance as usize] =>
-            {
-                Ok(value)
-            }
-            _ => self.dispatch(expression, frame),
+        match self.operand(expression, frame) {
+            Some(value) => Ok(value),
+            None => self.dispatch(expression, frame),
         }
     }
 
@@ -52,9 +46,7 @@ impl Evaluator<'_> {
                 let right = inner.eval(&two[1], frame)?;
                 inner.binary(*operator, left, right)
             }),
-            ExpressionKind::Compare(operands, signs) => self.counted(expression, move |inner| {
-                inner.chain(operands, signs, frame).map(Value::from)
-            }),
+            ExpressionKind::Compare(..) => self.eval_comparison(expression, frame).map(Value::from),
             ExpressionKind::Call(call) => {
                 self.counted(expression, move |inner| inner.eval_call(call, frame))
             }
@@ -63,18 +55,19 @@ impl Evaluator<'_> {
     }
 
     /// Runs `evaluate` as one step and one level of nesting. Its errors are at `expression`.
-    #[inline]
-    fn counted(
+    #[inline(always)]
+    fn counted<T>(
         &mut self,
         expression: &Expression,
-        evaluate: impl FnOnce(&mut Self) -> Result<Value>,
-    ) -> Result<Value> {
-        self.spend(1).at(expression.location)?;
+        evaluate: impl FnOnce(&mut Self) -> Result<T>,
+    ) -> Result<T> {
+        self.spend_one().at(expression.location)?;
         self.nested(evaluate).at(expression.location)
     }
 
-    #[inline]
-    fn load(&self, name: &str, binding: Binding, frame: Handle) -> Result<Value> {
+    /// The value of a name that is no operand: it is in the library, or it has no value.
+    #[inline(never)]
+    fn load(&mut self, name: &str, binding: Binding, frame: Handle) -> Result<Value> {
         match binding {
             Binding::Variable(levels, slot) => {
                 let frame = self.frame(frame, levels);
@@ -84,10 +77,9 @@ impl Evaluator<'_> {
                     _ => unbound(name),
                 }
             }
+            Binding::Local(_) => unbound(name),
             Binding::Builtin(builtin) => Ok(Value::Builtin(builtin)),
             Binding::Library(slot) => Ok(Module::BUILTINS.value(slot as usize)),
-            // `eval` has read it if it has a value.
-            Binding::Local(_) => unbound(name),
             Binding::Unresolved => unreachable!("the resolver has run"),
         }
     }
@@ -162,8 +154,59 @@ impl Evaluator<'_> {
         Ok((sequence, ends))
     }
 
+    /// Whether an expression that is a comparison holds.
+    #[inline(never)]
+    pub(super) fn eval_comparison(
+        &mut self,
+        expression: &Expression,
+        frame: Handle,
+    ) -> Result<bool> {
+        let ExpressionKind::Compare(operands, signs) = &expression.kind else {
+            unreachable!("the kind was checked")
+        };
+        self.counted(expression, move |inner| {
+            let ([left, right], &[sign]) = (&operands[..], &signs[..]) else {
+                return inner.chain(operands, signs, frame);
+            };
+            let left = inner.eval(left, frame)?;
+            if let Comparison::In | Comparison::NotIn = sign
+                && let Some(items) = right.few_items()
+            {
+                return Ok(inner.is_among(left, items, frame)? == (sign == Comparison::In));
+            }
+            let right = inner.eval(right, frame)?;
+            inner.compare(sign, left, right)
+        })
+    }
+
+    /// `item in (a, b)`, without making the tuple.
+    #[inline(never)]
+    fn is_among(&mut self, item: Value, items: &[Expression], frame: Handle) -> Result<bool> {
+        let mut values = [Value::None; FEW];
+        for &other in self.eval_few(items, &mut values, frame)? {
+            if self.equal(item, other)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Evaluates at most [`FEW`] expressions without a star into `buffer`.
+    #[inline(always)]
+    pub(super) fn eval_few<'b>(
+        &mut self,
+        parts: &[Expression],
+        buffer: &'b mut [Value; FEW],
+        frame: Handle,
+    ) -> Result<&'b [Value]> {
+        for (value, part) in buffer.iter_mut().zip(parts) {
+            *value = self.eval(part, frame)?;
+        }
+        Ok(&buffer[..parts.len()])
+    }
+
     /// A chain such as `0 < x < 5`, which ends at the first part that is false.
-    #[inline]
+    #[inline(never)]
     fn chain(
         &mut self,
         operands: &[Expression],
@@ -214,7 +257,7 @@ impl Evaluator<'_> {
     }
 
     /// The object that a value refers to.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn object(&self, value: Value) -> Option<&Object> {
         if let Value::Object(handle) = value { Some(self.heap.get(handle)) } else { None }
     }
@@ -226,7 +269,7 @@ impl Evaluator<'_> {
     }
 
     /// Puts an object into the heap.
-    #[inline]
+    #[inline(always)]
     pub(super) fn add(&mut self, object: Object) -> Value {
         Value::Object(self.heap.add(object))
     }

@@ -105,7 +105,7 @@ impl Evaluator<'_> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn iterator_mut(&mut self, iterator: Handle) -> &mut Iter {
         match self.heap.get_mut(iterator) {
             Object::Iterator(state) => state,

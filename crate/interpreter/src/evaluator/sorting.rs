@@ -1,4 +1,5 @@
-//! `sorted`, `min` and `max`. A comparison may run code and fail, so Rust's own sort does not serve.
+//! `sorted`, `min` and `max`. A comparison may run code and fail, so Rust's own sort serves only for
+//! integers.
 
 use super::Evaluator;
 use super::calls::{Keywords, wrong_argument};
@@ -29,6 +30,14 @@ impl Evaluator<'_> {
             }
         }
         let mut values = self.items(values)?;
+        if key == Value::None && values.iter().all(|value| matches!(value, Value::Int(_))) {
+            self.spend(values.len() * values.len().max(1).ilog2() as usize)?;
+            values.sort_unstable_by_key(|value| value.as_int());
+            if reverse {
+                values.reverse();
+            }
+            return Ok(values);
+        }
         let mut keyed = Vec::with_capacity(values.len());
         for &value in &values {
             keyed.push(self.keyed(value, key)?);

@@ -6,14 +6,22 @@ use std::sync::Arc;
 /// Attributes in the order of their first assignment.
 pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
 
-/// Whether two names are equal. Interned names have the same address, and most others differ in
-/// their length or their middle byte. So it seldom calls `memcmp`.
-#[inline]
+/// Whether two names are equal. Interned names have the same address. Others are short, so a loop
+/// is faster than a call of `memcmp`.
+#[inline(always)]
 pub(crate) fn same_name(one: &str, other: &str) -> bool {
-    let middle = one.len() / 2;
-    one.len() == other.len()
-        && (one.as_ptr() == other.as_ptr()
-            || one.as_bytes().get(middle) == other.as_bytes().get(middle) && one == other)
+    if one.len() != other.len() {
+        return false;
+    }
+    if one.as_ptr() == other.as_ptr() {
+        return true;
+    }
+    for index in 0..one.len() {
+        if one.as_bytes()[index] != other.as_bytes()[index] {
+            return false;
+        }
+    }
+    true
 }
 
 /// The value of the attribute `name`.
@@ -32,7 +40,7 @@ pub(crate) struct NameFilter([u64; FILTER_WORDS]);
 impl NameFilter {
     /// The word and the bit for a name. The hash mixes its length with two bytes that lie between
     /// the underscores of a special name. Its factors are arbitrary primes.
-    #[inline]
+    #[inline(always)]
     fn bit(name: &str) -> (usize, u64) {
         let byte = |index: usize| name.as_bytes().get(index).map_or(0, |&byte| usize::from(byte));
         let hash = 37 * name.len() + 11 * byte(name.len() / 2) + byte(name.len().saturating_sub(3));
@@ -44,7 +52,7 @@ impl NameFilter {
         self.0[word] |= bit;
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn may_contain(&self, name: &str) -> bool {
         let (word, bit) = Self::bit(name);
         self.0[word] & bit != 0

@@ -1,6 +1,6 @@
 //! Dictionaries and sets. Entries are in the order in which their keys were added, as in Python.
 
-use super::{Handle, same_name};
+use super::Handle;
 use crate::cost;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
@@ -35,19 +35,19 @@ const FIRST_BUCKET: Key = Key::Bucket(i64::MIN, 0);
 
 impl Key {
     /// `==`, with the frequent kinds inline.
-    #[inline]
+    #[inline(always)]
     fn equals(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Int(one), Self::Int(other)) => one == other,
-            (Self::Str(one), Self::Str(other)) => same_name(one, other),
+            (Self::Str(one), Self::Str(other)) => Arc::ptr_eq(one, other) || one == other,
             _ => self == other,
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(crate) fn needs_eq(&self) -> bool {
         match self {
-            Self::Tuple(keys) | Self::Set(keys) => keys.iter().any(Self::needs_eq),
+            Self::Tuple(keys) | Self::Set(keys) => any(keys, Self::needs_eq),
             _ => matches!(self, Self::Hash(_)),
         }
     }
@@ -55,7 +55,7 @@ impl Key {
     /// Whether its order is that of its value.
     fn is_sortable(&self) -> bool {
         match self {
-            Self::Tuple(keys) => keys.iter().all(Self::is_sortable),
+            Self::Tuple(keys) => !any(keys, |key| !key.is_sortable()),
             _ => matches!(self, Self::None | Self::Int(_) | Self::Str(_)),
         }
     }
@@ -93,10 +93,22 @@ impl Key {
         KEY_BYTES
             + match self {
                 Self::Big(int) => int.bits() as usize / 8,
-                Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::bytes).sum(),
+                Self::Tuple(keys) | Self::Set(keys) => bytes_of_keys(keys),
                 _ => 0,
             }
     }
+}
+
+// The recursion is out of line, so that the tests of a simple key can be inlined.
+
+#[inline(never)]
+fn any(keys: &[Key], test: fn(&Key) -> bool) -> bool {
+    keys.iter().any(test)
+}
+
+#[inline(never)]
+fn bytes_of_keys(keys: &[Key]) -> usize {
+    keys.iter().map(Key::bytes).sum()
 }
 
 /// The hash of a number is the number modulo this prime.
@@ -201,12 +213,19 @@ impl Dict {
         self.len
     }
 
-    #[inline]
+    #[inline(always)]
     fn position(&self, key: &Key) -> Option<usize> {
         if let Some(index) = &self.index {
             return index.get(key).copied();
         }
-        self.entries.iter().position(|entry| entry.as_ref().is_some_and(|it| it.key.equals(key)))
+        for (position, entry) in self.entries.iter().enumerate() {
+            if let Some(entry) = entry
+                && entry.key.equals(key)
+            {
+                return Some(position);
+            }
+        }
+        None
     }
 
     #[inline]
@@ -214,18 +233,16 @@ impl Dict {
         self.entry(self.position(key)?).map(|(_, value)| value)
     }
 
-    /// The value for a string, without making a [`Key`]. `None` also if the dictionary has an index.
-    #[inline]
-    pub(crate) fn scan_for_str(&self, text: &str) -> Option<Value> {
+    /// The value for an integer or a string that is itself the key of an entry, as an interned
+    /// constant is. It needs no [`Key`]. After `None`, and with an index, only [`Self::get`] can tell.
+    #[inline(always)]
+    pub(crate) fn get_identical(&self, name: Value) -> Option<Value> {
         if self.index.is_some() {
             return None;
         }
-        self.entries.iter().find_map(|entry| match entry {
-            Some(Entry { key: Key::Str(known), value, .. }) if same_name(known, text) => {
-                Some(*value)
-            }
-            _ => None,
-        })
+        let mut entries = self.entries.iter();
+        let entry = entries.find_map(|entry| entry.as_ref().filter(|entry| entry.name == name))?;
+        matches!(entry.key, Key::Int(_) | Key::Str(_)).then_some(entry.value)
     }
 
     /// The key and the value at a position; `None` for a gap or the end.
@@ -268,7 +285,7 @@ impl Dict {
     }
 
     /// Whether any key needs `__eq__`.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn has_buckets(&self) -> bool {
         self.unsortable > 0 && !self.ascending(FIRST_BUCKET.., 1).is_empty()
     }
@@ -289,12 +306,14 @@ impl Dict {
     }
 
     /// Sets the value of `key`, which was made from `name`. A key that is there keeps its position
-    /// and its name.
-    pub(crate) fn set(&mut self, key: Key, name: Value, value: Value) {
+    /// and its name. Returns by how much [`Self::bytes`] has grown.
+    #[inline]
+    pub(crate) fn set(&mut self, key: Key, name: Value, value: Value) -> usize {
         if let Some(position) = self.position(&key) {
             self.entries[position].as_mut().expect("a key is not in a gap").value = value;
-            return;
+            return 0;
         }
+        let before = self.bytes();
         self.version += 1;
         self.len += 1;
         self.key_bytes += key.bytes();
@@ -306,6 +325,7 @@ impl Dict {
         if self.index.is_none() && self.entries.len() > SCANNED_MAX {
             self.build_index();
         }
+        self.bytes() - before
     }
 
     #[cold]
