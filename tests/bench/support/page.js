@@ -87,9 +87,9 @@ The tools do not work in the same way:
 * **Blocks** are sent over 4,000 random links. The event loop uses \`heapq\`, and simpy has a timeout for each message.
   Both only pass blocks on, while Bivouac also keeps each node's chain. The graphs and delays are drawn from the same
   distributions, and the numbers of messages differ by less than those of one block.
-* **Handlers** are the same Python text, which counts 100,000 votes with classes, sets and lists, and must print the
-  same. Bivouac interprets it, counts its steps and memory, and simulates the network. CPython has a list in place of
-  the network.
+* **Handlers** are the same Python text, and must print the same. One program sends itself 100,000 votes, and counts
+  them with classes, sets and lists. The other three call a handler in the style of Raft 300,000 times. Bivouac
+  interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
 * **Every run** is the [exhaustive search](check.md#trying-every-run), on three small models that must have the same
   outcomes in both tools. Bivouac interprets Python, and its reductions leave most states out. The models for
   [stateright](https://www.stateright.rs) are compiled Rust, deliver one message in each step, and have no reduction. So
