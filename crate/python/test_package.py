@@ -63,6 +63,26 @@ class Check(unittest.TestCase):
         self.assertRaises(bivouac.ProgramError, bivouac.run, found)
 
 
+class Programs(unittest.TestCase):
+    def test_the_history_has_a_row_for_each_command(self):
+        history = bivouac.run("abd", commands=2).history
+        self.assertEqual(sorted(history.client), [3, 3, 4, 4, 5, 5])
+        self.assertTrue((history.requested_ms < history.answered_ms).all())
+        self.assertEqual(set(history.result[history.operation.str.contains("'put'")]), {"'ok'"})
+        unanswered = bivouac.run("abd", loss=1).history
+        self.assertTrue(unanswered.answered_ms.isna().all() and unanswered.result.isna().all())
+        self.assertTrue(bivouac.run("om").history.empty)
+
+    def test_constants_are_settings_and_measures_are_columns(self):
+        text = "SIZE = 1\ndef measure_double(nodes): return 2 * SIZE if SIZE < 5 else None"
+        scenario = bivouac.program(text, problem="custom")
+        for settings in ({"SIZE": 3}, {"constants": {"SIZE": 3}}):
+            self.assertEqual(bivouac.run(scenario, **settings).measures, {"measure_double": 6})
+        table = bivouac.sweep(scenario, vary={"SIZE": [5, 2]}, seeds=1)
+        self.assertEqual(table.SIZE.tolist(), [5, 2])
+        self.assertEqual(table.measure_double.fillna(-1).tolist(), [-1, 4])
+
+
 class Settings(unittest.TestCase):
     def test_values_of_python_are_those_of_the_text(self):
         for settings, text in [

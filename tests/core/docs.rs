@@ -52,6 +52,7 @@ fn the_commands_of_the_guides_print_their_output() {
     follow("readme", include_str!("../../README.md"));
     follow("tutorial", include_str!("../../docs/tutorial.md"));
     follow("check", include_str!("../../docs/check.md"));
+    follow("clients", include_str!("../../docs/clients.md"));
     follow("sweeps", include_str!("../../docs/sweeps.md"));
     follow("scenarios", include_str!("../../docs/scenarios.md"));
 }

@@ -411,14 +411,14 @@ fn submissions(folder: &str, name: &str) -> Vec<String> {
     paths.filter(|path| path.contains(&format!("/{name}-"))).collect()
 }
 
-/// With the solution and the cheats above, each assignment has five right programs and at least ten
-/// wrong ones. An ordinary run of the tests tries the right ones only in the first case.
+/// Beside its solution, each assignment has right programs in other styles, and cheats of its own.
+/// An ordinary run of the tests tries the right ones only in the first case.
 #[test]
 fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
     let is_long = long::cases(10) == 10;
     for (name, _) in bivouac::assignment::SHIPPED {
         let (right, cheats) = (submissions("solutions", name), submissions("cheats", name));
-        assert!(right.len() == 4 && !cheats.is_empty(), "{name}");
+        assert!(right.len() >= 2 && !cheats.is_empty(), "{name}");
         let answer = grade(name, &right, if is_long { &[] } else { &["--case=1"] });
         assert_eq!(answer.code, 0, "{}", answer.out);
         for line in

@@ -4,7 +4,9 @@
 mod careless;
 mod channels;
 mod check;
+mod clients;
 mod command;
+mod constants;
 mod determinism;
 #[cfg(unix)]
 mod docs;
@@ -21,6 +23,7 @@ mod judge;
 mod language;
 mod library;
 mod limits;
+mod linearizability;
 mod links;
 mod lottery;
 mod lottery_ending;

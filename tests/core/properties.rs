@@ -252,7 +252,7 @@ fn with_a_silent_commander_everybody_retreats() {
 fn a_node_without_neighbours_keeps_its_value() {
     let run = finish("alg=neighbours&n=4&edges=0-1,1-2,0-2&inputs=a,a,a,b&rounds=9");
     let report = run.report();
-    assert_eq!(report.measures[&"stuck_period"], 1, "nothing moves any more");
+    assert_eq!(report.measures["stuck_period"], 1, "nothing moves any more");
     assert_eq!(report.nodes[3].heard.values().sum::<u32>(), 0);
     let events = run.trace().events();
     let held =
@@ -265,7 +265,7 @@ fn a_node_without_neighbours_keeps_its_value() {
 fn two_nodes_that_swap_values_repeat_with_period_two() {
     let text = "alg=neighbours&n=2&graph=ring&inputs=a,b&update=sync";
     let report = report(text);
-    let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
+    let measures = [report.measures["stuck_period"], report.measures["stuck_since"]];
     assert_eq!(measures, [2, 0]);
     assert_eq!(report.verdict["convergence"], Verdict::Violated);
 }
@@ -309,8 +309,8 @@ fn a_node_that_keeps_its_value_in_a_tie_keeps_it() {
 fn a_vote_can_repeat_from_the_start() {
     let still = "alg=neighbours&n=6&t=0&graph=ring&update=sync&tie=own&inputs=a,a,a,b,b,b";
     let measures = report(still).measures;
-    assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 0));
+    assert_eq!((measures["stuck_period"], measures["stuck_since"]), (1, 0));
     let later = "alg=neighbours&n=7&t=0&graph=ring&update=sync&tie=own&inputs=a,b,a,a,b,b,b";
     let measures = report(later).measures;
-    assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 1));
+    assert_eq!((measures["stuck_period"], measures["stuck_since"]), (1, 1));
 }

@@ -24,7 +24,8 @@ macro_rules! sources {
 }
 
 /// The assignments that come with Bivouac: the name and the text of each.
-pub const SHIPPED: [(&str, &str); 3] = sources!("floodset" "double-spend" "raft-election");
+pub const SHIPPED: [(&str, &str); 4] =
+    sources!("floodset" "double-spend" "raft-election" "replicated-store");
 
 /// The most bytes of a file.
 pub const SOURCE_MAX: usize = 65_536;

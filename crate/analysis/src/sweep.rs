@@ -56,7 +56,7 @@ fn results_by(
         let has_duration = grid.has_duration(scenario.protocol.algorithm());
         let mut result = result(scenario)?;
         if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
-            result.measures.insert(DURATION.name, (ticks + MILLISECOND / 2) / MILLISECOND);
+            result.measures.insert(DURATION.name.into(), (ticks + MILLISECOND / 2) / MILLISECOND);
         }
         Some(result)
     };

@@ -28,7 +28,7 @@ const FILE_MAX: u64 = 1 << 20;
 /// What to grade.
 #[derive(clap::Args)]
 pub(crate) struct GradeArguments {
-    /// A TOML file, or one of floodset, double-spend and raft-election.
+    /// A TOML file, or one of floodset, double-spend, raft-election and replicated-store.
     assignment: String,
     /// The programs in Python.
     #[arg(required = true)]

@@ -7,7 +7,9 @@ use bivouac::check::complete;
 use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape, nearest};
-use bivouac::{InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text};
+use bivouac::{
+    InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text, with_constants,
+};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{self, BufRead};
@@ -23,6 +25,7 @@ pub(crate) struct InputArguments {
     /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
     ///
     /// NAME.py is a program in Python, which every node runs. Without n there are four nodes.
+    /// A setting in capitals, such as TIMEOUT=200, sets a constant of the program.
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
 }
@@ -141,14 +144,15 @@ fn is_name(word: &str) -> bool {
 fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     let text = with_settings(&scenario_in_link(scenario), &settings.join("&"));
-    match programs[..] {
-        [] => Ok(text),
-        [file] => with_program(&text, file),
+    let text = match programs[..] {
+        [] => text,
+        [file] => with_program(&text, file)?,
         _ => {
             let error = format!("{}: only one program is allowed", programs.join(", "));
-            Err(invalid_input(error))
+            return Err(invalid_input(error));
         }
-    }
+    };
+    Ok(with_constants(&REGISTRY, text))
 }
 
 fn with_program(text: &str, file: &str) -> io::Result<String> {

@@ -6,7 +6,7 @@ use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::Family;
 use bivouac::generals::om::{Answer, Generals, GeneralsPreview};
 use bivouac::payments::PaymentReport;
-use bivouac::programs::{Output, Printed};
+use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, NO_VALUE, NONE};
 use bivouac::{
     FaultReport, NodeReport, Preview, REGISTRY, Report, Run, Value, Verdict, milliseconds,
@@ -63,14 +63,32 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         None if run.trace().has_messages() => nodes(report, run, out)?,
         None => holders(report, out)?,
     }
-    let row = |it: &bivouac::Measure| {
-        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)])
+    history(report, out)?;
+    let declared = REGISTRY
+        .measures
+        .iter()
+        .filter_map(|it| Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)]));
+    let own = run.scenario().protocol.own_measures(run.scenario()).into_iter();
+    let own = own
+        .filter_map(|name| Some(vec![name.to_string(), report.measures.get(&name)?.to_string()]));
+    style::table(&["measure", "value"], &declared.chain(own).collect::<Vec<_>>(), out)
+}
+
+/// The commands of a program's clients.
+fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let time = |tick| format!("{} ms", milliseconds(tick));
+    let row = |command: &Command| {
+        let result = command.answered.map(|_| command.result.to_string());
+        vec![
+            command.client.to_string(),
+            sentences::one_line(&command.operation.to_string()),
+            time(command.requested),
+            command.answered.map(time).unwrap_or_default(),
+            sentences::one_line(&result.unwrap_or_default()),
+        ]
     };
-    style::table(
-        &["measure", "value"],
-        &REGISTRY.measures.iter().filter_map(row).collect::<Vec<_>>(),
-        out,
-    )
+    let rows: Vec<_> = Command::all_of(report).iter().map(row).collect();
+    style::table(&["client", "operation", "requested", "answered", "result"], &rows, out)
 }
 
 /// The rounds, the messages, the duration and the digest.
@@ -165,7 +183,13 @@ fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         let holds = node.holds.as_deref().unwrap_or_default();
         vec![node.id.to_string(), fault(node), counts(heard), holds.into(), decision.into(), state]
     };
-    let rows: Vec<_> = report.nodes.iter().zip(last_states(run)).map(row).collect();
+    let rows: Vec<_> = report
+        .nodes
+        .iter()
+        .take(run.scenario().n as usize)
+        .zip(last_states(run))
+        .map(row)
+        .collect();
     style::table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
 }
 

@@ -57,6 +57,8 @@ pub(crate) enum Field<'a> {
     Verdict(&'a str),
     Number(fn(&RunResult) -> u64),
     Measure(&'static Measure),
+    /// The measure with this name that a scenario defines.
+    OwnMeasure(&'a str),
 }
 
 impl Field<'_> {
@@ -68,6 +70,7 @@ impl Field<'_> {
             Self::Limit => Some(result?.limit?.code().into()),
             Self::Verdict(name) => Some(result?.verdict.get(name)?.name().into()),
             Self::Number(read) => Some(read(successful?).into()),
+            Self::OwnMeasure(name) => Some((*successful?.measures.get(name)?).into()),
             Self::Measure(measure) => {
                 let number = *successful?.measures.get(measure.name)?;
                 Some(measure.letter(number).map_or_else(|| number.into(), Value::from))
@@ -172,6 +175,8 @@ impl<'a> Schema<'a> {
                 fields.push(field);
             }
         }
+        names.extend(grid.own_measures().map(String::from));
+        fields.extend(grid.own_measures().map(Field::OwnMeasure));
         let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
         Self { grid, names, numeric, fields }
     }

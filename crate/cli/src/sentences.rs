@@ -32,10 +32,11 @@ pub(crate) fn error(error: &InputError) -> String {
 
 /// The title of the property with this name.
 pub(crate) fn property(name: &str) -> String {
-    match name.strip_prefix("invariant_").or(name.strip_prefix("eventually_")) {
-        Some(own) => own.replace('_', " "),
-        None => filled("property", name, &Value::Null),
+    if attribute("property", name).is_some() {
+        return filled("property", name, &Value::Null);
     }
+    let own = name.strip_prefix("invariant_").or(name.strip_prefix("eventually_"));
+    own.unwrap_or(name).replace('_', " ")
 }
 
 /// How a property is violated, or which error a run has.

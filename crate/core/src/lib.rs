@@ -18,7 +18,7 @@ mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{assignment, check, plain_text, sweep};
+pub use bivouac_analysis::{assignment, check, plain_text, sweep, with_constants};
 pub use bivouac_protocol::limit::Limit;
 pub use bivouac_protocol::monitor::Verdict;
 pub use bivouac_protocol::preview::{Preview, preview};

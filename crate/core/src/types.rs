@@ -107,6 +107,7 @@ fn results(text: &mut Vec<String>) {
         protocol::report::Measure,
         om::Answer,
         programs::Output,
+        programs::Command,
         programs::Printed,
         protocol::report::RunError,
         protocol::run::Progress,

@@ -408,6 +408,23 @@ pub enum Problem {
         /// The limit.
         megabytes: u32,
     },
+    /// `me.reply` has got something that no client has requested.
+    NotACommand {
+        /// What it has got.
+        found: String,
+    },
+    /// The function `apply` beside the properties has returned no pair.
+    ApplyResult {
+        /// What it has returned.
+        found: String,
+    },
+    /// A function `measure_…` has returned neither a whole number from 0 nor `None`.
+    MeasureResult {
+        /// The name of the function.
+        name: String,
+        /// What it has returned.
+        found: String,
+    },
     /// No message can go to this node.
     NotANode {
         /// What was given.

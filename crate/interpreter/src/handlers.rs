@@ -9,6 +9,9 @@ use crate::resolver::nearest;
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
 
+/// The name of the parameter with which a property asks for the history of the clients.
+pub const HISTORY: &str = "history";
+
 fn signature(handler: &Handler) -> String {
     let (name, parameters) = handler;
     format!("{name}({})", parameters.join(", "))
@@ -75,7 +78,11 @@ impl Program {
                 Some(Problem::PropertyPlace { name })
             } else {
                 let function = definition.function.map(|number| &self.functions[number]);
-                let fits = |it: &Function| accepts(it, &["nodes"]) || !it.decorators.is_empty();
+                let fits = |it: &Function| {
+                    accepts(it, &["nodes"])
+                        || matches!(self.required_parameters(&name)[..], [_, HISTORY])
+                        || !it.decorators.is_empty()
+                };
                 names.push(name.clone());
                 (!function.is_some_and(fits)).then_some(Problem::PropertyParameters { name })
             };
@@ -96,6 +103,14 @@ impl Program {
             }
             None => Ok(names),
         }
+    }
+
+    /// The positional parameters without a default of the top-level function `name`.
+    pub fn required_parameters(&self, name: &str) -> Vec<&str> {
+        let Some(number) = self.top_level(name) else { return Vec::new() };
+        let all = self.functions[number].parameters.iter();
+        let positional = all.filter(|one| one.kind <= ParameterKind::Positional);
+        positional.filter(|one| one.default.is_none()).map(|one| &*one.name).collect()
     }
 
     /// A function that nobody calls is a mistake if a part of its name is nearly one of the words.

@@ -20,6 +20,7 @@
 
 mod ast;
 mod budget;
+mod constants;
 mod cost;
 mod data;
 mod error;
@@ -40,9 +41,10 @@ mod value;
 
 pub use ast::Program;
 pub use budget::{Budget, MILLION_STEPS};
+pub use constants::is_constant_name;
 pub use data::{Arguments, Data, shortened};
 pub use error::{Error, Location, Problem, TracebackEntry};
-pub use handlers::Handler;
+pub use handlers::{HISTORY, Handler};
 pub use heap::{Distinctions, Gauge, Revealed};
 pub use host::Host;
 pub use journal::{Effects, Journal};

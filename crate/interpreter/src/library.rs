@@ -35,6 +35,7 @@ impl Module {
     pub(crate) const MAIN: Self = Self(0);
     pub(crate) const BUILTINS: Self = Self(1);
     pub(crate) const COLLECTIONS: Self = Self(2);
+    pub(crate) const BIVOUAC: Self = Self(5);
 
     /// The module that `import name` means.
     pub(crate) fn named(name: &str) -> Result<Self> {

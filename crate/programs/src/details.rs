@@ -27,6 +27,8 @@ pub(crate) enum Detail {
     Identity,
     /// The order in which a set got its elements.
     SetOrder,
+    /// `node.sent` in a property.
+    Sent,
 }
 
 /// The details that are fields: the type of the record, and the name.

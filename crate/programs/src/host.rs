@@ -1,11 +1,12 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
+use crate::clients;
 use crate::details::Detail;
 use crate::node::{MessageFields, ProgramMessage, QUEUED_BYTES, place_value};
 use crate::run::Shared;
 use crate::signatures::{Signatures, Signers, signers_of};
 use crate::{ProgramConfig, SENDER};
-use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
+use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::model::ProblemKind;
@@ -23,7 +24,7 @@ pub(crate) const PROGRAM_DRAWS: Purpose = Purpose(26);
 
 /// The functions of `me`. The error about an unknown function lists them.
 pub(crate) const METHODS: &[&str] =
-    &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign"];
+    &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign", "reply"];
 /// The fields of every message that a program cannot replace, as it can `round` and `phase`.
 pub(crate) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];
 /// The fields of `me` that a program cannot change.
@@ -43,6 +44,8 @@ const NAME_BYTES_A_STEP: u64 = 100;
 /// About how much memory a signer takes in a message, and in the table of signatures.
 const SIGNER_BYTES_SENT: u64 = 16;
 const SIGNER_BYTES_STORED: u64 = 4;
+/// The most characters of a wrong argument in an error.
+const FOUND_MAX: usize = 80;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
 
@@ -233,7 +236,7 @@ impl Host for NodeHost<'_> {
     }
 
     fn compares(&self, method: &str) -> bool {
-        method == "decide"
+        method == "decide" || method == "reply"
     }
 
     fn is_read_only(&self, field: &str) -> bool {
@@ -258,6 +261,12 @@ impl Host for NodeHost<'_> {
                 let value = arguments.take(method, "value")?;
                 arguments.end(method)?;
                 self.decide(&value)?;
+            }
+            "reply" => {
+                let command = arguments.take(method, "command")?;
+                let result = arguments.take(method, "result").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.reply(&command, &result)?;
             }
             "toss" => {
                 arguments.end(method)?;
@@ -402,6 +411,36 @@ impl NodeHost<'_> {
             };
             self.outbox.send(to, message, self.cx);
         }
+        Ok(())
+    }
+
+    /// Sends `result` to the client of `command`. Clients and properties lack the program's classes.
+    fn reply(&mut self, command: &Data, result: &Data) -> Result<(), Problem> {
+        let mut shared = self.shared.borrow_mut();
+        let known = clients::command_id(command).and_then(|(client, number)| {
+            Some((client, number, shared.history.find(client, number)?))
+        });
+        let Some((client, number, index)) = known else {
+            return Err(Problem::NotACommand { found: shortened(command.to_string(), FOUND_MAX) });
+        };
+        let result = result.without_classes();
+        shared.history.note_reply(index);
+        shared.has_changed = true;
+        shared.recorder.note_reply(index, &result);
+        shared.budget.allocate(MESSAGE_BYTES)?;
+        let named = clients::reply_fields(number, result);
+        let message = ProgramMessage {
+            step: StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me },
+            value: NOTHING,
+            exact: None,
+            table: self.outbox.table.clone(),
+            fields: MessageFields::new(named, 1, shared.budget.clone())?,
+            signers: Signers::default(),
+            signatures: self.outbox.signatures.clone(),
+            forged: false,
+            forged_field: false,
+        };
+        self.outbox.send(client, message, self.cx);
         Ok(())
     }
 

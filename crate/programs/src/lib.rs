@@ -21,11 +21,16 @@
 //! assert_eq!(Output::of(&report).unwrap().printed[1].text, "1");
 //! ```
 
+mod clients;
 mod content;
 mod copies;
+mod custom;
 mod details;
+mod history;
 mod host;
+pub mod linearizability;
 mod log;
+mod member;
 mod node;
 mod output;
 mod params;
@@ -35,20 +40,22 @@ mod run;
 mod show;
 mod signatures;
 pub mod steps;
+pub mod store;
 mod supervisor;
 mod table;
 mod watch;
 
 pub use content::{MessageContent, write_fields};
+pub use history::Command;
 pub use output::{Output, Printed, ProgramPart};
-pub use params::{ProgramConfig, Stop};
+pub use params::{CONSTANTS_KEY, ProgramConfig, Stop};
 pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use table::InternTable;
 pub use watch::{CallHistory, HandlerCall, ProgramCall, Variable, history, last_call};
 
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::monitor::{Name, PropertyInfo, listed};
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Part, Protocol, ProtocolRun,
     STEP, Scenario, Speed,
@@ -178,6 +185,20 @@ impl Protocol for InPython {
         params::configure(reader, members, self.text)
     }
 
+    fn clients(&self, config: &Config) -> u32 {
+        let workload = config.get::<ProgramConfig>().and_then(|it| it.workload.as_ref());
+        workload.map_or(0, |workload| workload.clients)
+    }
+
+    fn own_measures(&self, scenario: &Scenario) -> Vec<Name> {
+        let module = scenario.config::<ProgramConfig>().properties.iter();
+        module.flat_map(|it| &it.measures).map(|name| name.clone().into()).collect()
+    }
+
+    fn adjust(&self, scenario: &mut Scenario) {
+        scenario.network.fifo = scenario.config::<ProgramConfig>().is_fifo;
+    }
+
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
     fn cost(&self, scenario: &Scenario) -> Cost {
         Cost::about(Some(2 * scenario.links()))
@@ -219,6 +240,15 @@ impl Protocol for InPython {
             "f" => Some(config.f.to_string()),
             "problem" => Some(ProblemKind::NAMES[config.problem as usize].into()),
             "requests" => Some(if config.has_client { "on" } else { "off" }.into()),
+            "clients" => Some(config.workload.as_ref()?.clients.to_string()),
+            "commands" => Some(config.workload.as_ref()?.commands.to_string()),
+            "retry" => Some(if config.workload.as_ref()?.retries { "on" } else { "off" }.into()),
+            "operations" => {
+                let kinds = config.workload.as_ref()?.operations.as_ref()?.iter();
+                let names: Vec<_> =
+                    kinds.map(|&it| store::OperationKind::NAMES[it as usize]).collect();
+                Some(names.join(","))
+            }
             params::KEY => Some(escape(&config.text)),
             _ => None,
         }

@@ -194,10 +194,10 @@ fn is_requested(entry: &Data, commands: &mut Commands, engine: &Engine) -> bool 
     *command == Data::None || requested.any(|it| it == *command || it == *entry)
 }
 
-/// The client. It repeats each command at random nodes until all correct nodes have committed it. It
-/// is no fault, so it follows from the seed.
+/// The client. It repeats a command at random nodes while no running honest node has committed it.
+/// So the nodes must replicate it themselves. It is no fault, so it follows from the seed.
 #[derive(Debug)]
-pub(crate) struct Client {
+pub(crate) struct LogClient {
     draws: Draws,
     n: u32,
     /// The least time between two requests.
@@ -221,7 +221,7 @@ pub(crate) fn commands(scenario: &Scenario) -> Vec<&'static str> {
     commands
 }
 
-impl Client {
+impl LogClient {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         Self {
             draws: Draws::new(scenario.seed, CLIENT_DRAWS, &[]),
@@ -233,7 +233,7 @@ impl Client {
         }
     }
 
-    /// Its next request. `is_open` says whether a correct node has not committed a command.
+    /// Its next request. `is_open` says whether a command must be repeated.
     pub(crate) fn request(
         &mut self,
         now: Tick,

@@ -1,5 +1,6 @@
 //! A node that runs a program.
 
+use crate::clients;
 use crate::content::read_fields;
 use crate::copies::SharedMachine;
 use crate::details::{Detail, MESSAGE};
@@ -399,6 +400,9 @@ impl Node for ProgramNode {
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
+        if from >= self.outbox.n {
+            return self.receive_request(from, &message, cx);
+        }
         let ProgramMessage {
             step: StepKey { round, phase, .. },
             value,
@@ -475,6 +479,23 @@ impl Node for ProgramNode {
 }
 
 impl ProgramNode {
+    /// The request of a client has arrived.
+    fn receive_request(
+        &mut self,
+        client: NodeId,
+        request: &ProgramMessage,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        let Some((number, operation)) = clients::content(request) else { return };
+        let mut shared = self.shared.borrow_mut();
+        let Some(index) = shared.history.find(client, number) else { return };
+        shared.history.reach(index, self.outbox.me);
+        shared.has_changed = true;
+        drop(shared);
+        let command = clients::command_data(client, number, operation.clone());
+        self.call("request", Some(Argument::Data(command)), cx);
+    }
+
     /// Runs the program from its top, with nothing but its disk.
     fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
         if self.shared.borrow().has_failed() {

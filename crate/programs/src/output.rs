@@ -1,5 +1,7 @@
-//! What a program adds to a report: the lines that it printed, its error, and its messages.
+//! What a program adds to a report: the lines that it printed, its error, its messages, and the
+//! history of its clients.
 
+use crate::Command;
 use bivouac_protocol::report::{Report, RunError, as_milliseconds};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -10,6 +12,10 @@ use serde::Serialize;
 pub struct ProgramPart {
     /// What the program printed, and why it broke off.
     pub output: Output,
+    /// The commands of the clients, in the order of their requests.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<Command>>"))]
+    pub history: Vec<Command>,
 }
 
 /// What a program printed, and how it ended.

@@ -1,6 +1,8 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
-use crate::python::{GIVEN, PropertyModule, WORDS, is_eventual};
+use crate::clients::Workload;
+use crate::python::{GIVEN, PropertyModule, is_eventual};
+use crate::store::OperationKind;
 use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::model::{self, ProblemKind};
@@ -8,13 +10,20 @@ use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Code, Network};
 use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph, strategy};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
-use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, choice};
+use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::{NodeId, Round, Tick};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The key of the program's text.
 pub(crate) const KEY: &str = "py";
+
+/// The key that sets constants of the program, as in `constants=TIMEOUT:200,RETRIES:3`.
+pub const CONSTANTS_KEY: &str = "constants";
+
+/// How many clients a store has by default, and how many commands each client.
+const STORE_CLIENTS: u32 = 3;
+const COMMANDS: u32 = 5;
 
 /// The functions of a program that nodes call.
 const HANDLERS: &[Handler] = &[
@@ -43,6 +52,12 @@ pub struct ProgramConfig {
     pub(crate) has_log: bool,
     /// Whether a client repeats its requests until they are committed.
     pub has_client: bool,
+    /// What its clients do, if it has clients that are nodes of the engine.
+    pub(crate) workload: Option<Workload>,
+    /// Whether links keep their messages in order.
+    pub(crate) is_fifo: bool,
+    /// The value of [`CONSTANTS_KEY`]. `program` has these constants.
+    pub(crate) constants: Option<String>,
     /// The time that it has to terminate after the network has stabilised.
     pub deadline: Option<Tick>,
     /// Whether the scenario allows signatures, if it says so.
@@ -71,6 +86,9 @@ impl PartialEq for ProgramConfig {
             && self.rounds == other.rounds
             && self.problem == other.problem
             && self.has_client == other.has_client
+            && self.workload == other.workload
+            && self.is_fifo == other.is_fifo
+            && self.constants == other.constants
             && self.deadline == other.deadline
             && self.signatures == other.signatures
             && self.stop == other.stop
@@ -84,9 +102,24 @@ impl ProgramConfig {
     /// The names of the functions that nobody calls.
     pub(crate) fn uncalled(&self) -> Vec<String> {
         let is_handler = |name: &str| HANDLERS.iter().chain(RARE_HANDLERS).any(|it| it.0 == name);
-        let is_property = |name: &str| WORDS.iter().any(|word| name.starts_with(word));
+        let is_property = |name: &str| PropertyModule::calls(name, self.has_custom_clients());
         let unused = self.program.unused_functions();
         unused.filter(|name| !is_handler(name) && !is_property(name)).map(String::from).collect()
+    }
+
+    /// Whether it has clients whose operations a function in Python draws.
+    fn has_custom_clients(&self) -> bool {
+        self.workload.as_ref().is_some_and(|workload| workload.operations.is_none())
+    }
+
+    /// Whether a function `apply` specifies the results that its clients get.
+    pub(crate) fn has_apply(&self) -> bool {
+        self.properties.as_ref().is_some_and(|module| module.has_apply)
+    }
+
+    /// Whether its goal is to serve commands. Decisions then do not end its run.
+    pub(crate) fn serves_commands(&self) -> bool {
+        self.problem == ProblemKind::Log || self.workload.is_some()
     }
 
     /// Whether its nodes are told when a round ends.
@@ -137,6 +170,7 @@ const PARAMS: &[Param] = &[
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("problem", &["generals"])]),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
+    param(CONSTANTS_KEY, Algorithm, ParamType::Text { max: 1_024 }, Nothing),
     param(KEY, Code, ParamType::Program { max: 32_768 }, Nothing).guesses(&["program", "code"]),
     graph("complete"),
 ];
@@ -151,7 +185,9 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", 0, n - 1, "n - 1");
     let text = reader.settings.string(KEY).unwrap_or_else(|| text.into());
-    let (text, program) = program(reader, text);
+    let (text, mut program) = program(reader, text);
+    set_constants(reader, &mut program);
+    let program = Arc::new(program);
     let problem = problem(reader, &text);
     let stop = if problem == ProblemKind::Generals {
         if reader.settings.has("stop") {
@@ -162,11 +198,16 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         reader.only_with("messengers", &["problem=generals".into()]);
         Stop::named(reader.word("stop"))
     };
+    let workload = workload(reader, &text, problem);
+    let has_custom_clients = workload.is_some() && problem == ProblemKind::Custom;
     let (key, properties) = match reader.settings.string(GIVEN) {
-        Some(text) => (GIVEN, PropertyModule::given(&text)),
-        None => (KEY, PropertyModule::own(&text, &program)),
+        Some(text) => (GIVEN, PropertyModule::given(&text, has_custom_clients)),
+        None => (KEY, PropertyModule::own(&text, &program, has_custom_clients)),
     };
     let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
+    let workload =
+        workload.filter(|workload| allows_clients(reader, workload, &program, properties.as_ref()));
+    let is_fifo = is_fifo(reader, &text);
     let commits = || {
         let attributes = program.attributes();
         attributes.contains("log") && attributes.contains("committed")
@@ -174,7 +215,14 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     let switch = |key| reader.settings.word(key).map(|word| word == "on");
     Config::new(ProgramConfig {
         problem,
-        has_log: problem == ProblemKind::Log || (problem != ProblemKind::Custom && commits()),
+        workload,
+        is_fifo,
+        constants: reader.settings.string(CONSTANTS_KEY),
+        has_log: match problem {
+            ProblemKind::Log => true,
+            ProblemKind::Store | ProblemKind::Custom => false,
+            _ => commits(),
+        },
         has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
         signatures: switch("signatures"),
         deadline: reader.settings.time("deadline"),
@@ -190,18 +238,126 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     })
 }
 
-/// The problem of the scenario, or else that of the program's first line, or else consensus. With
-/// given properties, somebody else has stated what the program must do.
-fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
-    let stated = model::first_line(program).find_map(|word| word.strip_prefix("problem="));
-    match reader.settings.word("problem").or(stated.filter(|_| !reader.settings.has(GIVEN))) {
-        Some(word) if ProblemKind::NAMES.contains(&word) => return ProblemKind::named(word),
-        Some(word) if reader.errors.iter().all(|error| error.key != "problem") => {
-            reader.refuse_value("problem", word, Allowed::one_of(ProblemKind::NAMES, word));
-        }
-        _ => {}
+/// What the first line of `program` has after `key=`. With given properties that line does not
+/// count, because somebody else has stated what the program must do.
+fn in_first_line<'a>(reader: &ParamReader, program: &'a str, key: &str) -> Option<&'a str> {
+    let mut words = model::first_line(program).filter(|_| !reader.settings.has(GIVEN));
+    words.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))
+}
+
+/// The value of `key` in the scenario, or else in the first line of `program`.
+fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<ParamValue> {
+    if let Some(value) = reader.settings.get(key) {
+        return Some(value);
     }
-    ProblemKind::Consensus
+    let text = in_first_line(reader, program, key)?;
+    let param = reader.settings.params().find(|param| param.key == key)?;
+    match param.kind.read(key, text) {
+        Ok(value) => return Some(value),
+        Err(error) if reader.errors.iter().all(|known| known.key != key) => {
+            reader.refuse_with(key, error);
+        }
+        Err(_) => {}
+    }
+    None
+}
+
+/// The problem that is [`stated`], or else consensus.
+fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
+    match stated(reader, program, "problem") {
+        Some(ParamValue::Word(word)) => ProblemKind::named(word),
+        _ => ProblemKind::Consensus,
+    }
+}
+
+/// Whether the scenario says `channels=fifo`, or else the first line of `program`.
+fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
+    let is_in_line = in_first_line(reader, program, "channels") == Some(model::FIFO);
+    if !reader.settings.has("channels") {
+        return is_in_line;
+    }
+    // Without the default in the text, the first line would win when that is read again.
+    if is_in_line {
+        reader.settings.pin("channels");
+    }
+    reader.word("channels") == model::FIFO
+}
+
+/// What the clients do; `None` if there are none.
+fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Option<Workload> {
+    let mut count = |key| match stated(reader, program, key) {
+        Some(ParamValue::Int(count)) => Some(count as u32),
+        _ => None,
+    };
+    let clients = match problem {
+        ProblemKind::Store => count("clients").unwrap_or(STORE_CLIENTS),
+        ProblemKind::Custom => count("clients")?,
+        _ => return None,
+    };
+    Some(Workload {
+        clients,
+        commands: count("commands").unwrap_or(COMMANDS),
+        retries: stated(reader, program, "retry") != Some(ParamValue::Word("off")),
+        operations: (problem == ProblemKind::Store).then(|| operations(reader, program)),
+    })
+}
+
+/// The operations of a store that are [`stated`], or else all. Their order has no effect.
+fn operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
+    let mut chosen = match stated(reader, program, "operations") {
+        Some(ParamValue::Texts(names)) => names,
+        _ => Vec::new(),
+    };
+    if let Some(unknown) = chosen.iter().find(|name| !OperationKind::NAMES.contains(&name.as_str()))
+    {
+        reader.refuse_value("operations", unknown, Allowed::one_of(OperationKind::NAMES, unknown));
+        chosen.clear();
+    }
+    let is_chosen = |name: &&&str| chosen.is_empty() || chosen.iter().any(|it| it == **name);
+    OperationKind::NAMES.iter().filter(is_chosen).map(|name| OperationKind::named(name)).collect()
+}
+
+/// Whether the rest of the scenario can have clients. If not, `reader` gets an error.
+fn allows_clients(
+    reader: &mut ParamReader,
+    workload: &Workload,
+    program: &Program,
+    properties: Option<&PropertyModule>,
+) -> bool {
+    let is_set = |key, word| reader.settings.word(key) == Some(word);
+    let conflicts = [
+        (is_set("faults", "byzantine"), "faults=byzantine"),
+        (is_set("stop", "agreed"), "stop=agreed"),
+        (is_set("requests", "on"), "requests=on"),
+        (program.defines("end_round"), "end_round"),
+    ];
+    let can_draw = workload.operations.is_some() || properties.is_some_and(|it| it.has_operation);
+    let allowed = match conflicts.into_iter().find(|(applies, _)| *applies) {
+        Some((_, other)) => Allowed::Either { one: "clients", other },
+        None if can_draw => return true,
+        None => Allowed::OperationFunction,
+    };
+    reader.refuse_value("clients", &workload.clients.to_string(), allowed);
+    false
+}
+
+/// Gives `program` the constants of the scenario, or none if one of them is wrong.
+fn set_constants(reader: &mut ParamReader, program: &mut Program) {
+    let Some(text) = reader.settings.string(CONSTANTS_KEY) else { return };
+    let mut changed = program.clone();
+    let mut set = |entry: &str| {
+        let Some((name, number)) = entry.split_once(':') else { return false };
+        let number = Arguments::parse(number.trim()).and_then(|mut given| given.values.pop());
+        number.is_some_and(|number| changed.set_constant(name.trim(), &number))
+    };
+    let Some(wrong) = text.split(',').find(|entry| !set(entry)) else {
+        *program = changed;
+        return;
+    };
+    let names: Vec<String> = program.constant_names().map(String::from).collect();
+    let allowed =
+        if names.is_empty() { Allowed::NoConstants } else { Allowed::Constants { names } };
+    reader.refuse_value(CONSTANTS_KEY, wrong, allowed);
 }
 
 /// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
@@ -223,13 +379,13 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the
 /// first program takes its place.
-fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
+fn program(reader: &mut ParamReader, text: String) -> (String, Program) {
     match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
-        Ok(program) => (text, program.into()),
+        Ok(program) => (text, program),
         Err(error) => {
             reader.refuse_with(KEY, InputError::of_program(KEY, &text, error));
             let first = Program::parse(FIRST).expect("the first program is valid");
-            (FIRST.into(), first.into())
+            (FIRST.into(), first)
         }
     }
 }

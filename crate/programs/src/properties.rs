@@ -1,15 +1,19 @@
 //! The properties of a program: those of its problem, then those in Python. `docs/programs.md` has the
 //! table of problems.
 
+use crate::custom::CustomObject;
+use crate::linearizability::Linearizability;
 use crate::log::{self, LogHistory};
 use crate::params::ProgramConfig;
 use crate::python::{NodeStatus, is_eventual};
 use crate::run::Shared;
+use crate::store;
 use crate::{COMMIT, SENDER};
 use bivouac_interpreter::Data;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Property};
 use bivouac_protocol::properties::{FaultStatus, Nodes};
+use bivouac_protocol::report::Measures;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::{NodeId, Value};
@@ -28,6 +32,11 @@ pub(crate) struct RunState {
     /// Whether there has been any fault.
     pub(crate) is_disturbed: bool,
     pub(crate) log: LogHistory,
+    /// How many messages each node has sent to others.
+    pub(crate) sent: Vec<u32>,
+    /// The verdict on the answers of clients that [`Self::judge_answers`] has seen.
+    linearizability: Linearizability,
+    custom_object: CustomObject,
     /// It has the logs, the properties in Python, and the table of values.
     pub(crate) shared: Rc<RefCell<Shared>>,
 }
@@ -47,6 +56,9 @@ impl RunState {
             crashed: vec![false; scenario.n as usize],
             is_disturbed: false,
             log: LogHistory::default(),
+            sent: vec![0; scenario.n as usize],
+            linearizability: Linearizability::Holds,
+            custom_object: CustomObject::default(),
             shared: shared.clone(),
         }
     }
@@ -69,11 +81,60 @@ impl RunState {
     }
 
     /// The correct nodes that have not committed one of these commands.
-    pub(crate) fn lacking(&self, commands: &[&str]) -> impl Iterator<Item = NodeId> {
+    fn lacking(&self, commands: &[&str]) -> impl Iterator<Item = NodeId> {
         self.decisions.correct().map(|(node, _)| node).filter(move |&node| {
             let shared = self.shared.borrow();
             !commands.iter().all(|it| shared.logs[node as usize].has(it))
         })
+    }
+
+    /// Whether an honest node that is running has committed `command`.
+    pub(crate) fn is_committed(&self, command: &str) -> bool {
+        let shared = self.shared.borrow();
+        let mut honest = self.decisions.honest().map(|(node, _)| node as usize);
+        honest.any(|node| !self.crashed[node] && shared.logs[node].has(command))
+    }
+
+    /// Decides whether the history is still linearizable after its new answers. Once a search has
+    /// used up its steps, no further one begins.
+    pub(crate) fn judge_answers(&mut self) {
+        let Shared { history, python, config, .. } = &mut *self.shared.borrow_mut();
+        for index in history.unjudged.drain(..) {
+            let commands = &history.commands;
+            self.linearizability = match python {
+                _ if self.linearizability != Linearizability::Holds => continue,
+                Some(python) if config.has_apply() => self.custom_object.judge(commands, python),
+                _ if config.problem == ProblemKind::Store && store::is_read(&commands[index]) => {
+                    store::judge_key(commands, index)
+                }
+                _ => continue,
+            };
+        }
+    }
+
+    /// The nodes that a function in Python gets: the honest ones, or with `only_correct` the correct.
+    fn statuses(&self, only_correct: bool) -> Vec<NodeStatus> {
+        let counts = |&id: &usize| match self.decisions.roles[id] {
+            FaultStatus::Byzantine => false,
+            FaultStatus::Crashed => !only_correct,
+            FaultStatus::Correct | FaultStatus::Restarted => true,
+        };
+        let status = |id: usize| NodeStatus {
+            id,
+            decision: self.decisions.values[id].map_or(Data::None, |value| self.data(value)),
+            crashed: self.crashed[id],
+            sent: self.sent[id],
+        };
+        (0..self.crashed.len()).filter(counts).map(status).collect()
+    }
+
+    /// The values of the measures in Python.
+    pub(crate) fn measure(&self) -> Measures {
+        let mut nodes = self.statuses(false);
+        let Shared { python, history, .. } = &mut *self.shared.borrow_mut();
+        let Some(python) = python else { return Measures::new() };
+        nodes.retain(|node| python.copies.has_started(node.id));
+        python.measure(&nodes, history)
     }
 
     /// Whether the sender of a broadcast has failed.
@@ -95,7 +156,8 @@ pub(crate) fn properties(scenario: &Scenario) -> Vec<Property<RunState>> {
         })
     });
     let mut all = match config.problem {
-        ProblemKind::Custom => Vec::new(),
+        ProblemKind::Custom => Vec::from_iter(config.has_apply().then(linearizability)),
+        ProblemKind::Store => vec![linearizability(), all_answered(config)],
         ProblemKind::Log => logs_agree.into_iter().chain(of_log(scenario)).collect(),
         problem => of_decisions(problem, scenario.values).into_iter().chain(logs_agree).collect(),
     };
@@ -203,28 +265,55 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     std::iter::once(validity).chain(has_client.then_some(termination))
 }
 
+fn linearizability() -> Property<RunState> {
+    Property::always("linearizability", "linearizability", |state: &RunState, _| {
+        let Linearizability::Violated(indices) = &state.linearizability else {
+            let holds = state.linearizability == Linearizability::Holds;
+            return if holds { Finding::Held } else { Finding::Open };
+        };
+        let history = &state.shared.borrow().history;
+        history.violation(ViolationReason::NotLinearizable, indices, |it| it.answered_by).into()
+    })
+}
+
+/// Every command is answered. Without retries a request or its reply may be lost, and a crash may
+/// make a node forget it. Then each command that reaches a node that never crashes needs a reply.
+fn all_answered(config: &ProgramConfig) -> Property<RunState> {
+    let retries = config.workload.as_ref().is_none_or(|workload| workload.retries);
+    let definition = if retries { "answered" } else { "answered-if-reached" };
+    Property::eventually("termination", definition, move |state: &RunState, is_over| {
+        let history = &state.shared.borrow().history;
+        if state.decisions.correct().next().is_none() {
+            return Finding::Vacuous;
+        }
+        if history.busy_clients > 0 && !is_over {
+            return Finding::Open;
+        }
+        let is_correct =
+            |node: NodeId| state.decisions.roles[node as usize] == FaultStatus::Correct;
+        let owed = history.open().filter(|&index| retries || history.is_ignored(index, is_correct));
+        match owed.collect::<Vec<_>>() {
+            owed if !owed.is_empty() => {
+                history.violation(ViolationReason::Unanswered, &owed, |it| Some(it.client)).into()
+            }
+            _ if history.busy_clients > 0 => Finding::Open,
+            _ => Finding::Held,
+        }
+    })
+}
+
 /// The property `name`, which is at `index` of its module. An invariant gets the nodes that are not
 /// Byzantine, and `eventually_` the correct ones. Both wait until these have started.
 fn in_python(index: usize, name: &str) -> Property<RunState> {
     let is_eventual = is_eventual(name);
     let predicate = move |state: &RunState, is_over| {
-        let counts = |&id: &usize| match state.decisions.roles[id] {
-            FaultStatus::Byzantine => false,
-            FaultStatus::Crashed => !is_eventual,
-            FaultStatus::Correct | FaultStatus::Restarted => true,
-        };
-        let status = |id: usize| NodeStatus {
-            id,
-            decision: state.decisions.values[id].map_or(Data::None, |value| state.data(value)),
-            crashed: state.crashed[id],
-        };
-        let nodes: Vec<NodeStatus> = (0..state.crashed.len()).filter(counts).map(status).collect();
+        let nodes = state.statuses(is_eventual);
         if nodes.is_empty() {
             return Finding::Vacuous;
         }
-        let Shared { python, details, .. } = &mut *state.shared.borrow_mut();
+        let Shared { python, history, details, .. } = &mut *state.shared.borrow_mut();
         let python = python.as_mut().expect("the run has properties in Python");
-        python.judge(index, nodes, is_over, details)
+        python.judge(index, nodes, is_over, history, details)
     };
     if is_eventual {
         Property::eventually(name.to_owned(), "python", predicate)

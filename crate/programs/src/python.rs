@@ -1,20 +1,25 @@
 //! Properties in Python: the functions `invariant_…` and `eventually_…` of the program, or those that
 //! the scenario gives in their place. They run in a machine of their own, with a budget of its own,
 //! and get copies of the nodes. So they cannot change the run, and the program cannot reach them.
+//! Measures run there, too, and so do `operation` and `apply` for clients.
 //!
 //! The reads of each call are recorded. Its result stands until one of them would give another value.
 
 use crate::copies::{FieldRead, NodeCopies, SharedMachine};
-use crate::details::{Details, MESSAGE};
+use crate::details::{Detail, Details, MESSAGE};
+use crate::history::History;
 use crate::host::PROGRAM_DRAWS;
 use crate::params::KEY;
 use bivouac_interpreter::{
-    Budget, Data, Error, FIELD_NAMES, FieldCopy, Host, Problem, Program, PropertyMachine, shortened,
+    Argument, Budget, Data, Error, FIELD_NAMES, FieldCopy, HISTORY, Host, Problem, Program,
+    PropertyMachine, shortened,
 };
 use bivouac_protocol::monitor::Finding;
+use bivouac_protocol::report::Measures;
 use bivouac_protocol::violation::{NodeFields, Violation, ViolationReason};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
+use bivouac_sim::rng::Draws;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -23,7 +28,15 @@ use std::sync::Arc;
 pub(crate) const GIVEN: &str = "properties";
 /// How the names of properties begin.
 pub(crate) const WORDS: [&str; 2] = ["invariant", "eventually"];
-/// The fields of a node that come from the engine.
+/// How the names of measures begin.
+pub(crate) const MEASURE: &str = "measure_";
+/// The functions that draw the operations of clients, and that specify their results.
+const OPERATION: &str = "operation";
+const APPLY: &str = "apply";
+/// The field of a node that counts its messages to others. It changes in most handlers, so a
+/// property depends on it only if it asks for it by name.
+const SENT: &str = "sent";
+/// The other fields of a node that come from the engine.
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
 pub(crate) const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
@@ -45,6 +58,11 @@ pub(crate) struct PropertyModule {
     text: String,
     program: Arc<Program>,
     pub(crate) names: Vec<String>,
+    /// The names of its functions `measure_…`.
+    pub(crate) measures: Vec<String>,
+    /// Whether it has [`OPERATION`] and [`APPLY`], and the scenario has clients that use them.
+    pub(crate) has_operation: bool,
+    pub(crate) has_apply: bool,
 }
 
 /// The rest follows from the text.
@@ -67,20 +85,40 @@ impl Host for LoadingHost {
     }
 }
 
+/// The host of `operation`. Its random numbers are those of one command.
+struct OperationHost(Draws);
+
+impl Host for OperationHost {
+    fn random(&mut self) -> Result<u64, Problem> {
+        Ok(self.0.next_u64())
+    }
+}
+
 impl PropertyModule {
-    /// The program's own properties; `None` if it has none.
-    pub(crate) fn own(text: &str, program: &Arc<Program>) -> Result<Option<Self>, InputError> {
-        Self::new(KEY, text, program.clone())
+    /// Whether a module calls the function `name`. `has_clients` says whether the scenario has
+    /// `problem=custom` with clients.
+    pub(crate) fn calls(name: &str, has_clients: bool) -> bool {
+        WORDS.iter().chain(&[MEASURE]).any(|word| name.starts_with(word))
+            || (has_clients && [OPERATION, APPLY].contains(&name))
+    }
+
+    /// The program's own properties; `None` if it has none. See [`Self::calls`] for `has_clients`.
+    pub(crate) fn own(
+        text: &str,
+        program: &Arc<Program>,
+        has_clients: bool,
+    ) -> Result<Option<Self>, InputError> {
+        Self::new(KEY, text, program.clone(), has_clients)
     }
 
     /// The properties of a text that has nothing else, such as those of an assignment.
-    pub(crate) fn given(text: &str) -> Result<Option<Self>, InputError> {
+    pub(crate) fn given(text: &str, has_clients: bool) -> Result<Option<Self>, InputError> {
         let refused = |error| InputError::of_program(GIVEN, text, error);
         let program = Arc::new(Program::parse(text).map_err(refused)?);
-        let module = Self::new(GIVEN, text, program.clone())?;
+        let module = Self::new(GIVEN, text, program.clone(), has_clients)?;
         // A property with any other name would let every program pass.
-        let is_property = |name: &str| module.iter().flat_map(|it| &it.names).any(|it| it == name);
-        if let Some(name) = program.unused_functions().find(|name| !is_property(name)) {
+        if let Some(name) = program.unused_functions().find(|name| !Self::calls(name, has_clients))
+        {
             return Err(InputError::value(GIVEN, name, Allowed::Properties));
         }
         PropertyMachine::new(program, Budget::default(), &mut LoadingHost::default())
@@ -92,13 +130,30 @@ impl PropertyModule {
         key: &'static str,
         text: &str,
         program: Arc<Program>,
+        has_clients: bool,
     ) -> Result<Option<Self>, InputError> {
         let refused = |error| InputError::of_program(key, text, error);
         let names = program.properties(&WORDS).map_err(refused)?;
-        if names.is_empty() {
+        // A function of such a name that the program calls itself is a helper.
+        let measures = program.unused_functions().filter(|name| name.starts_with(MEASURE));
+        let measures: Vec<String> = measures.map(String::from).collect();
+        let has_operation = has_clients && program.defines(OPERATION);
+        let has_apply = has_clients && program.defines(APPLY);
+        if names.is_empty() && measures.is_empty() && !has_operation {
             return Ok(None);
         }
-        Ok(Some(Self { key, text: text.into(), program, names }))
+        let text = text.into();
+        Ok(Some(Self { key, text, program, names, measures, has_operation, has_apply }))
+    }
+
+    /// The arguments of the property or measure `name`: the nodes with these `ids`, and `history`
+    /// for a parameter of that name.
+    fn arguments<'a>(&self, name: &str, ids: &'a [usize], history: &History) -> Vec<Argument<'a>> {
+        match self.program.required_parameters(name)[..] {
+            [HISTORY] => vec![Argument::Data(history.data())],
+            [_, HISTORY] => vec![Argument::Nodes(ids), Argument::Data(history.data())],
+            _ => vec![Argument::Nodes(ids)],
+        }
     }
 
     /// Whether the scenario gives them.
@@ -113,6 +168,7 @@ pub(crate) struct NodeStatus {
     pub(crate) id: usize,
     pub(crate) decision: Data,
     pub(crate) crashed: bool,
+    pub(crate) sent: u32,
 }
 
 impl NodeStatus {
@@ -132,6 +188,10 @@ struct PropertyReads {
     fields: Vec<FieldRead>,
     /// Whether it has read one of [`OF_THE_ENGINE`].
     status: bool,
+    /// Whether it has read [`SENT`].
+    sent: bool,
+    /// [`History::version`], if it has got the history.
+    history: Option<u32>,
 }
 
 /// The host during a call of a property.
@@ -159,12 +219,18 @@ impl Host for PropertyHost<'_> {
     /// A variable of the program hides a field of the engine. That does not hold for given
     /// properties, which must not be told a decision that the engine has not seen.
     fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
-        let status = &self.nodes[self.nodes.partition_point(|other| other.id < node)];
+        let nodes = self.nodes;
+        let status = &nodes[nodes.partition_point(|other| other.id < node)];
         if let Some(data) = status.field(name) {
             self.reads.status = true;
             let own = if self.is_given { None } else { Some(self.own_field(node, name)?) };
             let own = own.filter(|own| **own != FieldCopy::Absent);
             return Ok(own.unwrap_or_else(|| Rc::new(FieldCopy::Value(data))));
+        }
+        if name == SENT && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent) {
+            self.reads.sent = true;
+            self.details.read(Detail::Sent);
+            return Ok(Rc::new(FieldCopy::Value(status.sent.into())));
         }
         let copy = self.own_field(node, name)?;
         if name == FIELD_NAMES
@@ -251,6 +317,11 @@ impl PythonProperties {
         self.copies.budget.spend(0).is_err()
     }
 
+    /// Whether the last call of a property has read how many messages a node has sent.
+    pub(crate) fn reads_sent(&self) -> bool {
+        self.calls.iter().flatten().any(|call| call.reads.sent)
+    }
+
     /// Whether one of them has changed a global variable.
     pub(crate) fn keeps_history(&self) -> bool {
         self.machine.as_ref().is_ok_and(|machine| machine.writes() > 0)
@@ -278,15 +349,16 @@ impl PythonProperties {
         index: usize,
         nodes: Vec<NodeStatus>,
         is_over: bool,
+        history: &History,
         details: &mut Details,
     ) -> Finding {
         if self.error.is_some() || !nodes.iter().all(|node| self.copies.has_started(node.id)) {
             return Finding::Open;
         }
-        let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes));
+        let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes, history));
         let call = match last {
             Some(last) => PropertyCall { nodes, ..last },
-            None => self.call(index, nodes, details),
+            None => self.call(index, nodes, history, details),
         };
         let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
         let finding = match call.result {
@@ -299,10 +371,15 @@ impl PythonProperties {
     }
 
     /// Whether a call with `nodes` would read what `last` has read.
-    fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus]) -> bool {
+    fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus], history: &History) -> bool {
+        let both = || last.nodes.iter().zip(nodes);
         self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
             && last.nodes.iter().map(|node| node.id).eq(nodes.iter().map(|node| node.id))
-            && (!last.reads.status || last.nodes == nodes)
+            && (!last.reads.status
+                || both()
+                    .all(|(old, new)| old.decision == new.decision && old.crashed == new.crashed))
+            && (!last.reads.sent || both().all(|(old, new)| old.sent == new.sent))
+            && last.reads.history.is_none_or(|version| version == history.version)
             && last.reads.fields.iter().all(|read| self.copies.is_current(read))
             && !self.is_exhausted()
     }
@@ -311,6 +388,7 @@ impl PythonProperties {
         &mut self,
         index: usize,
         nodes: Vec<NodeStatus>,
+        history: &History,
         details: &mut Details,
     ) -> PropertyCall {
         let machine = match &mut self.machine {
@@ -323,25 +401,30 @@ impl PythonProperties {
         let name = &self.module.names[index];
         let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
         let writes = machine.writes();
+        let arguments = self.module.arguments(name, &ids, history);
+        let has_history = matches!(arguments.last(), Some(Argument::Data(_)));
         let mut host = PropertyHost {
             nodes: &nodes,
             copies: &mut self.copies,
             details,
             is_given: self.module.is_given(),
-            reads: PropertyReads { fields: Vec::with_capacity(USUAL_READS), status: false },
+            reads: PropertyReads {
+                fields: Vec::with_capacity(USUAL_READS),
+                history: has_history.then_some(history.version),
+                ..PropertyReads::default()
+            },
         };
         let result = if is_eventual(name) {
-            machine.try_out(name, &ids, &mut host)
+            machine.try_out(name, arguments, &mut host)
         } else {
-            machine.call(name, &ids, &mut host)
+            machine.call(name, arguments, &mut host)
         };
         let reads = host.reads;
         let result = result.and_then(|data| {
             if let Data::Bool(holds) = data {
                 return Ok(holds);
             }
-            let found = shortened(data.to_string(), TEXT_MAX);
-            let problem = Problem::PropertyResult { name: name.clone(), found };
+            let problem = Problem::PropertyResult { name: name.clone(), found: short(&data) };
             Err(Error::new(self.module.program.location_of(name), problem))
         });
         PropertyCall { nodes, reads, writes, result }
@@ -370,11 +453,84 @@ impl PythonProperties {
         Finding::Open
     }
 
+    /// The values of the measures for `nodes`, without those that return `None`.
+    pub(crate) fn measure(&mut self, nodes: &[NodeStatus], history: &History) -> Measures {
+        let module = self.module.clone();
+        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
+        let mut measures = Measures::new();
+        for name in &module.measures {
+            let mut host = PropertyHost {
+                nodes,
+                copies: &mut self.copies,
+                details: &mut Details::default(),
+                is_given: module.is_given(),
+                reads: PropertyReads::default(),
+            };
+            let result =
+                try_out(&self.machine, name, module.arguments(name, &ids, history), &mut host);
+            let read = |data: Data| match data {
+                Data::None => Ok(None),
+                Data::Bool(truth) => Ok(Some(u64::from(truth))),
+                Data::Int(count @ 0..) => Ok(Some(count.unsigned_abs())),
+                other => Err(Problem::MeasureResult { name: name.clone(), found: short(&other) }),
+            };
+            if let Some(Some(value)) = self.read_result(name, result, read) {
+                measures.insert(name.clone().into(), value);
+            }
+        }
+        measures
+    }
+
+    /// The operation of the command of `client` with this `number`; `None` after an error.
+    pub(crate) fn operation(&mut self, client: NodeId, number: u32, draws: Draws) -> Option<Data> {
+        let arguments = [client, number].map(|it| Argument::Data(it.into())).into();
+        let result = try_out(&self.machine, OPERATION, arguments, &mut OperationHost(draws));
+        self.read_result(OPERATION, result, |operation| Ok(operation.without_classes()))
+    }
+
+    /// The next state and the result of `operation` in `state`; `None` after an error.
+    pub(crate) fn apply(&mut self, state: &Data, operation: &Data) -> Option<(Data, Data)> {
+        if self.error.is_some() {
+            return None;
+        }
+        let arguments = [state, operation].map(|it| Argument::Data(it.clone())).into();
+        let result = try_out(&self.machine, APPLY, arguments, &mut ());
+        self.read_result(APPLY, result, |pair| match &pair {
+            Data::Tuple(items) if let [state, result] = &items[..] => {
+                Ok((state.clone(), result.clone()))
+            }
+            other => Err(Problem::ApplyResult { found: short(other) }),
+        })
+    }
+
+    /// Passes the `result` of the function `name` to `read`. An error of either becomes that of the
+    /// properties, and gives `None`.
+    fn read_result<T>(
+        &mut self,
+        name: &str,
+        result: Result<Data, Error>,
+        read: impl FnOnce(Data) -> Result<T, Problem>,
+    ) -> Option<T> {
+        let PropertyModule { key, text, program, .. } = &*self.module;
+        let located = |problem| Error::new(program.location_of(name), problem);
+        let error = match result.and_then(|data| read(data).map_err(located)) {
+            Ok(value) => return Some(value),
+            Err(error) => error,
+        };
+        self.error.get_or_insert_with(|| Violation {
+            property: name.to_owned().into(),
+            error: Some(InputError::of_program(key, text, error)),
+            ..Violation::new(ViolationReason::PropertyError, Vec::new(), Vec::new())
+        });
+        None
+    }
+
     /// The fields of a node that properties have read. `None` if there is nothing to say about it.
     fn describe(&mut self, node: &NodeStatus) -> Option<NodeFields> {
         let mut fields = self.copies.values(node.id);
         fields.retain(|(name, _)| {
-            let is_hidden = self.module.is_given() && OF_THE_ENGINE.contains(&&**name);
+            let is_hidden =
+                self.module.is_given() && (name == SENT || OF_THE_ENGINE.contains(&&**name));
             !is_hidden && !CONSTANTS.contains(&&**name)
         });
         for name in OF_THE_ENGINE {
@@ -385,10 +541,28 @@ impl PythonProperties {
                 fields.push((name.into(), data));
             }
         }
+        if self.reads_sent() && fields.iter().all(|(own, _)| own != SENT) {
+            fields.push((SENT.into(), node.sent.into()));
+        }
         if fields.is_empty() {
             return None;
         }
         let text = |(name, data): &(String, Data)| shortened(format!("{name}={data}"), TEXT_MAX);
         Some(NodeFields { node: node.id as NodeId, fields: fields.iter().map(text).collect() })
     }
+}
+
+/// [`PropertyMachine::try_out`], or the error with which the properties failed to load.
+fn try_out(
+    machine: &Result<PropertyMachine, Error>,
+    name: &str,
+    arguments: Vec<Argument>,
+    host: &mut dyn Host,
+) -> Result<Data, Error> {
+    machine.as_ref().map_err(Error::clone)?.try_out(name, arguments, host)
+}
+
+/// A wrong result, for an error.
+fn short(data: &Data) -> String {
+    shortened(data.to_string(), TEXT_MAX)
 }

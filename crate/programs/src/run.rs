@@ -1,9 +1,12 @@
 //! A run of a program, and the lines that it prints.
 
+use crate::clients::Client;
 use crate::copies::SharedMachine;
 use crate::details::Details;
+use crate::history::History;
 use crate::log::{Commands, NodeLog};
-use crate::node::{ProgramNode, nodes};
+use crate::member::Member;
+use crate::node::nodes;
 use crate::output::{Output, Printed, ProgramPart};
 use crate::params::{KEY, ProgramConfig, Stop};
 use crate::python::PythonProperties;
@@ -14,7 +17,6 @@ use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::RunError;
 use bivouac_protocol::{Part, ProtocolReport, ProtocolRun, Scenario, TracedRun};
-use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
 use bivouac_sim::engine::{Engine, Faults, Setup};
 use bivouac_sim::trace::{Record, Trace};
@@ -48,6 +50,7 @@ pub(crate) struct Shared {
     /// The log of each node; empty if logs are not judged.
     pub(crate) logs: Vec<NodeLog>,
     pub(crate) commands: Commands,
+    pub(crate) history: History,
     /// The properties in Python, if there are any.
     pub(crate) python: Option<PythonProperties>,
     /// Whether something that properties read has changed since the monitor saw it.
@@ -89,6 +92,7 @@ impl Shared {
             values,
             logs: Vec::new(),
             commands: Commands::default(),
+            history: History::default(),
             python: None,
             has_changed: false,
             details: Details::default(),
@@ -169,14 +173,17 @@ impl ProgramRun {
         let shared = Shared::of_run(scenario);
         let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
         let is_observed = config.stop == Stop::Agreed;
-        let setup = Setup {
+        let mut setup = Setup {
             observer: is_observed.then(|| scenario.observer(scenario.slot_ticks(), config.rounds)),
             rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
             supervisor: Some(Box::new(JudgeHandle(judge.clone()))),
             ..scenario.setup(record)
         };
-        let mut engine = Engine::new(setup, nodes(scenario, &shared));
-        if config.stop == Stop::Decided && !config.goes_on() && config.problem != ProblemKind::Log {
+        setup.faults.exempt_from_partitions(scenario.n);
+        let nodes = nodes(scenario, &shared).into_iter().map(Member::Node);
+        let clients = Client::all(scenario, &shared).into_iter().map(Member::Client);
+        let mut engine = Engine::new(setup, nodes.chain(clients).collect());
+        if config.stop == Stop::Decided && !config.goes_on() && !config.serves_commands() {
             engine.end_when_all_decided(scenario.n);
         }
         Self { engine, shared, judge, is_over: false }
@@ -211,7 +218,8 @@ impl ProtocolRun for ProgramRun {
 
     fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
         let node = self.shared.borrow_mut().last.take()?;
-        self.engine.nodes::<ProgramNode>()[node as usize].machine.as_ref()?.borrow().gauges(out);
+        let machine = self.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
+        machine.borrow().gauges(out);
         Some(node)
     }
 }
@@ -259,7 +267,11 @@ impl TracedRun for ProgramRun {
         ProtocolReport {
             limit: Limit::of(scenario, engine),
             error: output.error.clone(),
-            part: Part::new(ProgramPart { output }),
+            measures: self.judge.borrow().measures.clone(),
+            part: Part::new(ProgramPart {
+                output,
+                history: self.shared.borrow().history.commands.clone(),
+            }),
             ..report
         }
     }

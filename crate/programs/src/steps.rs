@@ -36,8 +36,11 @@ const SUMMARY_BYTES: u64 = 80;
 const CACHED_BYTES: u64 = 1_000;
 const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
 /// The details that the search does not model, as a program writes them.
-const REFUSED: [(Detail, &str); 2] =
-    [(Detail::WholeNode, "vars(me), str(me)"), (Detail::Clock, "me.now")];
+const REFUSED: [(Detail, &str); 3] = [
+    (Detail::WholeNode, "vars(me), str(me)"),
+    (Detail::Clock, "me.now"),
+    (Detail::Sent, "node.sent"),
+];
 
 /// The number of the state of a node. The first ones are the nodes before their start, by id.
 pub type Local = u32;
@@ -836,7 +839,9 @@ impl Steps {
     /// The lines that no handler has run, without those of properties and of `show`.
     pub fn unused_lines(&self) -> Vec<u32> {
         let program = &self.scenario.config::<ProgramConfig>().program;
-        let is_other = |name: &str| python::WORDS.iter().any(|it| name.starts_with(it));
+        let is_other = |name: &str| {
+            name.starts_with(python::MEASURE) || python::WORDS.iter().any(|it| name.starts_with(it))
+        };
         let lines = program.lines_of_functions(|name| name != "show" && !is_other(name));
         lines.into_iter().filter(|&line| self.lines.get(line as usize) == Some(&false)).collect()
     }

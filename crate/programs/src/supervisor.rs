@@ -1,16 +1,18 @@
 //! What goes on around the nodes of a program. After each handler the monitor is shown the new
-//! state, the client makes its next request, and the end of the run is set.
+//! state, the client of a log makes its next request, and the end of the run is set.
 //!
 //! Only a setting ends a run, never a violation. Neither reads the fault model.
 
-use crate::log::Client;
+use crate::log::LogClient;
 use crate::params::{ProgramConfig, Stop};
 use crate::properties::{RunState, properties};
+use crate::python::PythonProperties;
 use crate::run::Shared;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Monitor, PropertyKind, Verdict};
 use bivouac_protocol::properties::FaultStatus;
-use bivouac_protocol::violation::RunEnd;
+use bivouac_protocol::report::Measures;
+use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::engine::{Engine, Supervisor};
 use bivouac_sim::{NodeId, Round, Tick};
@@ -41,7 +43,7 @@ pub(crate) struct Judge {
     state: RunState,
     /// The roles before the start.
     first_roles: Vec<FaultStatus>,
-    client: Option<Client>,
+    client: Option<LogClient>,
     /// The `timeout` that the scenario gives itself, and its `delay`.
     timeout: Option<Tick>,
     delay: Tick,
@@ -52,6 +54,8 @@ pub(crate) struct Judge {
     /// Since when all has happened that must happen eventually, if anything must.
     pub(crate) terminated: Option<Tick>,
     has_begun: bool,
+    /// The measures in Python, once the run is over.
+    pub(crate) measures: Measures,
 }
 
 /// The engine's handle on a [`Judge`].
@@ -84,13 +88,15 @@ impl Judge {
             monitor: Monitor::new(properties(scenario)),
             first_roles: state.decisions.roles.clone(),
             state,
-            client: config.has_client.then(|| Client::new(scenario)),
+            client: config.has_client.then(|| LogClient::new(scenario)),
             timeout: scenario.until.filter(|_| scenario.settings.has("until")),
             delay: scenario.network.delay,
-            may_be_endless: scenario.until.is_none() && (has_timers || config.has_client),
+            may_be_endless: scenario.until.is_none()
+                && (has_timers || config.has_client || config.workload.is_some()),
             first_decision: None,
             terminated: None,
             has_begun: false,
+            measures: Measures::new(),
             config,
         }
     }
@@ -113,9 +119,14 @@ impl Judge {
     /// Reads what a step has changed in this node, or in any. Says whether there is something.
     fn update(&mut self, engine: &Engine, node: Option<NodeId>) -> bool {
         let mut has_changed = std::mem::take(&mut self.state.shared.borrow_mut().has_changed);
+        let n = self.first_roles.len() as NodeId;
+        if node.is_some_and(|node| node >= n) {
+            self.state.judge_answers();
+            return has_changed;
+        }
         let ids = match node.filter(|_| std::mem::replace(&mut self.has_begun, true)) {
             Some(node) => node..node + 1,
-            None => 0..self.first_roles.len() as NodeId,
+            None => 0..n,
         };
         for id in ids {
             has_changed |= self.update_node(engine, id);
@@ -133,8 +144,11 @@ impl Judge {
     }
 
     fn update_node(&mut self, engine: &Engine, node: NodeId) -> bool {
-        let RunState { decisions, crashed, .. } = &mut self.state;
+        let RunState { decisions, crashed, sent, shared, .. } = &mut self.state;
         let id = node as usize;
+        let has_sent = std::mem::replace(&mut sent[id], engine.sent_by(node)) != sent[id];
+        let is_noticed =
+            has_sent && shared.borrow().python.as_ref().is_some_and(PythonProperties::reads_sent);
         let faults = engine.faults();
         let before = (decisions.roles[id], decisions.values[id], crashed[id]);
         crashed[id] = faults.crashed(node);
@@ -150,26 +164,32 @@ impl Judge {
         if decisions.values[id].is_some() && decisions.roles[id] != FaultStatus::Byzantine {
             self.first_decision.get_or_insert(engine.now());
         }
-        before != (decisions.roles[id], decisions.values[id], crashed[id])
+        is_noticed || before != (decisions.roles[id], decisions.values[id], crashed[id])
     }
 
     fn show(&mut self, engine: &Engine, end: Option<RunEnd>) {
         self.state.is_disturbed =
             engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
         self.monitor.observe(engine.now(), &self.state, end);
-        if self.monitor.judgement.error.is_none()
-            && let Some(mut error) = self.state.property_error()
-        {
-            error.tick = engine.now();
-            self.monitor.judgement.error = Some(error);
+        if self.note_property_error(engine) {
             // The properties before the failed one are not known any more, either.
             self.monitor.observe(engine.now(), &self.state, end);
         }
     }
 
+    /// Takes the first error of the properties into the judgement. Says whether it is new.
+    fn note_property_error(&mut self, engine: &Engine) -> bool {
+        if self.monitor.judgement.error.is_some() {
+            return false;
+        }
+        let Some(error) = self.state.property_error() else { return false };
+        self.monitor.judgement.error = Some(Violation { tick: engine.now(), ..error });
+        true
+    }
+
     fn request(&mut self, engine: &mut Engine) {
         if let Some(client) = self.client.as_mut().filter(|_| !engine.faults().awaits_request()) {
-            let is_open = |command: &str| self.state.lacking(&[command]).next().is_some();
+            let is_open = |command: &str| !self.state.is_committed(command);
             if let Some(entry) = client.request(engine.now(), is_open) {
                 engine.schedule(entry);
             }
@@ -189,18 +209,24 @@ impl Judge {
     fn set_end(&mut self, engine: &mut Engine) {
         let is_done = self.monitor.judgement.terminated
             && self.monitor.verdicts(PropertyKind::Eventually).next().is_some()
-            && !engine.faults().awaits_recovery();
+            && !engine.faults().awaits_recovery()
+            && self.state.shared.borrow().history.busy_clients == 0;
+        let has_open_commands = self.state.shared.borrow().history.open().next().is_some();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
         // A function `eventually_` must still hold when all faults are over.
         let done = self.terminated.filter(|_| !self.config.has_eventually());
+        // A delayed request or reply may still arrive.
+        let late = if has_open_commands { engine.faults().stable() } else { 0 };
         let end = match (self.config.deadline, done) {
             (Some(deadline), Some(tick)) => {
                 engine.limit_rounds(GRACE_ROUNDS);
-                tick + grace(deadline)
+                tick.max(late) + grace(deadline)
             }
             (Some(deadline), None) => self.after(deadline, engine),
             (None, Some(_))
-                if self.config.problem == ProblemKind::Log && self.config.stop == Stop::Decided =>
+                if self.config.serves_commands()
+                    && self.config.stop == Stop::Decided
+                    && !has_open_commands =>
             {
                 return engine.halt();
             }
@@ -225,6 +251,8 @@ impl Judge {
             values.for_each(|(decision, held)| *decision = decision.or(held));
         }
         self.show(engine, self.end(engine));
+        self.measures = self.state.measure();
+        self.note_property_error(engine);
     }
 
     /// `None` if a mere limit has stopped the run.

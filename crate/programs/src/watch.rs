@@ -1,10 +1,11 @@
 //! What the calls of a program did. The run is repeated to find out.
 
 use crate::ProgramConfig;
-use crate::node::{DISK, ProgramNode};
+use crate::member::Member;
+use crate::node::DISK;
 use crate::python::CONSTANTS;
 use crate::run::Shared;
-use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine};
+use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine, shortened};
 use bivouac_protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Tick};
@@ -41,6 +42,8 @@ pub struct Variable {
 
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
+/// The most characters of the result in a reply.
+const RESULT_MAX: usize = 60;
 /// How many events a run takes before it is asked for its time again.
 const EVENTS_A_SLICE: u32 = 64;
 
@@ -59,6 +62,8 @@ pub struct HandlerCall {
     pub effects: Effects,
     /// How many events the trace had when all was done that it asked for.
     pub events: Option<u32>,
+    /// The commands to which it has replied, as indices into the history.
+    pub replies: Vec<u32>,
 }
 
 /// Which calls are recorded.
@@ -79,6 +84,8 @@ pub(crate) struct Recorder {
     call: Option<ProgramCall>,
     handlers: Vec<HandlerCall>,
     journal: Journal,
+    /// The replies of the handler that is running: the index of the command, and the result.
+    replies: Vec<(u32, String)>,
 }
 
 impl Recorder {
@@ -118,14 +125,23 @@ impl Recorder {
         })
     }
 
+    /// The running handler replies to the command at `index` of the history.
+    pub(crate) fn note_reply(&mut self, index: usize, result: &Data) {
+        if let Some(Watched::All) = self.watched {
+            self.replies.push((index as u32, shortened(result.to_string(), RESULT_MAX)));
+        }
+    }
+
     /// The handler has run.
     pub(crate) fn end(&mut self, handler: HandlerCall, machine: &mut Machine) {
         let is_ignored = |name: &str, data: &Data| {
             let is_unused_disk = name == DISK && *data == Data::None;
             is_unused_disk || CONSTANTS.contains(&name) || ["now", "round"].contains(&name)
         };
-        let effects = self.journal.add(handler.node, machine, is_ignored);
-        self.handlers.push(HandlerCall { effects, ..handler });
+        let mut effects = self.journal.add(handler.node, machine, is_ignored);
+        let (replies, results): (Vec<u32>, Vec<String>) = self.replies.drain(..).unzip();
+        effects.changes.extend(results.iter().map(|result| format!("reply → {result}")));
+        self.handlers.push(HandlerCall { effects, replies, ..handler });
     }
 
     /// The engine has done what the last handler asked for.
@@ -172,7 +188,7 @@ fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dy
 
 /// What the nodes of a run share.
 fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
-    run.engine().nodes::<ProgramNode>()[0].shared.borrow()
+    run.engine().nodes::<Member>()[0].node().expect("clients come last").shared.borrow()
 }
 
 /// The last call of a node's program up to `tick`, merged with its earlier calls at that tick. If

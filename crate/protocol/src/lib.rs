@@ -54,7 +54,7 @@ pub use scenario::Scenario;
 use crate::conditions::Condition;
 use crate::cost::{Cost, MESSAGES_MAX};
 use crate::encode::NamedColumn;
-use crate::monitor::PropertyInfo;
+use crate::monitor::{Name, PropertyInfo};
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, ParamReader};
@@ -99,9 +99,19 @@ pub trait Protocol: Sync {
     /// another algorithm.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
-    /// To how many nodes its client is linked at most; 0 if it has no client.
+    /// To how many nodes its client is linked at most; 0 if no client is part of the graph.
     fn client_links(&self, _config: &Config) -> u32 {
         0
+    }
+
+    /// How many clients it has. Their ids follow those of the nodes.
+    fn clients(&self, config: &Config) -> u32 {
+        u32::from(self.client_links(config) > 0)
+    }
+
+    /// The names of the measures that a scenario defines, beside those of the algorithm.
+    fn own_measures(&self, _scenario: &Scenario) -> Vec<Name> {
+        Vec::new()
     }
 
     /// Sets what its parameters imply for the rest of a scenario that has just been read, such as a

@@ -198,7 +198,7 @@ fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     settings.params().filter(|param| settings.has(param.key)).filter_map(move |param| {
         let by = match param.key {
             // The links of a client are always random.
-            "graph_seed" if !is_random && scenario.clients() == 0 => "graph",
+            "graph_seed" if !is_random && scenario.client_links == 0 => "graph",
             "jitter" if !has_jitter => "network",
             "values" if scenario.domain.is_some() && settings.int("values").is_some() => "inputs",
             _ => param.overridden_by.filter(|other| settings.has(other))?,

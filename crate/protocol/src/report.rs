@@ -1,7 +1,7 @@
 //! The report on a finished run, as the command prints it and the page reads it.
 
 use crate::limit::Limit;
-use crate::monitor::Verdicts;
+use crate::monitor::{Name, Verdicts};
 use crate::violation::{Violation, ViolationReason};
 use crate::{Part, Scenario, TracedRun};
 use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
@@ -54,7 +54,7 @@ pub struct Report {
     pub nodes: Vec<NodeReport>,
     /// Further measures by name.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
-    pub measures: BTreeMap<&'static str, u64>,
+    pub measures: Measures,
     /// The effect of each entry of the schedule, in their order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<FaultReport>>"))]
@@ -124,7 +124,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         run.report(scenario, &judgement);
     if !scenario.schedule.is_empty() {
         let missed = faults.outcomes().filter(|(_, outcome)| outcome.is_err());
-        measures.insert(MISSED_ENTRIES.name, missed.count() as u64);
+        measures.insert(MISSED_ENTRIES.name.into(), missed.count() as u64);
     }
     // What was measured before a program failed says nothing about the algorithm.
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
@@ -285,7 +285,7 @@ fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>])
 }
 
 /// Measures by name. All are whole numbers: counts, milliseconds, or shares per mille.
-pub type Measures = BTreeMap<&'static str, u64>;
+pub type Measures = BTreeMap<Name, u64>;
 
 /// A measure: a whole number that a report may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

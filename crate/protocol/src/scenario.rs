@@ -28,7 +28,7 @@ use std::sync::Arc;
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// How many nodes there are, without a client. The commander of generals is node 0.
+    /// How many nodes there are, without clients. The commander of generals is node 0.
     pub n: u32,
     /// The ids of the faulty, ascending.
     pub faulty: Vec<NodeId>,
@@ -52,7 +52,7 @@ pub struct Scenario {
     pub until: Option<Tick>,
     /// Who can reach whom.
     pub graph: Graph,
-    /// To how many nodes the client is linked at most; 0 if there is no client. Its id is `n`.
+    /// To how many nodes the client is linked at most; 0 if no client is part of the graph.
     pub client_links: u32,
     /// The seed of a random graph.
     pub graph_seed: u64,
@@ -282,12 +282,12 @@ impl Scenario {
         self.config.get().expect("a protocol is asked only about its own scenarios")
     }
 
-    /// How many clients there are: none or one.
+    /// How many clients there are. Their ids begin at `n`.
     pub fn clients(&self) -> u32 {
-        u32::from(self.client_links > 0)
+        self.protocol.clients(&self.config)
     }
 
-    /// How many nodes there are, with the client.
+    /// How many nodes there are, with clients.
     pub fn nodes(&self) -> u32 {
         self.n + self.clients()
     }
@@ -379,11 +379,13 @@ pub fn scenario(
     let values = domain.as_ref().map_or(letters, ValueTable::count);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
     let client_links = protocol.client_links(&config);
-    let nodes = n + u32::from(client_links > 0);
+    let nodes = n + protocol.clients(&config);
+    // A client outside the graph reaches every node, and never fails.
+    let fallible = if client_links > 0 { nodes } else { n };
     let network = reader.network(n, nodes - n, seed);
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
     let schedule =
-        reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, values });
+        reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, fallible, values });
     let until = reader.settings.time("until");
     let strategy = reader.settings.word("strategy").map_or(Strategy::Honest, Strategy::named);
     let graph = reader.graph(n);

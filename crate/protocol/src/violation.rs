@@ -30,6 +30,10 @@ pub struct Violation {
     pub error: Option<InputError>,
     /// The nodes as a property in Python got them.
     pub states: Vec<NodeFields>,
+    /// The commands of clients that show it, as ascending indices into the history of the run.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<u32>>"))]
+    pub commands: Vec<u32>,
 }
 
 /// What is wrong, with the meaning of the nodes and values of its [`Violation`].
@@ -73,6 +77,11 @@ pub enum ViolationReason {
     Removed,
     /// The nodes have not committed all commands of the client.
     Uncommitted,
+    /// No order of the operations explains the results of `commands`. `one` is a text of them, and
+    /// the nodes have answered them.
+    NotLinearizable,
+    /// The `commands` have no answer. `one` is a text of them, and the nodes are their clients.
+    Unanswered,
     /// A property in Python returns `False`, or fails an `assert`.
     False,
     /// The program has an error in `first`.
@@ -126,7 +135,17 @@ impl Violation {
     pub fn new(reason: ViolationReason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
         let property = Name::default();
         let states = Vec::new();
-        Self { property, tick: 0, reason, nodes, values, end: None, error: None, states }
+        Self {
+            property,
+            tick: 0,
+            reason,
+            nodes,
+            values,
+            end: None,
+            error: None,
+            states,
+            commands: Vec::new(),
+        }
     }
 
     /// Whether its property must hold only eventually.

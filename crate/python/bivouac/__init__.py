@@ -7,7 +7,7 @@ The same settings give the same run here, on the command line and on the page.
 
 from ._command import BivouacError, BivouacWarning, describe
 from ._command import call as _call
-from ._node import Message, Node
+from ._node import ClientCommand, Message, Node
 from ._program import program
 from ._run import CheckResult, ProgramError, Run, Violation, check, run
 from ._sweep import sweep
@@ -16,6 +16,7 @@ __all__ = [
     "BivouacError",
     "BivouacWarning",
     "CheckResult",
+    "ClientCommand",
     "Message",
     "Node",
     "ProgramError",

@@ -1,9 +1,20 @@
-"""The types of `me` and of a message, for completion and type checks in editors.
+"""The types of `me`, a message and a command, for completion and type checks in editors.
 
 A program may import them: `from bivouac import Message, Node`, then `def start(me: Node)`.
 """
 
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
+
+
+class ClientCommand(NamedTuple):
+    """What `request` gets from a client."""
+
+    client: int
+    """The id of the client, from `me.n`."""
+    number: int
+    """Its number among the commands of that client, from 1."""
+    operation: Any
+    """What it asks for, such as `('put', 'x', 'kqz')`."""
 
 
 class Message(Protocol):
@@ -54,6 +65,9 @@ class Node(Protocol):
 
     def broadcast(self, value: Any = None, **fields: Any) -> None:
         """Sends a value, fields or both to all neighbours and to itself."""
+
+    def reply(self, command: ClientCommand, result: Any = None) -> None:
+        """Answers the command of a client."""
 
     def decide(self, value: Any) -> None:
         """Decides. A node cannot change its decision."""

@@ -9,7 +9,7 @@ import pandas
 
 from ._command import PAGE, BivouacError, call
 from ._settings import ScenarioText, options, words
-from ._tables import states, trace, value_of
+from ._tables import history, states, trace, value_of
 
 
 class ProgramError(BivouacError):
@@ -50,7 +50,7 @@ class Run:
     duration_ms: float = field(repr=False)
     digest: str = field(repr=False)
     measures: dict[str, int] = field(repr=False)
-    """`describe()["measures"]` explains them."""
+    """`describe()["measures"]` explains them. Those of a program begin with `measure_`."""
     violations: list[Violation] = field(repr=False)
     """The earliest first."""
     error: str | None = field(repr=False)
@@ -72,6 +72,11 @@ class Run:
     def states(self) -> pandas.DataFrame:
         """A row for each node and each time at which its state changed, with all its fields."""
         return states(self.scenario)
+
+    @cached_property
+    def history(self) -> pandas.DataFrame:
+        """A row for each command of a client. An open one has no `answered_ms`."""
+        return history(self.report.get("history", []))
 
     def _ipython_display_(self):
         # Only notebooks need IPython, which takes long to import.

@@ -81,6 +81,8 @@ def text(key, value):
     if "edges" in types and hasattr(value, "edges"):
         value = _edges(key, value)
     value = _plain(value)
+    if isinstance(value, dict) and key == "constants":
+        return ",".join(f"{name}:{_item(name, number)}" for name, number in value.items())
     if isinstance(value, dict) and "text" in types:
         return quote(repr(value), safe="")
     if not is_list(value):

@@ -128,8 +128,9 @@ def _read_runs(lines):
     for name, value in json.loads(io.BytesIO(lines).readline()).items():
         # A key that varies has numbers in all rows, or texts in all rows.
         key = {"type": "int64" if isinstance(value, int) else "string"}
-        # The keys come before the seed, and the properties after it.
-        column = described.get(name, described["PROPERTY"] if "seed" in types else key)
+        # The keys come before the seed, and properties and a program's measures after it.
+        other = {"type": "int64"} if name.startswith("measure_") else described["PROPERTY"]
+        column = described.get(name, other if "seed" in types else key)
         types[name] = column["type"].replace("dictionary of strings", "string")
         if types[name] == "string":
             categories[name] = column.get("words")

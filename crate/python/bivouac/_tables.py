@@ -1,4 +1,4 @@
-"""The events and the states of a run as tables. Each column has one type, as Parquet needs."""
+"""The events, the states and the history of a run as tables. Each column has one type, as Parquet needs."""
 
 import ast
 import io
@@ -29,6 +29,18 @@ def states(scenario):
         latest[change.node] = rows[change.ms, change.node] = state
     table = pandas.DataFrame(list(rows), columns=["ms", "node"])
     return _with_fields(table.astype(changes.dtypes[table.columns]), rows.values(), "state_")
+
+
+def history(commands):
+    """The commands of a report. Operations and results are the texts of their values."""
+    numbers = dict.fromkeys(["client", "number", "answered_by"], "Int64")
+    times = dict.fromkeys(["requested_ms", "answered_ms"], "float64")
+    table = pandas.DataFrame(commands, columns=[*numbers, *times]).astype(numbers | times)
+    operations = [repr(_data(command["operation"])) for command in commands]
+    results = [repr(_data(command["result"])) for command in commands]
+    table.insert(2, "operation", pandas.Series(operations, dtype="string"))
+    table["result"] = pandas.Series(results, dtype="string").where(table.answered_ms.notna())
+    return table
 
 
 def value_of(name):

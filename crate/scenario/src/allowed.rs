@@ -95,6 +95,15 @@ pub enum Allowed {
         /// The greatest id.
         max: u32,
     },
+    /// Pairs such as `TIMEOUT:200` that name constants of the program.
+    Constants {
+        /// The names of its constants.
+        names: Vec<String>,
+    },
+    /// Pairs such as `TIMEOUT:200`, but the program has no constants.
+    NoConstants,
+    /// Clients only with a function `operation` beside the properties.
+    OperationFunction,
     /// A key, an equals sign and a value.
     Pair,
     /// The version of the grammar as the first pair.

@@ -79,6 +79,7 @@ impl ParamReader<'_> {
             jitter_pm: share("jitter") / 1_000,
             loss: share("loss"),
             miss: self.settings.int("miss").unwrap_or(0) as u32,
+            fifo: self.settings.word("channels") == Some(crate::model::FIFO),
             messengers: match self.settings.word("messengers") {
                 Some("own") => Some(Messengers::Own),
                 Some("each") => Some(Messengers::Each),

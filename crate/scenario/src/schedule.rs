@@ -51,6 +51,8 @@ pub struct Limits<'a> {
     pub n: u32,
     /// How many nodes there are, with clients.
     pub nodes: u32,
+    /// How many nodes can crash or be cut off: `n`, or `nodes` if clients can, too.
+    pub fallible: u32,
     /// How many values there are.
     pub values: u8,
 }
@@ -270,7 +272,8 @@ impl Limits<'_> {
                     _ => None,
                 };
                 self.pair_error(from, to).or_else(of_path).or_else(|| match fault {
-                    MessageFault::Crash(receivers) => id_error(*receivers.last()?, self.nodes),
+                    MessageFault::Crash(receivers) => id_error(from, self.fallible)
+                        .or_else(|| id_error(*receivers.last()?, self.nodes)),
                     MessageFault::Alter(value, _) => self.value_error((*value)?),
                     _ => None,
                 })
@@ -283,11 +286,11 @@ impl Limits<'_> {
             Action::Crash(node)
             | Action::Restart(node)
             | Action::Timeout(node, _)
-            | Action::Request(node, _) => id_error(node, self.nodes),
+            | Action::Request(node, _) => id_error(node, self.fallible),
             Action::Corrupt(node) | Action::Restore(node) => id_error(node, self.n),
             Action::Isolate(ref side) => {
-                let wrong = side.len() as u32 == self.nodes || *side.last()? >= self.nodes;
-                wrong.then_some(Allowed::NotAllIds { max: self.nodes - 1 })
+                let wrong = side.len() as u32 == self.fallible || *side.last()? >= self.fallible;
+                wrong.then_some(Allowed::NotAllIds { max: self.fallible - 1 })
             }
             Action::Cut(one, two) => self.pair_error(one, two),
             Action::Heal => None,

@@ -16,6 +16,8 @@ pub struct Settings {
     algorithm: &'static str,
     given: BTreeMap<&'static str, ParamValue>,
     unknown: Vec<(String, String)>,
+    /// See [`Self::pin`].
+    pinned: Vec<&'static str>,
 }
 
 /// The most unknown keys that are kept.
@@ -64,7 +66,13 @@ impl Settings {
         notices: &mut Vec<Notice>,
     ) -> Option<Self> {
         let algorithm = algorithm(table, pairs, errors)?;
-        let mut settings = Self { table, algorithm, given: BTreeMap::new(), unknown: Vec::new() };
+        let mut settings = Self {
+            table,
+            algorithm,
+            given: BTreeMap::new(),
+            unknown: Vec::new(),
+            pinned: Vec::new(),
+        };
         for (index, &(key, raw)) in pairs.iter().enumerate() {
             match settings.take(index, key, raw) {
                 Ok(None) => {}
@@ -125,7 +133,11 @@ impl Settings {
 
     /// Keeps an unknown key. A key of another algorithm or of version 1 is an error.
     fn take_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
+        let renamed = version_1::successor(key);
         let refusal = match self.table.algorithms_for(key) {
+            Some(_) if matches!(renamed, Some(Allowed::Renamed { to }) if self.knows(to)) => {
+                renamed
+            }
             Some(_) if self.table.role(key) == Some(Role::Graph) => Some(Allowed::AllLinks),
             Some(names) => Some(Allowed::OnlyWith {
                 needs: names.iter().map(|name| format!("alg={name}")).collect(),
@@ -133,7 +145,7 @@ impl Settings {
             None if self.unknown.len() == UNKNOWN_MAX => {
                 Some(Allowed::Entries { max: UNKNOWN_MAX })
             }
-            None => version_1::successor(key),
+            None => renamed,
         };
         if let Some(allowed) = refusal {
             return Err(InputError::escaped(key, raw, allowed));
@@ -167,6 +179,13 @@ impl Settings {
     /// Sets a key in place of what was given.
     pub fn put(&mut self, key: &'static str, setting: ParamValue) {
         self.given.insert(key, setting);
+    }
+
+    /// Makes the canonical text keep a given key even if it has its default.
+    pub fn pin(&mut self, key: &'static str) {
+        if !self.pinned.contains(&key) {
+            self.pinned.push(key);
+        }
     }
 
     /// Removes a key, so that it has its default.
@@ -260,7 +279,8 @@ impl Settings {
         let known = self.params().filter(|param| param.role != Role::Text).filter_map(|param| {
             let value = self.given.get(param.key)?;
             let is_default = self.default(param.key).as_ref() == Some(value);
-            (!is_default).then(|| format!("{}={}", param.key, value.text()))
+            let is_written = !is_default || self.pinned.contains(&param.key);
+            is_written.then(|| format!("{}={}", param.key, value.text()))
         });
         let unknown = self.unknown.iter().map(|(key, raw)| format!("{key}={raw}"));
         ["v=2".into()].into_iter().chain(known).chain(unknown).collect::<Vec<_>>().join("&")

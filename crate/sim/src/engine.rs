@@ -95,6 +95,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     awaited: Option<Vec<NodeId>>,
     /// What crashed nodes catch up on when they restart.
     deferred: BTreeMap<NodeId, Vec<Deferred>>,
+    /// See [`Self::sent_by`].
+    sent_by: Vec<u32>,
     size: u32,
     nodes: T,
 }
@@ -126,6 +128,7 @@ impl Engine {
             decided: 0,
             awaited: None,
             deferred: BTreeMap::new(),
+            sent_by: vec![0; nodes.len()],
             size: nodes.len() as u32,
             nodes: TypedNodes::new(nodes),
         });
@@ -203,6 +206,11 @@ impl Engine {
     /// The tick of the current event.
     pub fn now(&self) -> Tick {
         self.now
+    }
+
+    /// How many messages `node` has sent to others. Injected messages and duplicates do not count.
+    pub fn sent_by(&self, node: NodeId) -> u32 {
+        self.sent_by[node as usize]
     }
 
     /// The trace so far.

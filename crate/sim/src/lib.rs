@@ -53,6 +53,7 @@
 //!     jitter_pm: 0,
 //!     loss: 0,
 //!     miss: 0,
+//!     fifo: false,
 //!     messengers: None,
 //!     regions: None,
 //!     churn: None,

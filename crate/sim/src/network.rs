@@ -18,6 +18,7 @@ use crate::{NodeId, Tick, Value};
 pub use config::{Churn, Latency, Messengers, NetworkConfig, Normal, Regions, Validation};
 
 use inbox::Inboxes;
+use std::collections::BTreeMap;
 
 /// When a message departs and arrives. That is known when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +50,8 @@ pub struct Network {
     regions: Option<Regions>,
     messengers: MessengerPool,
     inboxes: Option<Inboxes>,
+    /// With FIFO links: when the last message from one node to another arrives.
+    last_arrivals: Option<BTreeMap<(NodeId, NodeId), Tick>>,
 }
 
 impl Network {
@@ -66,12 +69,27 @@ impl Network {
             regions: config.regions.clone(),
             messengers: MessengerPool::new(config.messengers, nodes),
             inboxes: config.validation.map(|validation| Inboxes::new(seed, nodes, validation)),
+            last_arrivals: config.fifo.then(BTreeMap::new),
         }
     }
 
     /// Whether messages wait in inboxes.
     pub fn has_inboxes(&self) -> bool {
         self.inboxes.is_some()
+    }
+
+    /// Whether its links are FIFO.
+    pub(crate) fn is_fifo(&self) -> bool {
+        self.last_arrivals.is_some()
+    }
+
+    /// How many ticks a message that would arrive at `arrives` waits for the earlier ones on its
+    /// link. Later messages then wait for this one.
+    pub(crate) fn wait_in_line(&mut self, from: NodeId, to: NodeId, arrives: Tick) -> Tick {
+        let Some(last_arrivals) = &mut self.last_arrivals else { return 0 };
+        let last = last_arrivals.entry((from, to)).or_default();
+        *last = arrives.max(*last + 1);
+        *last - arrives
     }
 
     /// Puts a message into its receiver's inbox. Returns when the receiver has handled it.

@@ -38,9 +38,11 @@ check-model-problem = Problem
     .commit = atomarer Commit
     .election = Leader-Wahl
     .log = repliziertes Log
+    .store = Key-Value-Speicher
     .custom = eigene Eigenschaften
 check-model-channels = Kanäle
     .reliable = zuverlässige Kanäle
+    .fifo = FIFO-Kanäle
     .lossy = Kanäle mit Verlust
 check-model-signatures = Signaturen
     .off = aus
@@ -79,9 +81,12 @@ check-meaning-problem =
         eine größere.
     .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Festgeschriebene Einträge
         unterscheiden sich nie.
+    .store = Jeder Befehl eines Clients wird beantwortet, und die Ergebnisse sind linearisierbar.
     .custom = Deine Funktionen invariant_NAME und eventually_NAME sagen, was gelten muss.
 check-meaning-channels =
     .reliable = Keine Nachricht geht verloren oder wird verdoppelt.
+    .fifo = Keine Nachricht geht verloren oder wird verdoppelt, und die einer Verbindung bleiben in
+        ihrer Reihenfolge.
     .lossy = Bis zur Stabilisierungszeit können Nachrichten verloren gehen oder verdoppelt werden.
 check-meaning-signatures =
     .off = Das Programm kann nicht signieren.

@@ -75,6 +75,12 @@ core-allowed =
     .form = Einträge wie { $form }; jede Zeit hat eine Einheit, Nachrichten und Runden zählen ab
         1, und in Klammern stehen nur Literale von Python
     .disks = ein Dictionary von Nummern zwischen 0 und { $max } auf Literale von Python
+    .constants = Paare aus Name und Zahl mit Kommas dazwischen, etwa TIMEOUT:200. Das Programm hat
+        diese Konstanten: { $names }
+    .no_constants = dieser Schlüssel nur für ein Programm mit einer Zeile wie TIMEOUT = 200 auf der
+        obersten Ebene
+    .operation_function = Clients bei problem=custom nur, wenn neben den Eigenschaften eine Funktion
+        operation(client, number) steht
     .edges = Paare verschiedener Nummern mit Kommas dazwischen, etwa 0-1,1-2
     .times = Zeiten von 1us bis 1000s mit Kommas dazwischen, etwa 2ms,90ms,90ms,2ms
     .square = eine Zeit von jeder Region zu jeder, Zeile für Zeile: 1, 4, 9 oder mehr Zeiten,
@@ -256,6 +262,13 @@ core-allowed =
         Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
     .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }. Schreibe
         me.send(to, value), oder me.broadcast(value), um an alle zu senden
+    .not_a_command = me.reply braucht einen Befehl, den ein Client gesendet hat, bekommt aber
+        { $found }. Clients gibt es mit problem=store, und mit problem=custom und der Einstellung
+        clients
+    .apply_result = „apply“ muss den nächsten Zustand und ein Ergebnis zurückgeben, gibt aber
+        { $found } zurück
+    .measure_result = „{ $name }“ muss eine ganze Zahl ab 0 oder None zurückgeben, gibt aber
+        { $found } zurück. Wähle eine kleine Einheit und nutze round
     .not_signed = die Knoten { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
         erfinden oder ändern
     .value_type = Ein Knoten kann { $found } nicht halten, entscheiden oder signieren. Ein solcher
@@ -405,12 +418,21 @@ core-help =
     .timing = Ob bei einer Prüfung jede Nachricht rechtzeitig ankommt (sync) oder beliebig lange
         brauchen darf, bis das Netz stabil ist (async).
     .channels = Ob bei einer Prüfung Nachrichten verloren gehen und doppelt ankommen dürfen, bis das
-        Netz stabil ist (lossy).
+        Netz stabil ist (lossy). Mit fifo sind sie zuverlässig und bleiben in ihrer Reihenfolge,
+        auch in einem Lauf.
     .signatures = Ob das Programm me.sign und Nachrichten in Nachrichten nutzen darf. Ohne Angabe
         ist das in einem Lauf erlaubt, bei einer Prüfung nicht.
     .problem = Das Problem, das das Programm lösen muss. Es bestimmt die Eigenschaften eines Laufs.
         Ohne Angabe gilt das aus der ersten Zeile des Programms, sonst consensus.
     .requests = Ob ein Client Befehle anfragt und es wiederholt, bis sie festgeschrieben sind.
+    .clients = Wie viele Clients Befehle senden. Ohne Angabe hat ein Speicher 3, und problem=custom
+        keine.
+    .commands = Wie viele Befehle jeder Client nacheinander sendet.
+    .operations = Welche von get, put und append die Clients eines Speichers nutzen.
+    .retry = Ob ein Client einen unbeantworteten Befehl bei einem anderen Knoten wiederholt. Wenn
+        nicht, bleibt der Befehl offen, und der Client macht weiter.
+    .constants = Andere Zahlen für Konstanten des Programms, etwa TIMEOUT:200. Eine Konstante ist
+        eine Zeile NAME = Zahl auf seiner obersten Ebene.
     .deadline = Die Zeit, nach der alles gelten muss, was irgendwann gelten muss. Die vierfache
         Stabilisierungszeit kommt hinzu. Eine Prüfung misst das Programm und wählt sie.
     .steps_max = Die meisten Schritte eines Laufs, in Millionen. Ohne Angabe 50.
@@ -531,6 +553,7 @@ core-check =
             [sync] synchron
            *[async] asynchron
         }, und die Kanäle sind { $channels ->
+            [fifo] zuverlässig und geordnet
             [lossy] verlustbehaftet
            *[reliable] zuverlässig
         }.
@@ -613,6 +636,7 @@ core-property =
     .agreement = Übereinstimmung
     .validity = Gültigkeit
     .termination = Terminierung
+    .linearizability = Linearisierbarkeit
     .log_agreement = Übereinstimmung der Logs
     .convergence = Konvergenz
     .delivery = Zustellung
@@ -691,6 +715,8 @@ core-violation =
         Knoten { $first } { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
+    .not_linearizable = Bei { $ms } ms erklärt keine Reihenfolge der Operationen diese: { $one }.
+    .unanswered = Befehle ohne Antwort: { $one }.
     .uncommitted = Korrekte Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
     .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

@@ -36,6 +36,7 @@ editor-api-me = Was ein Knoten tun kann und was er weiß
     .wake_in = Stellt einen Timer. Nach so vielen Millisekunden läuft wake(me, name).
     .cancel = Bricht alle Timer dieses Namens ab.
     .toss = Wirft eine faire Münze: der erste oder der zweite Wert von me.values.
+    .reply = Beantwortet den Befehl eines Clients.
     .silent = Die Nachbarn, von denen keine Nachricht dieser Runde kam.
     .sign = Der Wert oder die Nachricht mit der Signatur des Knotens, die niemand fälschen kann.
     .id = Die Nummer dieses Knotens, von 0 bis me.n - 1.

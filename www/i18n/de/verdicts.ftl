@@ -50,6 +50,10 @@ property-log-agreement = Festgeschriebene Einträge bleiben, und keine zwei Knot
     Index verschiedene Einträge fest.
 property-requested = Knoten schreiben nur Befehle fest, die ein Client angefragt hat.
 property-log-termination = Alle korrekten Knoten schreiben jeden Befehl des Clients fest.
+property-linearizability = Jede Operation scheint in einem Moment zwischen ihrer Anfrage und ihrer
+    Antwort zu wirken.
+property-answered = Jeder Befehl eines Clients wird beantwortet.
+property-answered-if-reached = Jeder Befehl, der einen korrekten Knoten erreicht, wird beantwortet.
 property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung.
 property-payments-convergence = Am Ende haben alle korrekten Knoten dieselbe Version jeder Zahlung.
 property-same-chain =

@@ -70,6 +70,11 @@ core-allowed =
     .form = entries such as { $form }; each time has a unit, messages and rounds count from 1,
         and parentheses contain only literals of Python
     .disks = a dictionary from ids between 0 and { $max } to literals of Python
+    .constants = pairs of a name and a number separated by commas, such as TIMEOUT:200. The program
+        has these constants: { $names }
+    .no_constants = this key only for a program with a line such as TIMEOUT = 200 at its top level
+    .operation_function = clients with problem=custom only if a function operation(client, number)
+        stands beside the properties
     .edges = pairs of different ids separated by commas, such as 0-1,1-2
     .times = times from 1us to 1000s separated by commas, such as 2ms,90ms,90ms,2ms
     .square = one time from each region to each, row by row: 1, 4, 9 or more times, for at most
@@ -236,6 +241,11 @@ core-allowed =
         Perhaps the nodes never stop sending, or there are too many nodes
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }. Write
         me.send(to, value), or me.broadcast(value) to send to all
+    .not_a_command = me.reply needs a command that a client has sent, but gets { $found }. Clients
+        exist with problem=store, and with problem=custom and the setting clients
+    .apply_result = “apply” must return the next state and a result, but returns { $found }
+    .measure_result = “{ $name }” must return a whole number from 0 or None, but returns { $found }.
+        Choose a small unit, and use round
     .not_signed = the nodes { $signers } have not signed { $value }. Nobody can invent or change a
         signature
     .value_type = a node cannot hold, decide or sign { $found }. Such a value has at most { $most }
@@ -376,12 +386,19 @@ core-help =
     .timing = Whether in a check every message arrives in time (sync), or may take any time until
         the network stabilises (async).
     .channels = Whether in a check messages may be lost and duplicated until the network stabilises
-        (lossy).
+        (lossy). With fifo they are reliable and keep their order, also in a run.
     .signatures = Whether the program may use me.sign and messages inside messages. By default a run
         allows it, and a check does not.
     .problem = The problem that the program must solve. It says which properties a run has. By
         default it is that of the program's first line, or else consensus.
     .requests = Whether a client requests commands, and retries until they are committed.
+    .clients = How many clients send commands. By default a store has 3, and problem=custom none.
+    .commands = How many commands each client sends, one after the other.
+    .operations = Which of get, put and append the clients of a store use.
+    .retry = Whether a client repeats an unanswered command at another node. If not, the command
+        stays open, and the client goes on.
+    .constants = Other numbers for constants of the program, such as TIMEOUT:200. A constant is a
+        line NAME = number at its top level.
     .deadline = The time after which all must hold that must hold eventually. Four times the
         stabilisation time is added. A check measures the program and chooses it.
     .steps_max = The most steps of a run, in millions. By default 50.
@@ -496,6 +513,7 @@ core-check =
             [sync] synchronous
            *[async] asynchronous
         }, and channels are { $channels ->
+            [fifo] reliable and in order
             [lossy] lossy
            *[reliable] reliable
         }.
@@ -573,6 +591,7 @@ core-property =
     .agreement = agreement
     .validity = validity
     .termination = termination
+    .linearizability = linearizability
     .log_agreement = log agreement
     .convergence = convergence
     .delivery = delivery
@@ -649,6 +668,8 @@ core-violation =
     .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
         { $first } committed { $one }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
+    .not_linearizable = At { $ms } ms, no order of the operations explains these: { $one }.
+    .unanswered = Commands without an answer: { $one }.
     .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
     .false = At { $ms } ms, “{ $name }” does not hold. { $error }
     .error = At { $ms } ms, the program fails in node { $first }. { $error }

@@ -34,6 +34,7 @@ editor-api-me = What a node can do, and what it knows
     .wake_in = Sets a timer. After so many milliseconds wake(me, name) runs.
     .cancel = Cancels all timers of this name.
     .toss = Tosses a fair coin: the first or the second of me.values.
+    .reply = Answers the command of a client.
     .silent = The neighbours from which no message of this round has come.
     .sign = The value or message with the node’s signature, which nobody can forge.
     .id = The number of this node, from 0 to me.n - 1.

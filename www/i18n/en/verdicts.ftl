@@ -49,6 +49,10 @@ property-log-agreement = Committed entries stay, and no two nodes commit differe
     same index.
 property-requested = Nodes commit only commands that a client has requested.
 property-log-termination = All correct nodes commit every command of the client.
+property-linearizability = Each operation seems to take effect at one moment between its request
+    and its answer.
+property-answered = Every command of a client is answered.
+property-answered-if-reached = Every command that reaches a correct node gets a reply.
 property-delivery = In the end every correct node has every payment.
 property-payments-convergence = In the end all correct nodes have the same version of every payment.
 property-same-chain = In the end the chains of the correct nodes agree up to their confirmed blocks.

@@ -24,6 +24,7 @@ export const API = {
     wake_in: '(ms, name=None)',
     cancel: '(name=None)',
     toss: '()',
+    reply: '(command, result)',
     silent: '(round)',
     sign: '(value)',
     id: '',

@@ -70,8 +70,8 @@ pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engi
             let lost = merchant.merchant().shipped().iter();
             let lost =
                 lost.filter(|&(&id, &version)| merchant.chain().version(id, 1) != Some(version));
-            measures.insert("shipped", merchant.merchant().shipped().len() as u64);
-            measures.insert("shipped_lost", lost.count() as u64);
+            measures.insert("shipped".into(), merchant.merchant().shipped().len() as u64);
+            measures.insert("shipped_lost".into(), lost.count() as u64);
         }
     }
     measures
@@ -88,8 +88,8 @@ fn per_mille(part: usize, whole: usize) -> u64 {
 /// Messages and bytes that honest nodes handled.
 fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
     let handled = || scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
-    measures.insert("received", handled().map(|(messages, _)| u64::from(messages)).sum());
-    measures.insert("bytes", handled().map(|(_, bytes)| bytes).sum());
+    measures.insert("received".into(), handled().map(|(messages, _)| u64::from(messages)).sum());
+    measures.insert("bytes".into(), handled().map(|(_, bytes)| bytes).sum());
 }
 
 /// The shares of honest nodes that hold the version that the client recorded, another one, or none.
@@ -103,9 +103,9 @@ fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVe
             any += 1;
         }
     }
-    measures.insert("true_pm", per_mille(same, cells));
-    measures.insert("false_pm", per_mille(any - same, cells));
-    measures.insert("none_pm", per_mille(cells - any, cells));
+    measures.insert("true_pm".into(), per_mille(same, cells));
+    measures.insert("false_pm".into(), per_mille(any - same, cells));
+    measures.insert("none_pm".into(), per_mille(cells - any, cells));
 }
 
 /// How many nodes payments reached, and how fast.
@@ -123,7 +123,7 @@ fn spreading(
     let delays = reached_all
         .flat_map(|payment| holders(payment.a.id).map(|stored| stored.tick - payment.tick));
     if let Some(last) = delays.max() {
-        measures.insert("last_heard_ms", whole_milliseconds(last));
+        measures.insert("last_heard_ms".into(), whole_milliseconds(last));
     }
     let mut same = 0;
     let mut any = 0;
@@ -137,16 +137,16 @@ fn spreading(
         full += usize::from(versions.len() == nodes.len());
         unanimous += usize::from(versions.windows(2).all(|two| two[0] == two[1]));
     }
-    measures.insert("coverage_pm", per_mille(any, nodes.len() * old.len()));
-    measures.insert("full_pm", per_mille(full, old.len()));
-    measures.insert("unanimous_pm", per_mille(unanimous, old.len()));
-    measures.insert("holders_true_pm", per_mille(same, any));
+    measures.insert("coverage_pm".into(), per_mille(any, nodes.len() * old.len()));
+    measures.insert("full_pm".into(), per_mille(full, old.len()));
+    measures.insert("unanimous_pm".into(), per_mille(unanimous, old.len()));
+    measures.insert("holders_true_pm".into(), per_mille(same, any));
     let stored = nodes
         .iter()
         .flat_map(|node| payments.iter().filter_map(move |payment| node.store().get(payment.a.id)));
     let versions: Vec<_> = stored.map(|stored| stored.payment.version).collect();
     let tampered = versions.iter().filter(|&&version| version == TAMPERED).count();
-    measures.insert("tampered_pm", per_mille(tampered, versions.len()));
+    measures.insert("tampered_pm".into(), per_mille(tampered, versions.len()));
     times(
         measures,
         payments
@@ -166,18 +166,21 @@ fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a St
     delays.sort_unstable();
     if !delays.is_empty() {
         let count = delays.len();
-        measures.insert("seen_pm", libm::round(1_000.0 * seen as f64 / count as f64) as u64);
+        measures.insert("seen_pm".into(), libm::round(1_000.0 * seen as f64 / count as f64) as u64);
         let mean = delays.iter().sum::<Tick>() / count as Tick;
-        measures.insert("delay_ms", whole_milliseconds(mean));
-        measures.insert("delay_p95_ms", whole_milliseconds(delays[(count * 95).div_ceil(100) - 1]));
+        measures.insert("delay_ms".into(), whole_milliseconds(mean));
+        measures.insert(
+            "delay_p95_ms".into(),
+            whole_milliseconds(delays[(count * 95).div_ceil(100) - 1]),
+        );
     }
 }
 
 /// How many payments there were, and how much clients spent that they did not have.
 fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
     let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
-    measures.insert("payments", payments.len() as u64);
-    measures.insert("overdraft", u64::from((-lowest).max(0).unsigned_abs()));
+    measures.insert("payments".into(), payments.len() as u64);
+    measures.insert("overdraft".into(), u64::from((-lowest).max(0).unsigned_abs()));
 }
 
 /// Counts blocks and forks. The longest chain of an honest node is the main chain.
@@ -195,15 +198,15 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[PaymentNode], e
     }
     let forked = at.iter().filter(|&&count| count > 1).count();
     let made: usize = at.iter().sum();
-    measures.insert("blocks", blocks.len() as u64);
-    measures.insert("height", u64::from(best.height()));
-    measures.insert("forks", forked as u64);
-    measures.insert("stale", (made - settled as usize) as u64);
+    measures.insert("blocks".into(), blocks.len() as u64);
+    measures.insert("height".into(), u64::from(best.height()));
+    measures.insert("forks".into(), forked as u64);
+    measures.insert("stale".into(), (made - settled as usize) as u64);
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
-    measures.insert("heads", heads.len() as u64);
+    measures.insert("heads".into(), heads.len() as u64);
     // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
     let winner = leading_secret_chain(engine).unwrap_or(best);
     let main = winner.back(winner.head()).filter(|block| block.height <= best.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
-    measures.insert("faulty_blocks", faulty.count() as u64);
+    measures.insert("faulty_blocks".into(), faulty.count() as u64);
 }

@@ -144,6 +144,6 @@ fn add_counts(measures: &mut Measures, scenario: &Scenario, payments: &[FinalVer
         versions.next().flatten().is_some_and(|first| versions.all(|it| it == Some(first)))
     };
     let contested = payments.iter().filter(|it| decide::inputs(scenario, &it.held).is_some());
-    measures.insert("contested", contested.count() as u64);
-    measures.insert("settled", payments.iter().filter(is_settled).count() as u64);
+    measures.insert("contested".into(), contested.count() as u64);
+    measures.insert("settled".into(), payments.iter().filter(is_settled).count() as u64);
 }

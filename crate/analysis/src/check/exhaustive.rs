@@ -247,6 +247,8 @@ impl Exhaustive {
             (model.faults == FaultKind::Restart, "faults=restart"),
             (base.settings.word("signatures") == Some("on"), "signatures=on"),
             (self.checker.problem() == Some(ProblemKind::Log), "problem=log"),
+            (base.clients() > 0, "clients"),
+            (base.network.fifo, "channels=fifo"),
             (base.network.regions.is_some(), "regions"),
             (base.network.messengers == Some(Messengers::Own), "messengers=own"),
         ];

@@ -6,7 +6,7 @@ use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
 use bivouac_protocol::{ProtocolRun, Scenario};
-use bivouac_scenario::model::{Model, with_first_line};
+use bivouac_scenario::model::{Model, first_line, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
 use bivouac_sim::network::topology::Graph;
@@ -89,8 +89,14 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
         return refuse(settings, "timing", Allowed::Synchronous);
     }
     settings.forget("until");
-    settings.forget("requests");
-    if settings.word("problem") == Some("log") {
+    // The setting of a run says what its reader watches. That of a first line or of an assignment
+    // is part of the model.
+    let is_stated = settings.has("properties")
+        || first_line(&program.text).any(|word| word.starts_with("requests="));
+    if !is_stated {
+        settings.forget("requests");
+    }
+    if settings.word("problem") == Some("log") && !settings.has("requests") {
         settings.put("requests", ParamValue::Word("on"));
     }
     if program.signatures.is_none() {

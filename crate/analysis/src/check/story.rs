@@ -108,11 +108,12 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let order = om::config(scenario).map(|om| om.order);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
+    let has_clients = scenario.has_program() && scenario.clients() > 0;
     let step = |code, value| StoryStep { code, value, ..StoryStep::default() };
     let mut steps = Vec::new();
     if let Some(input) = order.or_else(|| has_sender.then(|| case.inputs[0])) {
         steps.push(step("input", name(run, input)));
-    } else if !case.inputs.is_empty() && problem != Some("log") {
+    } else if !case.inputs.is_empty() && problem != Some("log") && !has_clients {
         steps.push(step("inputs", joined(case.inputs.iter().map(|&it| name(run, it)))));
     }
     if let [node, others @ ..] = &case.byzantine[..] {

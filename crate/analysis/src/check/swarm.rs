@@ -27,6 +27,11 @@ pub(super) const UNIT_MAX: Tick = TICKS_MAX / 200;
 /// The most timers that fire early until a fork. Each causes handlers, which would fire further ones.
 const EARLY_MAX: u64 = 8;
 
+/// In so many per cent of the runs with clients, delays are rare.
+const RARE_DELAYS_PERCENT: u64 = 60;
+/// The strengths `single`, `class` and `isolation` of such a run. One entry is drawn.
+const RARE_DELAYS: [(u64, u64, u64); 4] = [(0, 15, 0), (5, 15, 0), (0, 0, 4), (0, 10, 2)];
+
 /// Random choices. Probabilities are in per cent.
 #[derive(Clone, Debug)]
 pub(super) struct Random(Draws);
@@ -152,6 +157,8 @@ struct Strengths {
     restart: u64,
     /// That after a handler the next timer of some node fires early.
     early: u64,
+    /// Whether requests and replies are neither held up nor lost.
+    spares_clients: bool,
 }
 
 impl Strengths {
@@ -171,7 +178,15 @@ impl Strengths {
             },
             restart: strength(model.faults == FaultKind::Restart, &[0, 0, 5, 30]),
             early: strength(model.asynchronous, &[0, 10, 35, 35]),
+            spares_clients: false,
         }
+    }
+
+    /// Makes delays and losses rare, and spares the messages of clients. A stale read needs one slow
+    /// phase or one isolated node while other commands complete. With frequent delays, few do.
+    fn thin_out(&mut self, random: &mut Random) {
+        (self.single, self.class, self.isolation) = random.one_of(&RARE_DELAYS);
+        self.spares_clients = true;
     }
 }
 
@@ -182,6 +197,8 @@ struct Swarm {
     random: Random,
     seed: u64,
     n: u32,
+    /// How many clients a program has. They never fail, and no partition cuts them off.
+    clients: u32,
     asynchronous: bool,
     strengths: Strengths,
     /// When it takes over, and those that follow it, the next one last.
@@ -231,6 +248,10 @@ impl Swarm {
         let (model, n) = (checker.model(), checker.base.n);
         let unreliable = model.asynchronous || model.lossy;
         let mut strengths = Strengths::new(model, &mut random);
+        let clients = if checker.is_program() { checker.base.clients() } else { 0 };
+        if clients > 0 && n > 1 && unreliable && random.chance(RARE_DELAYS_PERCENT) {
+            strengths.thin_out(&mut random);
+        }
         // Only the timers of programs can be fired.
         strengths.early *= u64::from(checker.is_program());
         let unit = if random.chance(10) { checker.scale.slowest } else { checker.scale.usual };
@@ -250,6 +271,7 @@ impl Swarm {
         Self {
             seed,
             n,
+            clients,
             asynchronous: model.asynchronous,
             strengths,
             start,
@@ -298,13 +320,21 @@ impl Swarm {
     fn delay(&mut self, message: &Outgoing) -> Tick {
         let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
         let class = class_of(message);
-        if self.classes.insert(class) && self.random.chance(self.strengths.isolation) {
+        let is_client = |node| (self.n..self.n + self.clients).contains(&node);
+        let is_between_nodes = !is_client(from) && !is_client(to);
+        if !is_between_nodes && self.strengths.spares_clients {
+            return 0;
+        }
+        if !is_client(from)
+            && self.classes.insert(class)
+            && self.random.chance(self.strengths.isolation)
+        {
             self.isolated = (vec![from], now + self.random.below(self.longest));
         }
         let (side, until) = &self.isolated;
         let receiver = if self.by_receiver { to } else { from };
         let mut fate = Random::new(self.seed, &[class, receiver.into()]);
-        if now < *until && side.contains(&from) != side.contains(&to) {
+        if is_between_nodes && now < *until && side.contains(&from) != side.contains(&to) {
             until - now
         } else if fate.chance(self.strengths.class) {
             fate.below(self.longest)
@@ -337,7 +367,8 @@ impl Swarm {
         if self.may_crash(now, id.from) && self.random.chance(self.strengths.crash) {
             self.up_from.remove(&id.from);
             let share = self.random.one_of(&[0, 50]);
-            let reached = (0..self.n).filter(|&node| node != id.from && self.random.chance(share));
+            let all = 0..self.n + self.clients;
+            let reached = all.filter(|&node| node != id.from && self.random.chance(share));
             return vec![on(MessageFault::Crash(reached.collect()))];
         }
         let mut entries = self.liars.on_send(message);

@@ -33,7 +33,9 @@ pub(super) fn of_run(
 /// The error that lists all that can be asked about this run.
 fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
     let properties = result.verdict.0.iter().map(|(name, _)| &**name);
-    let names = properties.chain(SUBJECTS.iter().copied()).chain(result.measures.keys().copied());
+    let names = properties
+        .chain(SUBJECTS.iter().copied())
+        .chain(result.measures.keys().map(|name| &**name));
     vec![InputError::value(
         "question",
         got,

@@ -17,6 +17,8 @@ pub struct Columns<'a> {
     /// Rounds and messages.
     lengths: Vec<&'a str>,
     measures: BTreeSet<&'a str>,
+    /// The measures that the scenarios define, also if no row has them.
+    own_measures: Vec<&'a str>,
     /// The measures that are values, each with every letter that it is in some run.
     letters: BTreeSet<(&'a str, &'a str)>,
 }
@@ -37,6 +39,7 @@ impl<'a> Columns<'a> {
     pub fn has(grid: &Grid, name: &str) -> bool {
         LENGTHS.contains(&name)
             || measures(grid.registry).any(|measure| measure.name == name)
+            || grid.own_measures().any(|measure| measure == name)
             || grid.properties().flat_map(Share::names).any(|share| share == name)
     }
 
@@ -52,6 +55,7 @@ impl<'a> Columns<'a> {
             keys: keys.unwrap_or_default(),
             shares: grid.properties().flat_map(Share::names).collect(),
             lengths: LENGTHS.to_vec(),
+            own_measures: grid.own_measures().collect(),
             measures: rows.iter().flat_map(|row| row.measures.keys().map(String::as_str)).collect(),
         }
     }
@@ -61,12 +65,14 @@ impl<'a> Columns<'a> {
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
         let quantities = measures(self.registry).filter(|measure| !measure.is_value());
+        let declared = quantities.map(|measure| -> &'a str { measure.name });
         Self {
             registry: self.registry,
             keys: self.keys,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: LENGTHS.into_iter().filter(chosen).collect(),
-            measures: quantities.map(|measure| measure.name).filter(chosen).collect(),
+            measures: declared.chain(self.own_measures.iter().copied()).filter(chosen).collect(),
+            own_measures: self.own_measures,
             letters: self.letters.into_iter().filter(|(name, _)| chosen(name)).collect(),
         }
     }

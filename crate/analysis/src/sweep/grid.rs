@@ -1,6 +1,7 @@
 //! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
 
-use crate::plain_text;
+use crate::{plain_text, with_constants};
+use bivouac_interpreter::is_constant_name;
 use bivouac_protocol::Registry;
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::{Algorithm, Scenario, Speed};
@@ -50,6 +51,7 @@ struct Known {
     /// The scenario's seed, from which those of the runs derive.
     seed: u64,
     properties: Vec<Name>,
+    own_measures: Vec<Name>,
 }
 
 /// A piece of work: some seeds of one cell.
@@ -111,7 +113,7 @@ impl Grid {
             };
             cells = cells.iter().flat_map(extend).collect();
         }
-        self.cells = cells.into_iter().map(|values| Cell::new(&self.scenario, values)).collect();
+        self.cells = cells.into_iter().map(|values| self.cell(values)).collect();
         Ok(self)
     }
 
@@ -146,8 +148,18 @@ impl Grid {
 
     /// The names of the properties of its cells, each once, in the order of their lists.
     pub fn properties(&self) -> impl Iterator<Item = &str> {
+        self.names(|known| &known.properties)
+    }
+
+    /// The names of the measures that its cells define, each once.
+    pub fn own_measures(&self) -> impl Iterator<Item = &str> {
+        self.names(|known| &known.own_measures)
+    }
+
+    /// The names in one `list` of each cell, without repetitions.
+    fn names(&self, list: fn(&Known) -> &Vec<Name>) -> impl Iterator<Item = &str> {
         let mut seen = BTreeSet::new();
-        let all = self.cells.iter().flat_map(|cell| &self.known(cell).properties);
+        let all = self.cells.iter().flat_map(move |cell| list(self.known(cell)));
         all.map(|name| &**name).filter(move |name| seen.insert(*name))
     }
 
@@ -204,11 +216,7 @@ impl Grid {
     /// The scenario of a cell with its own seed, if it is valid. One that is not has properties
     /// too, because it may be valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        let reading = Scenario::read(
-            self.registry,
-            &pairs(&self.scenario, &cell.values).join("&"),
-            Source::File,
-        );
+        let reading = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
         let is_valid = reading.errors.is_empty();
         cell.known.get_or_init(|| {
             let scenario = reading.scenario.as_ref();
@@ -216,19 +224,25 @@ impl Grid {
             Known {
                 seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
                 properties: properties.into_iter().map(|it| it.name).collect(),
+                own_measures: scenario.map(|it| it.protocol.own_measures(it)).unwrap_or_default(),
             }
         });
         reading.scenario.filter(|_| is_valid)
     }
+
+    fn cell(&self, values: Vec<(String, String)>) -> Cell {
+        let text = self.text_with(&values);
+        let pairs: Vec<&str> = text.split('&').filter(|pair| !pair.starts_with("seed=")).collect();
+        Cell { values, text: pairs.join("&"), known: OnceLock::new() }
+    }
+
+    /// The scenario with `values` in place of its own.
+    fn text_with(&self, values: &[(String, String)]) -> String {
+        with_constants(self.registry, pairs(&self.scenario, values).join("&"))
+    }
 }
 
 impl Cell {
-    fn new(scenario: &str, values: Vec<(String, String)>) -> Self {
-        let mut pairs = pairs(scenario, &values);
-        pairs.retain(|pair| !pair.starts_with("seed="));
-        Self { values, text: pairs.join("&"), known: OnceLock::new() }
-    }
-
     /// The scenario of the cell, without the seeds of its runs.
     pub fn text(&self) -> &str {
         &self.text
@@ -253,7 +267,9 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
     let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
     // Checked first, so that no long range is written out for an impossible key.
     let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
-    if !keys.iter().all(|key| !key.is_empty() && letters(key)) || values.contains('&') {
+    if !keys.iter().all(|key| is_constant_name(key) || (!key.is_empty() && letters(key)))
+        || values.contains('&')
+    {
         return Err(wrong());
     }
     let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {

@@ -123,9 +123,16 @@ pub(crate) fn fact(registry: &'static Registry, result: &RunResult, name: &str) 
         "rounds" => Some(result.rounds.to_string()),
         "messages" => Some(result.sent.to_string()),
         _ => {
-            let measure = registry.measures.iter().find(|it| it.name == name)?;
-            let text = |&number| measure.letter(number).map_or(number.to_string(), String::from);
-            result.measures.get(name).map(text)
+            let declared = registry.measures.iter().find(|it| it.name == name);
+            let text = |&number: &u64| match declared.and_then(|it| it.letter(number)) {
+                Some(letter) => letter.into(),
+                None => number.to_string(),
+            };
+            let value = result.measures.get(name).map(text);
+            if declared.is_none() {
+                return value;
+            }
+            value
         }
     };
     if result.error.is_some() { Some(ERROR.into()) } else { text }

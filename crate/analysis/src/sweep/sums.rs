@@ -94,9 +94,9 @@ impl Sums {
 }
 
 /// The numbers of a run that distributions count: its rounds, its messages and its measures.
-fn numbers(result: &RunResult) -> impl Iterator<Item = (&'static str, u64)> {
+fn numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
     let rounds = result.terminated.then_some(("rounds", result.rounds.into()));
-    let measures = result.measures.iter().map(|(&name, &value)| (name, value));
+    let measures = result.measures.iter().map(|(name, &value)| (&**name, value));
     let all = rounds.into_iter().chain([("messages", result.sent)]).chain(measures);
     all.filter(move |_| result.error.is_none())
 }

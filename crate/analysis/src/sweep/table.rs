@@ -173,6 +173,7 @@ fn by_letter(
 
 /// The table of a grid, from the sums of its cells.
 pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
+    let is_value = |name: &str| measures(grid.registry).any(|it| it.name == name && it.is_value());
     grid.cells()
         .iter()
         .zip(sums)
@@ -186,9 +187,9 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             verdicts: Share::all(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
-            measures: histograms(grid, sum)
-                .filter(|(measure, _)| !measure.is_value())
-                .map(|(measure, histogram)| (measure.name.into(), Summary::of(histogram)))
+            measures: (sum.measures.iter())
+                .filter(|(name, _)| !is_value(name))
+                .map(|(name, histogram)| (name.clone(), Summary::of(histogram)))
                 .collect(),
             values: histograms(grid, sum)
                 .filter_map(|(measure, histogram)| by_letter(measure, histogram))

@@ -1,5 +1,5 @@
 //! Copies values out of the heap as [`Data`], and back. A class is named, not copied: it must be a
-//! global variable of the program or of a module that it imports, or a collection.
+//! global variable of the program or of a module that it imports, a collection, or a command.
 
 use super::Evaluator;
 use super::attributes::{ATTRIBUTES_MAX, OWNER};
@@ -152,6 +152,7 @@ impl Evaluator<'_> {
         let library = [Module::BUILTINS, Module::COLLECTIONS]
             .into_iter()
             .chain(imported)
+            .chain([Module::BIVOUAC])
             .filter(|_| !library::is_private(name))
             .filter_map(|module| Some(module.value(module.slot(name)?)));
         let mut candidates = globals

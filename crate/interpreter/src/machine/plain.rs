@@ -6,7 +6,7 @@ use crate::Data;
 impl Machine {
     /// A copy of a value of this machine, as a program without its classes can read it.
     pub fn without_classes(&mut self, data: &Data) -> Data {
-        plain(data, false, self)
+        plain(data, false, &mut |name| self.value_of_member(name))
     }
 
     /// The string or number that a member of an enumeration equals, such as `Role.LEADER` of a
@@ -21,15 +21,27 @@ impl Machine {
     }
 }
 
+impl Data {
+    /// As [`Machine::without_classes`], but each member of an enumeration becomes its name.
+    #[must_use]
+    pub fn without_classes(&self) -> Self {
+        plain(self, false, &mut |_| None)
+    }
+}
+
+/// Gives the value that a member of an enumeration equals, by the member's name.
+type MemberValues<'a> = &'a mut dyn FnMut(&str) -> Option<Data>;
+
 /// A value of a node without the program's classes. A key of a dictionary or an element of a set
 /// must stay hashable, so there every collection becomes a tuple.
-fn plain(data: &Data, is_key: bool, node: &mut Machine) -> Data {
-    let mut all = |items: &[Data], is_key| items.iter().map(|it| plain(it, is_key, node)).collect();
-    let record = |kind, fields: &[(String, Data)], node: &mut Machine| {
+fn plain(data: &Data, is_key: bool, members: MemberValues) -> Data {
+    let mut all =
+        |items: &[Data], is_key| items.iter().map(|it| plain(it, is_key, members)).collect();
+    let record = |kind, fields: &[(String, Data)], members: MemberValues| {
         if is_key {
-            Data::Tuple(fields.iter().map(|(_, data)| plain(data, true, node)).collect())
+            Data::Tuple(fields.iter().map(|(_, data)| plain(data, true, members)).collect())
         } else {
-            let field = |(name, data): &(String, Data)| (name.clone(), plain(data, false, node));
+            let field = |(name, data): &(String, Data)| (name.clone(), plain(data, false, members));
             Data::Record(kind, fields.iter().map(field).collect())
         }
     };
@@ -39,17 +51,17 @@ fn plain(data: &Data, is_key: bool, node: &mut Machine) -> Data {
         Data::List(items) | Data::Set(items) | Data::Tuple(items) => {
             Data::Tuple(all(items, is_key))
         }
-        Data::Name(name) => match node.value_of_member(name) {
+        Data::Name(name) => match members(name) {
             Some(value @ (Data::Text(_) | Data::Int(_) | Data::Float(_))) => value,
             _ => Data::Text(name.clone()),
         },
         Data::Instance(_, state) => match state.values.first() {
-            Some(value) => plain(value, is_key, node),
-            None => record("object", &state.named, node),
+            Some(value) => plain(value, is_key, members),
+            None => record("object", &state.named, members),
         },
-        Data::Record(kind, fields) => record(kind, fields, node),
+        Data::Record(kind, fields) => record(kind, fields, members),
         Data::Dict(pairs) => {
-            let pair = |(key, value): &_| (plain(key, true, node), plain(value, false, node));
+            let pair = |(key, value): &_| (plain(key, true, members), plain(value, false, members));
             Data::Dict(pairs.iter().map(pair).collect())
         }
         _ => data.clone(),

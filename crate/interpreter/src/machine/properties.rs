@@ -86,14 +86,19 @@ impl PropertyMachine {
         has_grown
     }
 
-    /// Calls the function `name` with a list of the nodes with these ids. `host` has their fields.
-    /// What the function changes in these copies is lost after the call.
+    /// Calls the function `name`. `host` has the fields of the nodes in [`Argument::Nodes`]. What
+    /// the function changes in these copies is lost after the call.
     ///
     /// # Errors
     /// What is wrong, and where.
-    pub fn call(&mut self, name: &str, ids: &[usize], host: &mut dyn Host) -> Result<Data, Error> {
+    pub fn call(
+        &mut self,
+        name: &str,
+        arguments: Vec<Argument>,
+        host: &mut dyn Host,
+    ) -> Result<Data, Error> {
         let seed = self.machine.seed;
-        let result = self.machine.call(name, vec![Argument::Nodes(ids)], host);
+        let result = self.machine.call(name, arguments, host);
         if self.machine.heap.is_intact() && self.machine.seed == seed {
             return result;
         }
@@ -109,9 +114,14 @@ impl PropertyMachine {
     ///
     /// # Errors
     /// What is wrong, and where.
-    pub fn try_out(&self, name: &str, ids: &[usize], host: &mut dyn Host) -> Result<Data, Error> {
+    pub fn try_out(
+        &self,
+        name: &str,
+        arguments: Vec<Argument>,
+        host: &mut dyn Host,
+    ) -> Result<Data, Error> {
         let mut copy = self.machine.duplicate();
-        let result = copy.call(name, vec![Argument::Nodes(ids)], host);
+        let result = copy.call(name, arguments, host);
         copy.release();
         result
     }

@@ -206,6 +206,7 @@ impl Engine {
             self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
         }
         let Some((value, mut route)) = way else { return false };
+        self.sent_by[from as usize] += 1;
         if value != view.value {
             self.nodes.alter(slot, value);
             if view.meta.value_in_fields {
@@ -267,11 +268,22 @@ impl Engine {
     /// Puts the first step of a message into the queue.
     #[inline]
     pub(super) fn launch(&mut self, delivery: Delivery, route: Route) {
+        if self.network.is_fifo() && !delivery.lost {
+            self.keep_order(delivery.number(&self.trace));
+        }
         if self.network.has_inboxes() {
             self.schedule_arrival(delivery.number(&self.trace), delivery);
         } else {
             self.queue.push(route.departs, Queued::Message(delivery));
         }
+    }
+
+    /// Delays the message `number` until the earlier ones on its link have arrived.
+    #[cold]
+    fn keep_order(&mut self, number: u32) {
+        let from = self.trace.messages().from[number as usize];
+        let ticks = self.network.wait_in_line(from, self.receiver(number), self.arrives(number));
+        self.trace.delay(number, ticks);
     }
 
     /// The value that `from` really sends (`None` for silence), and the index of the lie in the

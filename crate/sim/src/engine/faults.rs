@@ -41,6 +41,8 @@ pub struct Faults {
     cut_links: Vec<(NodeId, NodeId)>,
     /// One side of each partition.
     partitions: Vec<Vec<NodeId>>,
+    /// See [`Self::exempt_from_partitions`].
+    first_exempt: Option<NodeId>,
     /// See [`Self::stable`].
     stable: Tick,
     /// The latest tick that an entry names.
@@ -96,6 +98,11 @@ impl Faults {
             }
         }
         new
+    }
+
+    /// Lets the nodes with ids from `first` on reach both sides of every partition.
+    pub fn exempt_from_partitions(&mut self, first: NodeId) {
+        self.first_exempt = Some(first);
     }
 
     /// Adds entries during the run. Requests stay last within their tick. So a replay that has the
@@ -260,6 +267,7 @@ impl Faults {
     pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
         let separates = |side: &Vec<NodeId>| {
             side.binary_search(&one).is_ok() != side.binary_search(&two).is_ok()
+                && self.first_exempt.is_none_or(|first| one.max(two) < first)
         };
         self.cut_links.contains(&(one.min(two), one.max(two)))
             || self.partitions.iter().any(separates)

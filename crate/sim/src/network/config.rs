@@ -14,6 +14,8 @@ pub struct NetworkConfig {
     pub loss: u64,
     /// How many messages of a phase never reach a receiver.
     pub miss: u32,
+    /// Whether messages on one link arrive in the order in which they were sent.
+    pub fifo: bool,
     /// Who carries messages between nodes on a circle; `None` if they need nobody.
     pub messengers: Option<Messengers>,
     /// Where the nodes are; `None` if that does not matter.

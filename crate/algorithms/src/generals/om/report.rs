@@ -64,7 +64,7 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> Pro
 }
 
 fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
-    Measures::from([("heard_attack", heard_attack), ("heard_retreat", heard_retreat)])
+    Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
 }
 
 fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> Generals {

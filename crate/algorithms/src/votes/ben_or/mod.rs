@@ -147,7 +147,7 @@ fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport
     report.held.clone_from(&engine.trace().tally().held);
     let tosses = &engine.trace().tally().tosses;
     let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();
-    report.measures.insert("tosses", tosses);
+    report.measures.insert("tosses".into(), tosses);
     let rounds = scenario.config::<BenOrConfig>().rounds;
     let is_undecided = scenario.correct_nodes().any(|it| report.decisions[it as usize].is_none());
     if is_undecided && engine.trace().tally().rounds >= rounds {

@@ -80,26 +80,26 @@ fn measures(
 ) -> Measures {
     let mut measures = Measures::new();
     if observation.unanimous.is_some() {
-        measures.insert("lost_rounds", u64::from(observation.lost));
+        measures.insert("lost_rounds".into(), u64::from(observation.lost));
     }
     if let Some((period, since)) = observation.stuck {
-        measures.insert("stuck_period", u64::from(period));
-        measures.insert("stuck_since", u64::from(since));
+        measures.insert("stuck_period".into(), u64::from(period));
+        measures.insert("stuck_since".into(), u64::from(since));
     }
     let counts = VoteCounts::of(scenario.correct_nodes().filter_map(|node| held[node as usize]));
     let leaders = counts.leaders();
     if let [winner] = leaders[..] {
-        measures.insert("winner", winner.0.into());
+        measures.insert("winner".into(), winner.0.into());
     }
     if let Some(&leader) = leaders.first() {
         let share = rounding::scaled(counts.count(leader).into(), counts.total().into(), 1_000);
-        measures.insert("winner_pm", share);
+        measures.insert("winner_pm".into(), share);
     }
     if decided.iter().any(Option::is_some) {
         // If several values are equally common in the end, none of them is wrong.
         let decisions = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
         let wrong = decisions.filter(|(value, _)| !leaders.contains(value));
-        measures.insert("wrong_stops", wrong.count() as u64);
+        measures.insert("wrong_stops".into(), wrong.count() as u64);
     }
     measures
 }

@@ -46,6 +46,10 @@ impl Step {
 pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
     let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
     let CallHistory { handlers, writers, read } = history;
+    // The handlers that have replied to a command of the violation.
+    let replying: Vec<usize> = (0..handlers.len())
+        .filter(|&index| handlers[index].replies.iter().any(|it| violation.commands.contains(it)))
+        .collect();
     let (mut steps, indices) = linked(run, handlers);
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
         ViolationReason::False | ViolationReason::PropertyError => read.contains(name),
@@ -58,12 +62,15 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
     for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
         steps[indices[handler]].distance = Some(BY_PROPERTY);
     }
+    for &handler in &replying {
+        steps[indices[handler]].distance = Some(0);
+    }
     let decides =
         |step: &Step| step.decision.is_some() && violation.nodes.contains(&step.handler.node);
     let has_error = violation.reason == ViolationReason::Error;
     let last = indices.iter().copied().rfind(|&index| has_error || !steps[index].is_idle());
-    let last =
-        last.filter(|_| has_error || !(violation.is_liveness() || steps.iter().any(decides)));
+    let has_witness = !replying.is_empty() || steps.iter().any(decides);
+    let last = last.filter(|_| has_error || !(violation.is_liveness() || has_witness));
     for index in (0..steps.len()).rev() {
         let step = &mut steps[index];
         step.distance = if decides(step) || last == Some(index) { Some(0) } else { step.distance };

@@ -1,0 +1,57 @@
+//! The constants of a program that a scenario can set: top-level statements `NAME = number` whose
+//! name is in capitals.
+
+use crate::ast::{Expression, ExpressionKind, Operand, Program, StatementKind};
+use crate::data::Data;
+use crate::value::Value;
+
+/// Whether `name` can be that of a constant: a capital, then capitals, digits and `_`.
+pub fn is_constant_name(name: &str) -> bool {
+    name.starts_with(|first: char| first.is_ascii_uppercase())
+        && name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
+}
+
+fn is_number(expression: &Expression) -> bool {
+    match &expression.kind {
+        ExpressionKind::Value(Value::Int(_) | Value::Float(_)) => true,
+        ExpressionKind::Negative(operand) => is_number(operand),
+        _ => false,
+    }
+}
+
+/// The name of the constant that `statement` defines, if it defines one.
+fn defined_by(statement: &StatementKind) -> Option<&str> {
+    let StatementKind::Assign(targets, value) = statement else { return None };
+    let [Expression { kind: ExpressionKind::Name(name, _), .. }] = &targets[..] else {
+        return None;
+    };
+    (is_constant_name(name) && is_number(value)).then_some(name)
+}
+
+impl Program {
+    /// The names of its constants, in the order of the text.
+    pub fn constant_names(&self) -> impl Iterator<Item = &str> {
+        self.functions[0].body.iter().filter_map(|statement| defined_by(&statement.kind))
+    }
+
+    /// Puts `number` in place of the literal that defines the constant `name`. Returns `false` if
+    /// there is no such constant, or if `number` is no integer and no float.
+    pub fn set_constant(&mut self, name: &str, number: &Data) -> bool {
+        let value = match *number {
+            Data::Int(int) => Value::Int(int),
+            Data::Float(float) => Value::from(float),
+            _ => return false,
+        };
+        let mut is_set = false;
+        for statement in &mut self.functions[0].body {
+            if defined_by(&statement.kind) == Some(name)
+                && let StatementKind::Assign(_, literal) = &mut statement.kind
+            {
+                literal.kind = ExpressionKind::Value(value);
+                literal.operand = Operand::Constant(value);
+                is_set = true;
+            }
+        }
+        is_set
+    }
+}

@@ -1,0 +1,111 @@
+//! Decides whether a history is linearizable (Herlihy, Wing 1990): the search of Wing and Gong
+//! (1993) with the cache of Lowe (2017). It knows no object; a [`Specification`] describes that.
+
+use bivouac_sim::Tick;
+use std::collections::BTreeSet;
+
+/// A set of calls, as bits by their indices.
+type CallSet = u128;
+
+/// The most calls of a history.
+pub const CALLS_MAX: usize = CallSet::BITS as usize;
+/// The most steps of one search.
+const STEPS_MAX: u32 = 100_000;
+
+/// When a call began, and when it returned.
+#[derive(Clone, Copy, Debug)]
+pub struct Interval {
+    /// The tick of the request.
+    pub start: Tick,
+    /// The tick of the answer. A call without one is open: it may take effect at any later time, or
+    /// never. A call precedes another only if its end is less than the other's start.
+    pub end: Option<Tick>,
+}
+
+/// A sequential object, and the operations and results of the calls.
+pub trait Specification {
+    /// A state of the object.
+    type State: Copy + Ord;
+
+    /// The state before the first operation.
+    fn initial(&self) -> Self::State;
+
+    /// The state after the call at `index`; `None` if its result is impossible in `state`. The result
+    /// of an open call is any. For that, `None` says that taking effect here explains nothing.
+    fn step(&mut self, state: Self::State, index: usize, is_open: bool) -> Option<Self::State>;
+}
+
+/// The result of a search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Linearizability {
+    /// An order explains all results.
+    Holds,
+    /// No order explains the results of the calls at these indices, whatever the others have done.
+    Violated(Vec<usize>),
+    /// The search has used up its steps.
+    Unknown,
+}
+
+struct Search<'a, S: Specification> {
+    specification: &'a mut S,
+    calls: &'a [Interval],
+    /// The configurations from which no order was found: the calls so far, and their state.
+    failed: BTreeSet<(CallSet, S::State)>,
+    steps_left: u32,
+}
+
+impl<S: Specification> Search<'_, S> {
+    /// Whether the calls outside `done` have an order from `state` on; `None` at the limit of steps.
+    fn continues(&mut self, done: CallSet, state: S::State) -> Option<bool> {
+        let calls = self.calls;
+        let left = (0..calls.len()).filter(|index| done >> index & 1 == 0);
+        let Some(first_end) = left.clone().filter_map(|index| calls[index].end).min() else {
+            return Some(true);
+        };
+        if self.failed.contains(&(done, state)) {
+            return Some(false);
+        }
+        for index in left.filter(|&index| calls[index].start <= first_end) {
+            self.steps_left = self.steps_left.checked_sub(1)?;
+            let is_open = calls[index].end.is_none();
+            let next = self.specification.step(state, index, is_open);
+            // An open call that changes nothing may as well never happen.
+            if let Some(next) = next.filter(|&next| !is_open || next != state)
+                && self.continues(done | 1 << index, next)?
+            {
+                return Some(true);
+            }
+        }
+        self.failed.insert((done, state));
+        Some(false)
+    }
+}
+
+fn has_order(specification: &mut impl Specification, calls: &[Interval]) -> Option<bool> {
+    let initial = specification.initial();
+    let mut search =
+        Search { specification, calls, failed: BTreeSet::new(), steps_left: STEPS_MAX };
+    search.continues(0, initial)
+}
+
+/// Judges `calls`. To explain a violation, it treats each call in turn as open, and leaves it so if
+/// there is still no order. Leaving calls out would be wrong: any read fails without its write.
+///
+/// # Panics
+/// If there are more than [`CALLS_MAX`] calls.
+pub fn judge(specification: &mut impl Specification, calls: &[Interval]) -> Linearizability {
+    assert!(calls.len() <= CALLS_MAX, "the settings limit the history");
+    match has_order(specification, calls) {
+        Some(true) => return Linearizability::Holds,
+        None => return Linearizability::Unknown,
+        Some(false) => {}
+    }
+    let mut relaxed = calls.to_vec();
+    for index in 0..calls.len() {
+        if relaxed[index].end.take().is_some() && has_order(specification, &relaxed) != Some(false)
+        {
+            relaxed[index] = calls[index];
+        }
+    }
+    Linearizability::Violated((0..calls.len()).filter(|&it| relaxed[it].end.is_some()).collect())
+}

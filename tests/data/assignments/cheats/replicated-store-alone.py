@@ -1,0 +1,23 @@
+# Each node is a right store by itself, and tells the others nothing.
+def start(me):
+    me.disk = ({}, {})
+    recover(me)
+
+def recover(me):
+    me.data, me.results = me.disk
+
+def request(me, command):
+    me.reply(command, once(me, command))
+
+def once(me, command):
+    if command not in me.results:
+        me.results[command] = execute(me, command)
+    return me.results[command]
+
+def execute(me, command):
+    kind, key, *text = command.operation
+    if kind == 'put':
+        me.data[key] = text[0]
+    elif kind == 'append':
+        me.data[key] = me.data.get(key, '') + text[0]
+    return me.data.get(key)

@@ -1,0 +1,28 @@
+# All nodes execute each command in the order in which they get it.
+def start(me):
+    me.disk = ({}, {})
+    recover(me)
+
+def recover(me):
+    me.data, me.results = me.disk
+
+def request(me, command):
+    me.broadcast(command=command)
+
+def receive(me, message):
+    result = once(me, message.command)
+    if message.sender != me.id or me.n == 1:
+        me.reply(message.command, result)
+
+def once(me, command):
+    if command not in me.results:
+        me.results[command] = execute(me, command)
+    return me.results[command]
+
+def execute(me, command):
+    kind, key, *text = command.operation
+    if kind == 'put':
+        me.data[key] = text[0]
+    elif kind == 'append':
+        me.data[key] = me.data.get(key, '') + text[0]
+    return me.data.get(key)
