@@ -33,7 +33,7 @@ import { THEMES } from './theme.js';
 const MAIN = ['om', 'neighbours', 'lottery'];
 /** The groups in the menu of the others. An algorithm that is in none comes last. */
 const GROUPS = {
-  replication: ['raft', 'paxos', 'pbft'],
+  replication: ['raft', 'paxos', 'pbft', 'abd'],
   liars: [
     'signed-messages',
     'dolev-strong',
