@@ -213,8 +213,9 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
         let base = format!("alg={alg}&n=5");
         let plain = finish(&base);
         let messages = plain.trace().messages();
-        // The messages of Raft have only fields.
-        let id = messages.value.iter().position(|&value| value < 8).unwrap_or(0);
+        // The messages of Raft and ABD have only fields. A client cannot crash.
+        let of_node = messages.from.iter().position(|&from| from < 5).unwrap();
+        let id = messages.value.iter().position(|&value| value < 8).unwrap_or(of_node);
         let (message, from, to) = (name(plain.trace(), id), messages.from[id], messages.to[id]);
         let other = if messages.value[id] == 0 { "b" } else { "a" };
         for entries in [

@@ -120,7 +120,7 @@ pub(crate) fn is_read(command: &Command) -> bool {
 }
 
 /// Judges the commands in `history` that have the key of the one at `index`. A violation has indices
-/// into `history`. It also names the write with whose text each of its reads ends.
+/// into `history`. It also names each write whose text one of its reads has last, or twice.
 pub fn judge_key(history: &[Command], index: usize) -> Linearizability {
     let call = |index: usize| StoreCall::of(&history[index]);
     let key = call(index).key;
@@ -134,9 +134,10 @@ pub fn judge_key(history: &[Command], index: usize) -> Linearizability {
     let calls = &register.0;
     let is_named = |&place: &usize| {
         let mut texts = unexplained.iter().filter_map(|&read| calls[read].read_text());
+        let value = calls[place].value;
+        let shows_it = |text: &str| text.ends_with(value) || text.matches(value).count() > 1;
         let is_write = calls[place].kind != OperationKind::Get;
-        unexplained.contains(&place)
-            || (is_write && texts.any(|it| it.ends_with(calls[place].value)))
+        unexplained.contains(&place) || (is_write && texts.any(shows_it))
     };
     Linearizability::Violated((0..calls.len()).filter(is_named).map(|it| indices[it]).collect())
 }
