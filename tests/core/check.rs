@@ -552,7 +552,7 @@ fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
 #[test]
 fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
     let program = fs::read_to_string("tests/data/real-bugs/wrong-raft-forget-vote.py").unwrap();
-    let story = check(&text_of(&program), 500).story;
+    let story = check(&(text_of(&program) + "&seed=4"), 500).story;
     let erases = |change: &String| change.starts_with("voted_for") && change.ends_with("→ None");
     // Earlier terms have the same change, but it does no harm there.
     let mut steps = story.iter().rev().take(5).filter(|step| step.message.starts_with("append"));

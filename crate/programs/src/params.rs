@@ -205,8 +205,16 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         None => (KEY, PropertyModule::own(&text, &program, has_custom_clients)),
     };
     let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
-    let workload =
-        workload.filter(|workload| allows_clients(reader, workload, &program, properties.as_ref()));
+    if workload
+        .as_ref()
+        .is_some_and(|it| !allows_clients(reader, it, &program, properties.as_ref()))
+    {
+        // The rest of the scenario must be valid, so it gets a problem without clients.
+        reader
+            .settings
+            .put("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
+        return configure(reader, members, &text);
+    }
     let is_fifo = is_fifo(reader, &text);
     let commits = || {
         let attributes = program.attributes();

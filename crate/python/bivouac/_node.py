@@ -6,17 +6,6 @@ A program may import them: `from bivouac import Message, Node`, then `def start(
 from typing import Any, NamedTuple, Protocol
 
 
-class ClientCommand(NamedTuple):
-    """What `request` gets from a client."""
-
-    client: int
-    """The id of the client, from `me.n`."""
-    number: int
-    """Its number among the commands of that client, from 1."""
-    operation: Any
-    """What it asks for, such as `('put', 'x', 'kqz')`."""
-
-
 class Message(Protocol):
     """What `receive` gets. It also has the fields that its sender gave it."""
 
@@ -66,7 +55,7 @@ class Node(Protocol):
     def broadcast(self, value: Any = None, **fields: Any) -> None:
         """Sends a value, fields or both to all neighbours and to itself."""
 
-    def reply(self, command: ClientCommand, result: Any = None) -> None:
+    def reply(self, command: Any, result: Any = None) -> None:
         """Answers the command of a client."""
 
     def decide(self, value: Any) -> None:
@@ -91,3 +80,14 @@ class Node(Protocol):
     def __getattr__(self, name: str) -> Any: ...
 
     def __setattr__(self, name: str, value: Any) -> None: ...
+
+
+class ClientCommand(NamedTuple):
+    """What `request` gets from a client."""
+
+    client: int
+    """The id of the client, from `me.n`."""
+    number: int
+    """Its number among the commands of that client, from 1."""
+    operation: Any
+    """What it asks for, such as `('put', 'x', 'kqz')`."""

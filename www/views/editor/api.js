@@ -24,7 +24,7 @@ export const API = {
     wake_in: '(ms, name=None)',
     cancel: '(name=None)',
     toss: '()',
-    reply: '(command, result)',
+    reply: '(command, result=None)',
     silent: '(round)',
     sign: '(value)',
     id: '',
