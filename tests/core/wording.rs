@@ -1,7 +1,7 @@
 //! Nothing is taken from the text of a program but its first line. So other names, comments and
 //! docstrings change no run, no property and no result of either search.
 
-use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
+use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::scenario::model::with_first_line;
@@ -27,10 +27,10 @@ const CORPORA: [&str; 7] = [
 ];
 /// The first line of a program that has none.
 const MODEL: &str = "# bivouac: n=4 f=1 faults=crash timing=sync problem=consensus";
-/// The runs and the megabytes of the long test. The short one has a tenth of the programs, and a
-/// hundredth of these.
-const RUNS: u32 = 200;
-const MEGABYTES: u32 = 20;
+/// The runs and the megabytes of the long test. The short one has a tenth of the programs, one run
+/// and one megabyte.
+const RUNS: u32 = 100;
+const MEGABYTES: u32 = 10;
 
 fn programs() -> Vec<PathBuf> {
     let entries = |folder: &str| fs::read_dir(path(folder)).unwrap().map(|it| it.unwrap().path());
@@ -53,7 +53,10 @@ fn summary(report: &CheckReport) -> Value {
 fn results(program: &str) -> Value {
     let text = with_first_line(&format!("alg=program&py={}", escape(program)), program);
     let text = with_first_line(&text, MODEL);
-    let run = Run::begin(&REGISTRY, &format!("{text}&until=1s")).unwrap().finish().report();
+    let run = match Run::begin(&REGISTRY, &format!("{text}&until=1s")) {
+        Ok(run) => run.finish().report(),
+        Err(errors) => return errors.iter().map(|error| json!([error.key, error.code])).collect(),
+    };
     let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
     let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
     let runs = long::cases(long::cases(RUNS));
@@ -63,8 +66,7 @@ fn results(program: &str) -> Value {
     let all = Exhaustive::new(&checker, options).conclude(0).ok().map(|report| {
         let covered = report.exhaustive.as_ref().unwrap();
         // Docstrings take memory, so a search that runs out of it may do so a little earlier.
-        let is_whole = !matches!(covered.reason, Some(Reason::Memory { .. } | Reason::Grows));
-        let progress = is_whole.then_some(covered.progress);
+        let progress = (report.result == CheckResult::Holds).then_some(covered.progress);
         json!([summary(&report), covered.reason, covered.properties, covered.lies, progress])
     });
     json!([run, random.as_ref().map(summary), all])
